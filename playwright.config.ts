@@ -36,7 +36,8 @@ export default defineConfig({
     { name: 'browser', testIgnore: ['electron*.spec.ts', ...fixtureSpecs] },
     // Runs the desktop app's bundles on a test double of Electron; see tests/support/electron-double/host.ts.
     { name: 'electron-double', testMatch: 'electron*.spec.ts', testIgnore: 'electron-installed.spec.ts' },
-    // Runs specs on real Electron. The project exists only if the binary is installed, so that no test is skipped.
+    // Runs specs on real Electron. This Playwright project is defined only if the Electron binary is installed, so that
+    // no test is reported as skipped.
     ...(findElectronBinary() === null
       ? []
       : [
@@ -49,7 +50,7 @@ export default defineConfig({
   use: {
     browserName: 'chromium',
     viewport: { width: 1280, height: 800 },
-    // Disable animations, which are expensive without a GPU. A test of an animation enables them again.
+    // Disable animations, which are expensive without a GPU.
     contextOptions: { reducedMotion: 'reduce' },
     launchOptions: chromiumLaunchOptions(),
     // Tracing doubles a test's duration. Set PWTRACE=1 when you investigate a failure.

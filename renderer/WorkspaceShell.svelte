@@ -87,8 +87,8 @@
   setFallbackErrorReporter((what, refusal) => page.notices.refused(what, refusal));
   setExtraRowHeight(() => (page.preferences.density === 'comfortable' ? 8 : 0));
   const { cluster, preferences, screen, router, workspaces } = page;
-  // Start tracking now whether the user is using the keyboard or the mouse. A menu needs this to highlight its first
-  // item when it is opened by keyboard, and it is created too late to see the key press itself.
+  // Track from startup whether the last input was from the keyboard or the mouse. A menu opened by keyboard highlights
+  // its first item, but the menu is created too late to see that key press.
   new IsUsingKeyboard();
   onMount(() => page.clusterPreferences.follow());
   onMount(() => cluster.follow());

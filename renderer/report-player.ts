@@ -1,5 +1,5 @@
-// The script embedded in the HTML report of a drill run. It replays the run with the same component as the app.
-// build/building/report-player.mjs bundles it.
+// The script embedded in the HTML report of a drill (a scripted failure scenario). It replays the drill with the same
+// component as the app. build/building/report-player.mjs bundles it.
 
 import { mount } from 'svelte';
 import type { DrillReplayData } from '../main/contract/drill-views.ts';

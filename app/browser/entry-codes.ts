@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
 
 /** How long a code stays valid. This allows for a browser that has to start and restore many tabs. */
 const validMs = 5 * 60_000;
-/** The maximum number of unused codes. When there are more, the oldest is dropped. */
+/** The maximum number of one-time codes kept in memory. Issuing one more drops the oldest. */
 const codesMax = 64;
 
 export class OneTimeCodes {

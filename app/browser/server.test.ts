@@ -88,12 +88,12 @@ test('redirects a URL with the access token to a URL with a single-use code', as
   expect(await enter(server.oneTimeUrl())).toEqual({ status: 200, body: token });
 });
 
-test('redirects a URL with an outdated token to the page without a code', async () => {
+test('does not issue a one-time code when redirecting a URL with an outdated access token', async () => {
   const answer = await fetch(`${url.origin}/?token=${'x'.repeat(32)}`, { redirect: 'manual' });
   expect([answer.status, answer.headers.get('location')]).toEqual([303, '/']);
 });
 
-test('exchanges a code only for a POST from its own origin', async () => {
+test('accepts a one-time code only in a same-origin POST request', async () => {
   const address = server.oneTimeUrl().replace('/?', '/enter?');
   const ask = (origin: string) => fetch(address, { method: 'POST', headers: { origin } });
   expect((await ask('http://evil.example')).status).toBe(403);
@@ -261,7 +261,7 @@ test('limits the number of pending requests and of sessions', async () => {
   for (const each of sockets) each.terminate();
 });
 
-test('disconnects a client that stops reading and removes its subscriptions', async () => {
+test('disconnects and unsubscribes a client that stops reading', async () => {
   const socket = await session();
   for (let count = 0; count < 50; count++) socket.send(JSON.stringify({ type: 'subscribe', channel: 'cluster.delta' }));
   socket.send(JSON.stringify({ type: 'request', id: 1, endpoint: 'nothing', input: {} }));

@@ -14,7 +14,10 @@ export const helpHeadings = {
 
 export type CommandDefinition = {
   readonly task: keyof typeof helpHeadings;
-  /** The command's description in `highwater help`, at most 26 characters long. */
+  /**
+   * The command's description in `highwater help`. Keep it to 27 characters or fewer, so that two columns fit in the
+   * terminal.
+   */
   readonly summary: string;
   /** The command's usage lines. Each has the arguments that follow the command name, and a description. */
   readonly forms: readonly (readonly [synopsis: string, description: string])[];
@@ -30,8 +33,8 @@ type Subcommand = {
   readonly operands?: string;
   readonly description: string;
   /**
-   * The subcommand-specific options that this subcommand accepts. An option that no subcommand lists here is accepted
-   * by all of them.
+   * Options that are valid only for this subcommand and for others that list them. The command's remaining options are
+   * valid for every subcommand.
    */
   readonly options?: readonly string[];
 };

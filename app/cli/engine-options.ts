@@ -25,11 +25,12 @@ import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
- * Builds the engine options from the command line and its project file. Without --data, the data directory is chosen as
- * follows:
- * - with --ephemeral, a new temporary directory
- * - for a project file that sets a name, $HIGHWATER_DATA or else that project's own directory
- * - otherwise `persistentDir`
+ * Builds the options for starting a local cluster from the command line and its project file. The data directory is the
+ * first of these that applies:
+ * - the value of --data
+ * - a new temporary directory, with --ephemeral
+ * - $HIGHWATER_DATA or a directory named after the project, if the project file has a `name`
+ * - `persistentDir`
  */
 export function parseEngineOptions(
   parsed: ParsedArguments,

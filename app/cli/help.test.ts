@@ -52,7 +52,7 @@ test('a usage error is two lines even if it quotes a value with a line break', (
   );
 });
 
-test('bash completion offers names from the cluster without running shell syntax in a name', () => {
+test('bash completion escapes shell syntax in names from the cluster instead of executing it', () => {
   const script = `${generateCompletionScript('bash')}
     highwater() { printf '%s\\n' billing 'b$(echo x)' other; }
     COMP_WORDS=(highwater group describe b); COMP_CWORD=3; _highwater; printf '%s\\n' "\${COMPREPLY[@]}"`;

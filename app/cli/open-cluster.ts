@@ -59,8 +59,8 @@ export async function openTarget(
   { readOnly, needsView }: OpenOptions,
 ): Promise<CliClusterConnection> {
   const { settings, secrets, privateSockets } = await resolveTargetConnection(target);
-  // With `--plaintext closed`, a local cluster's schema registry requires a login. In that case, send schema requests
-  // to the process that runs the cluster, which needs no registry login.
+  // A local cluster that was started with `--plaintext closed` allows no anonymous access, even to its schema registry.
+  // In that case, send schema requests to the process that runs the cluster, which needs no registry login.
   const isClosed = privateSockets !== undefined && settings.registry !== undefined && target.registryUrl === undefined;
   const cluster = await ExternalCluster.open({
     needsView,

@@ -36,7 +36,7 @@ it('reports a missing users file and the number of a malformed line', () => {
   expect(() => accessOf('--users-file', join(folder, 'none'))).toThrow(/--users-file: .*none/);
 });
 
-it('reads users files in Windows encodings, and rejects a file that lists no users', () => {
+it('--users-file accepts Windows text encodings, and rejects a file that lists no users', () => {
   const file = join(folder, 'saved');
   const lines = 'alice:secret-1\nbob:geheim:2\n\ncarol:Zürich 3\n';
   const users = { alice: 'secret-1', bob: 'geheim:2', carol: 'Zürich 3' };

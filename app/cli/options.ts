@@ -170,6 +170,6 @@ function linesOf(file: string): string[] {
 const distDir = join(dirname(fileURLToPath(import.meta.url)), '..');
 
 export const brokerScript = join(distDir, 'broker', 'process.js');
-/** The directory of the drill files that ship with Highwater. */
+/** The directory of the built-in drills: the scripted failure scenarios that `highwater drill` runs. */
 export const drillDirectory = join(distDir, 'drills');
 export const rendererDir = join(distDir, 'renderer');

@@ -1,6 +1,6 @@
-// Patterns for likely mistakes in a `--users-file`, such as stray spaces or quotes. They cannot be corrected
-// automatically, because names and passwords may contain such characters. Without a warning, they would show up only as
-// a failed login.
+// Patterns for likely mistakes in a `--users-file`, such as stray spaces or quotes. A match causes only a warning,
+// because names and passwords may contain such characters. Without the warning, the mistake would show up only as a
+// failed login.
 
 const commonMistakes: readonly (readonly [RegExp, string])[] = [
   [/^\s|^[^:]*\s:/, 'the space around the name is part of the name'],

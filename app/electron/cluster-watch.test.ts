@@ -27,7 +27,7 @@ test('updates the status from cluster deltas', () => {
   expect(cluster.status()).toEqual({ state: 'degraded', brokersUp: 1, brokerCount: 2, bootstrap: 'a:1' });
 });
 
-test('stops counting a broker that was removed from the cluster', () => {
+test('excludes a removed broker from the broker counts in the cluster status', () => {
   const cluster = watch();
   cluster.apply({ number: 1, brokers: [broker(3, 'running')] });
   cluster.apply({ number: 2, removedBrokers: [3] });
@@ -41,7 +41,7 @@ test('raises an alert for a broker that exits unexpectedly, but not for one that
   expect(alertsForEvent(died(true))).toEqual([]);
 });
 
-test('raises an alert with the result of a drill only after the drill has ended', () => {
+test('raises an alert with the result of a failure drill only after the drill has ended', () => {
   const progress = { runId: 'r-1', title: 'A leader crashes', state: 'running', isOver: false } as DrillProgress;
   expect(alertForFinishedDrill(progress)).toBeNull();
   expect(alertForFinishedDrill({ ...progress, state: 'failed', isOver: true })).toEqual({

@@ -25,7 +25,7 @@ test.each([
   'highwater://cluster/%',
   `highwater://cluster/topics/${'a'.repeat(3000)}`,
   'not a link',
-])('rejects %s', (link) => {
+])('parseDeepLink rejects the invalid link %s', (link) => {
   expect(parseDeepLink(link)).toBeNull();
 });
 

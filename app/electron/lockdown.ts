@@ -15,8 +15,8 @@ export type LockdownOptions = {
 };
 
 /**
- * Installs the restrictions on every page. It must be called after Electron's app is ready and before the first window
- * opens.
+ * Prevents every page from navigating away, opening windows, loading remote content or accessing devices. Call it after
+ * Electron's app is ready and before the first window opens.
  */
 export function restrictWebContents(options: LockdownOptions): void {
   lockDownSession(session.defaultSession);
@@ -32,8 +32,8 @@ function lockDownSession(appSession: Session): void {
     (contents, permission) => contents !== null && isGranted(permission, contents.getURL()),
   );
   appSession.setDevicePermissionHandler(() => false);
-  // Block requests to other origins, except internal URLs such as `devtools:`. Unlike the app's content security
-  // policy, this filter would also apply to a foreign page.
+  // Block requests to other origins, except internal URLs such as `devtools:`. The content security policy covers only
+  // the app's own page, but this filter covers every page.
   appSession.webRequest.onBeforeRequest(({ url }, callback) =>
     callback({ cancel: !isAppUrl(url) && !isInternal(url) }),
   );

@@ -69,8 +69,8 @@ async function start(): Promise<void> {
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
   serveRendererFiles(join(distDir, 'renderer'));
-  // Load the login shell's variables only after the data directories have been chosen. Otherwise a variable such as
-  // $HIGHWATER_HOME would take effect only if the shell happened to start fast enough.
+  // The login shell's variables load in the background. Start loading them only after the data directories are chosen,
+  // so that the choice never depends on whether $HIGHWATER_HOME has loaded in time.
   const api = withUserEnvironment(workspaces, loadUserEnvironment());
   serveApiOverIpc(api, isAppUrl);
   shell = new DesktopShell({ engine, workspaces, distDir });

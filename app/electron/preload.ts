@@ -8,7 +8,8 @@ const ipcChannel = 'highwater';
 
 const client = new ContractClient(
   (message) => ipcRenderer.send(ipcChannel, message),
-  // The context bridge drops the custom properties of an Error, so a failed request rejects with a plain object.
+  // Reject a failed request with the plain error response instead of converting it to an Error, because the context
+  // bridge drops an Error's custom properties.
   (refusal) => refusal,
 );
 ipcRenderer.on(ipcChannel, (_event, message: HostMessage) => client.receive(message));

@@ -91,8 +91,8 @@ export class DesktopShell {
   }
 
   /**
-   * Opens the link's route in the window of the cluster that it names, or in the current window if it names none. Shows
-   * a notification if the named cluster does not exist.
+   * Opens a deep link in the window of `link.cluster`, or in the current window if that is null. Shows a notification
+   * if the cluster does not exist.
    */
   openLink(link: DeepLink | null): void {
     if (link === null || link.cluster === null) return this.#windows.showCurrent(link?.hash ?? null);

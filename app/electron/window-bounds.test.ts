@@ -17,7 +17,7 @@ test('restores the saved bounds', () => {
   });
 });
 
-test('lets the system position a window that is no longer on any screen', () => {
+test('ignores saved window bounds that are no longer on any screen', () => {
   expect(restoreWindowBounds(at(1600, -100), [laptop])).toBeNull();
   expect(restoreWindowBounds(at(100, 890), [laptop])).toBeNull();
   expect(restoreWindowBounds(at(1400, 10), [laptop])).toBeNull();

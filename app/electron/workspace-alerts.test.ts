@@ -3,7 +3,7 @@ import type { JournalEntry } from '../../main/contract/views.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { WorkspaceAlerts, type WorkspaceAlert } from './workspace-alerts.ts';
 
-/** A fake of the app's workspace list and subscriptions, keyed by channel and workspace. */
+/** A fake of the app's list of clusters and its event subscriptions. `push` delivers an event to the subscribers. */
 class FakeApp {
   readonly #receivers = new Map<string, Set<(payload: never) => void>>();
   workspaces: readonly WorkspaceView[] = [];

@@ -59,8 +59,8 @@ export class WorkspaceAlerts {
     const endGroupAlerts = this.#source.subscribe('groups.alert', id, ({ groupId, title, body }) =>
       this.#raise(id, [{ title, body, hash: `#/groups/${encodeURIComponent(groupId)}` }]),
     );
-    // For an external cluster, subscribe only to group alerts. It has no local broker processes that could die, and
-    // subscribing to its deltas would make the app poll it more often.
+    // For an external cluster, subscribe only to consumer group alerts. There are no local broker processes to watch,
+    // and subscribing to `cluster.delta` would make the app poll the cluster more often.
     if (settings.kind === 'external') return endGroupAlerts;
     const ends = [
       endGroupAlerts,

@@ -5,8 +5,8 @@ const quoted = `(?<![^\\s=])(?:"([^"]*)"|'([^']*)')`;
 const word = new RegExp(`(?:${quoted}|\\S)+`, 'g');
 
 /**
- * Splits the text into arguments. A quote groups words only at the start of an argument or right after `=`, as in
- * `--config "a=b c"` and `--config a="b c"`.
+ * Splits the text into arguments. An opening quotation mark is recognized only at the start of an argument or right
+ * after `=`, as in `--config "a=b c"` and `--config a="b c"`.
  * @param {string} text
  */
 export function splitActionOptions(text) {

@@ -28,7 +28,8 @@ export function writeDeclarations(/** @type {string} */ root) {
   }
   // ES modules can import CommonJS declarations but not the reverse, so one CommonJS copy serves both entry points.
   writeFileSync(join(types, 'package.json'), '{ "type": "commonjs" }\n');
-  // The API uses `Symbol.asyncDispose`, which the default library of a consumer's target may lack.
+  // The API uses `Symbol.asyncDispose`. Reference its type library explicitly, because the tsconfig of a project that
+  // imports this package may not include it.
   const text = `/// <reference lib="esnext.disposable" />\nexport * from './types/${entry}.js';\n`;
   for (const name of ['embed.d.ts', 'embed.d.cts']) writeFileSync(join(root, 'dist', name), text);
 }

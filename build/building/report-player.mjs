@@ -33,7 +33,10 @@ function playerStyles() {
     .replace(/\s+/g, ' ');
 }
 
-/** Writes the player into `directory`, and resolves with the paths of the bundled modules. */
+/**
+ * Bundles the script that animates the cluster diagram in HTML reports, and writes it into `directory`. Resolves with
+ * the paths of the bundled modules.
+ */
 export async function bundleReportPlayer(/** @type {string} */ directory) {
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,

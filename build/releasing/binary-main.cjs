@@ -32,8 +32,8 @@ const [executable, , ...args] = process.argv;
 const broker = join(root, 'dist/broker/process.js');
 const brokerIndex = args.indexOf(broker);
 if (brokerIndex >= 0) {
-  // Apply the V8 flags that precede the script path by hand, because a single executable does not parse Node's own
-  // options.
+  // A single executable does not parse Node's own options, so explicitly apply the V8 flags that precede the script
+  // path.
   for (const flag of args.slice(0, brokerIndex)) v8.setFlagsFromString(flag);
   globalThis.gc ??= require('node:vm').runInNewContext('gc');
 }

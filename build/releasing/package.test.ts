@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { buildElectronBuilderOptions, dropEmptySigningVariables } from './package.mjs';
 import { extractReleaseNotes } from './release-notes.mjs';
 
-test('only a build on GitHub uses the repository as its homepage and update source', () => {
+test("sets the app's homepage and update source to the repository only when built by GitHub Actions", () => {
   const github = { GITHUB_REPOSITORY: 'owner/name', GITHUB_SERVER_URL: 'https://git.example' };
   expect(buildElectronBuilderOptions(github, 'linux', {})).toEqual([
     '-c.extraMetadata.homepage=https://git.example/owner/name',

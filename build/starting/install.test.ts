@@ -40,7 +40,7 @@ test('a package with a different version than the lock file needs an install', (
   expect(areDependenciesInstalled(root)).toBe(false);
 });
 
-test('a missing package needs an install', () => {
+test('areDependenciesInstalled returns false if a required package is missing', () => {
   installed({});
   expect(areDependenciesInstalled(root)).toBe(false);
 });

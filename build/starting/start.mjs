@@ -1,5 +1,5 @@
 // `npm start`: installs dependencies if needed, builds, starts a cluster and opens the desktop app. If Electron cannot
-// run, it opens the same page in the browser. This script may run before node_modules exists, so it imports no
+// run, it opens the app's UI in the browser instead. This script may run before node_modules exists, so it imports no
 // packages.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';

@@ -45,7 +45,10 @@ function write(path: string, text: string): void {
   writeFileSync(join(root, path), text);
 }
 
-/** Creates the checkout, and makes the server offer an archive whose Electron binary is the script `text`. */
+/**
+ * Creates a stub Highwater checkout in `root`, and the fake Electron archive to download. `text` is a shell script that
+ * replaces the Electron binary in that archive.
+ */
 function prepareCheckout(text: string): void {
   const { version } = JSON.parse(readFileSync(join(checkout, 'node_modules/electron/package.json'), 'utf8')) as {
     version: string;
@@ -103,7 +106,7 @@ test('the first start downloads Electron and shows progress, and the second need
   expect(requests).toHaveLength(1);
 });
 
-test('falls back to the browser if the server refuses the download, and does not retry on the next start', async () => {
+test('opens the app in a browser if the Electron download is refused, and does not retry next time', async () => {
   respond = (response) => response.writeHead(403).end();
   const output = await start(['--brokers', '1']);
   expect(output).toMatch(
@@ -115,7 +118,7 @@ test('falls back to the browser if the server refuses the download, and does not
   expect(requests).toHaveLength(1);
 });
 
-test('falls back to the browser if the download is interrupted, and retries on the next start', async () => {
+test('opens the app in a browser if the Electron download is interrupted, and retries next time', async () => {
   respond = (response, bytes) => {
     response.writeHead(200, { 'content-length': bytes.length });
     response.write(bytes.subarray(0, bytes.length / 2), () => response.destroy());
@@ -126,7 +129,7 @@ test('falls back to the browser if the download is interrupted, and retries on t
   expect(requests).toHaveLength(2);
 });
 
-test('the browser opens if the download server is unresponsive or unreachable', async () => {
+test('opens the app in a browser if the Electron download server is unresponsive or unreachable', async () => {
   respond = () => undefined;
   const impatient = { HIGHWATER_DOWNLOAD_PATIENCE_MS: '300' };
   expect(await start([], impatient)).toMatch(/\(127\.0\.0\.1:\d+ does not respond\)[^]*browser: /);

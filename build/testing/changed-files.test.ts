@@ -29,7 +29,7 @@ test('a changed source file selects the unit tests that import the file, but no 
   expect(selectTestsForChangedFiles(root, ['renderer/state/view.svelte.ts'])).toEqual(['renderer/state/view.test.ts']);
 });
 
-test('a source file that no test imports selects the tests in its folder', () => {
+test("selects the tests in a changed file's folder if no test imports the file", () => {
   expect(selectTestsForChangedFiles(root, ['main/log/index.ts', 'main/log/cleaner.ts'])).toEqual([
     'main/log/cleaner.test.ts',
     'main/log/segment.test.ts',

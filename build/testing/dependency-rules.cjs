@@ -153,7 +153,8 @@ module.exports = {
           '^main/wire/records/compression/',
           // native-library.ts is exempt because it only uses `require` to lazily load pure functions (checksums, LZ4).
           '^main/wire/records/native-library\\.ts$',
-          // topic-regex.ts is exempt because it only loads the regular expression engine lazily, on first use.
+          // topic-regex.ts may import node:module, because it needs `require` to load the regular expression engine on
+          // first use.
           '^main/wire/protocol/topic-regex\\.ts$',
           // legacy.ts is exempt because it only uses node:zlib to compute a checksum.
           '^main/wire/records/legacy\\.ts$',

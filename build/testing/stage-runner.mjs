@@ -101,9 +101,9 @@ export function runPlaywright(title, reportName, args) {
 }
 
 /**
- * Runs the stages, prints the summary and exits. `steps` gives the order. Steps run one after another, and each step
- * holds lists of stage names that run in parallel. For example, the step `[['a', 'b'], ['c']]` runs a and then b, in
- * parallel with c.
+ * Runs the stages, prints the summary and exits. The steps run one after another. Each step holds several lists of
+ * stage names: the lists run in parallel, and the stages within a list run in order. For example, the step `[['a',
+ * 'b'], ['c']]` runs a and then b, in parallel with c.
  * @param {Record<string, () => Promise<unknown>>} stages
  * @param {string[][][]} steps
  */

@@ -9,9 +9,9 @@ const isExtended = process.argv.includes('--extended');
 if (!isExtended) process.env['HIGHWATER_QUICK_TESTS'] = '1';
 const requested = process.argv.slice(2).filter((argument) => argument !== '--extended');
 /**
- * The Playwright projects of the `pages` stage, in two groups that can also be run separately:
- * - `page`: the browser tests that use sample data
- * - `browser`: the tests that use real clusters, including the Electron tests
+ * The two groups of Playwright UI tests. `npm test -- pages` runs both, and each can be run alone by its name:
+ * - `page`: tests that use sample data
+ * - `browser`: tests that use real clusters, including the Electron tests
  */
 const pageProjects = { page: ['--project=page'], browser: ['--project=browser', '--project=electron*'] };
 const isRequested = (name) =>

@@ -18,7 +18,7 @@ const shared = { connectTimeoutMs: 1000, reconnectBackoffMs: 20, reconnectBackof
 
 export class BrokerConnections {
   readonly fetches: NodeConnections;
-  /** Connections for looking up the log end offsets of partitions and the end offsets of leader epochs. */
+  /** Connections for ListOffsets requests to partition leaders. */
   readonly offsets: NodeConnections;
   /**
    * Connections for WriteTxnMarkers. That request waits until its markers are replicated, so it must not share a

@@ -121,8 +121,8 @@ export type TopicReport = {
      */
     readonly move?: { readonly adding: readonly number[]; readonly removing: readonly number[] };
     /**
-     * The brokers whose replica is offline, because either the broker or the replica's log directory is down. Absent if
-     * there are none.
+     * The brokers whose replica is in an offline log directory, or absent if there are none. A broker is not listed
+     * merely because it is down.
      */
     readonly offlineReplicas?: readonly number[];
   }[];
@@ -165,7 +165,8 @@ export type BrokerCounters = {
   readonly cpuMs: number;
   readonly residentBytes: number;
   /**
-   * The longest event-loop iteration in roughly the last 30 seconds. The broker serves no requests during that time.
+   * The longest event-loop iteration in the last 30 to 60 seconds. The broker serves no other requests during an
+   * iteration.
    */
   readonly longestTurnMs: number;
 };
@@ -199,7 +200,7 @@ export type ConnectionReport = {
 /** A captured frame, without its length prefix. Record data and the tail of a long frame are omitted. */
 export type CapturedBytes = {
   readonly size: number;
-  /** The captured bytes in base64, concatenated without placeholders for the gaps. */
+  /** The frame in base64, without the byte ranges that are listed in `gaps`. */
   readonly bytes: string;
   /** The omitted ranges, as `[from, length, from, length, …]`. */
   readonly gaps: readonly number[];

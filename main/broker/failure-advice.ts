@@ -9,7 +9,9 @@ const adviceByDiskError: Readonly<Partial<Record<DiskErrorCode, string>>> = {
   io: 'check that disk',
 };
 
-/** Returns null unless the error, or one of its causes, is a disk error with a known fix. */
+/**
+ * Returns a suggested fix if the error, or one of its causes, is a known kind of disk error. Returns null otherwise.
+ */
 export function adviceForFailure(error: unknown): string | null {
   if (error instanceof DiskError) return adviceByDiskError[error.code] ?? null;
   return error instanceof Error && error.cause !== undefined ? adviceForFailure(error.cause) : null;

@@ -65,8 +65,7 @@ export function startMaintenance(
       armMaintenance(Math.min(Math.max(nextMs - nowMs, maintenancePauseMsMin), maintenancePauseMsMax));
     });
   };
-  // Schedule the first maintenance run. It starts after the maximum pause, or sooner if `log.cleaner.backoff.ms` is
-  // shorter.
+  // Schedule the first maintenance run after `maintenancePauseMsMax` or `log.cleaner.backoff.ms`, whichever is shorter.
   armMaintenance(Math.min(maintenancePauseMsMax, settings.number('log.cleaner.backoff.ms')));
   return {
     checkRetention: (topic) => guarded(() => logs.checkRetention(topic, clock.wallMs())),

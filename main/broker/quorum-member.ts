@@ -126,8 +126,9 @@ export class QuorumMember {
   }
 
   /**
-   * Starts reading the metadata log. Call it once the controller's network listener is open. It registers the metadata
-   * loader first, because Raft delivers each batch to its subscribers in registration order.
+   * Starts reading the metadata log. Call this once the controller's network listener is open. Raft delivers each batch
+   * in registration order, so the metadata loader is registered first: later subscribers read the image that the loader
+   * builds.
    */
   start(): void {
     const { loader, log } = this.#options;

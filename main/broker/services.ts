@@ -390,7 +390,7 @@ export class BrokerServices {
   }
 }
 
-/** Returns the topics whose configs a delta changed, or all topics if a broker config changed. */
+/** Returns the names of the topics with a config change in `delta`, or of all topics if a broker config changed. */
 function changedTopicConfigs(delta: MetadataDelta, image: MetadataImage): Iterable<string> {
   const changes = [...delta.changedConfigs.values()];
   if (changes.some((each) => each.type === ConfigResourceType.BROKER)) return image.topics.byName.keys();

@@ -52,7 +52,7 @@ export class ShareServices {
       host: replicas,
       deleteRecords: (topic, partition, beforeOffset) => {
         const hosted = replicas.findByName(topic, toPartitionId(partition));
-        // Ignore a failed deletion, because the share coordinator's next deletion from this partition covers the same
+        // The result of `deleteRecords` is ignored. If it fails, a later call with a higher offset deletes the same
         // records.
         if (typeof hosted !== 'number')
           replicas.deleteRecords(hosted, toOffset(beforeOffset), deleteTimeoutMs, () => {});

@@ -115,7 +115,7 @@ describe('errors', () => {
     ['during rebalances', '/config'],
     ['forwarding switched off', ''],
     ['leader killed: a write', ''],
-  ])('a write request is retried after a transient error (recording "%s" %s)', async (note, path) => {
+  ])('a write request is retried after a transient error: %s %s', async (note, path) => {
     worker.override(restartRoute, findRecordedExchange(note, path), 1);
     expect(await open()['connect.restart']({ name: 'db', scope: 'failed' })).toEqual({ restarting: 1 });
     expect(worker.changes).toHaveLength(2);
@@ -173,7 +173,7 @@ describe('errors', () => {
     await expect(validation).rejects.toThrow(new URL(other.url).host);
   });
 
-  test('read-only settings allow reads and validation, and reject changes', async () => {
+  test('in read-only mode, reads and validation are allowed and changes are rejected', async () => {
     const handlers = open(accessTo({ readOnly: true }));
     await handlers['connect.validate']({ config: source, existing: null });
     await expect(handlers['connect.resume']({ name: 'snk' })).rejects.toMatchObject({ code: 'READ_ONLY' });
@@ -235,7 +235,7 @@ describe('passwords', () => {
     expect(maskingNote).toContain('demo.DemoSource');
   });
 
-  test('an update sends only the changed keys, and never a mask', async () => {
+  test('an update sends only the changed keys, and rejects password placeholders such as [hidden]', async () => {
     const update = (changes: Record<string, string | null>) => open()['connect.update']({ name: 'db', changes });
     await update({ topic: 'orders', fail: null });
     for (const mask of ['[hidden]', 'x[hidden]', '********']) {

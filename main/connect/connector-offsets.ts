@@ -30,8 +30,9 @@ export const maskOffsetSecrets = (offsets: readonly ConnectorOffset[]): readonly
   offsets.map(({ partition, offset }) => ({ partition: maskEmbeddedSecrets(partition), offset }));
 
 /**
- * Builds the request body for altering offsets. A source partition that contains a mask is replaced with the matching
- * unmasked partition from `current`. Throws ClusterError if a mask remains or an offset is not a JSON object.
+ * Builds the request body for altering offsets. A source partition whose password is shown as `[hidden]` is replaced
+ * with the matching real partition from `current`. Throws ClusterError if there is no unique match, or if an offset is
+ * neither null nor a JSON object.
  */
 export function serializeConnectorOffsets(
   offsets: readonly ConnectorOffset[],

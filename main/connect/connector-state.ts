@@ -70,8 +70,8 @@ export function buildConnectorView(
 }
 
 /**
- * Whether a status from this worker may be out of date, because the worker is not known to be responsive. If the worker
- * is not among the configured addresses, the status is stale only if no configured worker is responsive.
+ * Whether a status from this worker may be out of date. A status is trusted if the worker is responsive. If the
+ * worker's address is not configured, any responsive worker is enough.
  */
 function isStale(workerId: string | null, workers: readonly ConnectWorkerView[]): boolean {
   const own = workers.find(({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId));

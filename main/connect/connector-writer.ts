@@ -22,10 +22,9 @@ import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts
 
 const stopPollIntervalMs = 250;
 /**
- * The codes of connection and login errors. Their messages never quote a config, so they are not redacted.
- *
- * Redacting them would do harm. Without a connection, the plugin's definitions cannot be read, so all plugin-specific
- * values count as secrets. A value such as `1` could then be masked in the worker's address.
+ * The codes of connection and login errors. Their messages never quote a connector's config, so they are not redacted.
+ * Redacting could garble them: without a connection, most config values are treated as secrets, so a value such as `1`
+ * could be masked in the worker's address.
  */
 const connectionErrorCodes = new Set(['CONNECT_UNREACHABLE', 'NOT_CONNECT', 'CONNECT_LOGIN', 'CONNECT_401']);
 
@@ -84,8 +83,9 @@ export class ConnectorWriter {
     try {
       await this.#send({ method: 'PATCH', path, body: JSON.stringify(changes), isChange: true, deadlineMs }, config);
     } catch (error) {
-      // Workers before Kafka 3.8 do not support PATCH, so replace the whole config with PUT. Throw if the stored config
-      // contains masks, which some workers return, because they would overwrite the real passwords.
+      // Workers before Kafka 3.8 do not support PATCH, so replace the whole config with PUT. Some workers return `****`
+      // in place of a password. Throw if the config contains such a value, because writing it back would overwrite the
+      // real password.
       if (!hasClusterErrorCode(error, 'CONNECT_405')) throw error;
       rejectMaskedValues(Object.entries(config));
       await this.#send({ method: 'PUT', path, body: JSON.stringify(config), isChange: true, deadlineMs }, config);
@@ -152,8 +152,9 @@ export class ConnectorWriter {
   }
 
   /**
-   * Throws ClusterError if changing a connector's plugin would unmask a stored password. That happens if the config
-   * keeps a key that only the old plugin defines as a password.
+   * Throws ClusterError if changing a connector's plugin would reveal a stored password. Highwater hides the values of
+   * keys that the plugin defines as PASSWORD, so a leftover key that the new plugin does not define that way could be
+   * shown in clear text.
    */
   async #rejectExposedPasswords(stored: ConnectorConfig, config: ConnectorConfig, deadlineMs: number): Promise<void> {
     const [before, after] = await Promise.all([
@@ -195,8 +196,8 @@ export class ConnectorWriter {
   async #changeOffsets(name: string, method: 'PATCH' | 'DELETE', deadlineMs: number, body?: string) {
     const path = `${connectorPath(name)}/offsets`;
     const request = { method, path, isChange: true, deadlineMs, ...(body === undefined ? {} : { body }) };
-    // Pass the stored config for redaction, because the plugin validates an offset change and its error can quote the
-    // config.
+    // The plugin may reject the offset change with an error that quotes the connector's config. Pass the stored config,
+    // so that its secrets are removed from that error.
     return parseResponse(responseSchemas.message, await this.#send(request, await this.#stored(name, deadlineMs)));
   }
 

@@ -10,7 +10,9 @@ import { PluginDefinitions } from './plugin-definitions.ts';
 export type ConnectEndpoint = keyof ConnectOutputs;
 export type ConnectHandlers = { readonly [Name in ConnectEndpoint]: (input: InputOf<Name>) => Promise<OutputOf<Name>> };
 
-/** Creates the handlers without sending a request. Throws ClusterError if the settings are invalid. */
+/**
+ * Creates the `connect.*` endpoint handlers for one Connect cluster. Throws ClusterError if the settings are invalid.
+ */
 export function createConnectClientHandlers(options: ConnectOptions): ConnectHandlers {
   const client = new ConnectClient(options);
   const definitions = new PluginDefinitions(client);

@@ -41,10 +41,12 @@ export class PluginDefinitions {
     const plugins = Object.entries(config).flatMap(([key, className]) => {
       if (key === 'connector.class') return [{ prefix: '', className }];
       const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
-      // `transforms.a.target.type` is ambiguous: it may select the plugin of the alias `a.target`, or be a setting of
-      // the alias `a`. Treat a dotted name as an alias only if `transforms` or `predicates` lists it. Treat a name
-      // without dots as an alias even if it is unlisted, because a disabled transformation may still have passwords in
-      // the config.
+      // Decide whether the key selects a plugin. `transforms.a.target.type` may select the plugin of the alias
+      // `a.target`, or be a setting of the alias `a`, so a dotted alias counts only if it is listed in `transforms` or
+      // `predicates`.
+      //
+      // An alias without dots always counts. Even if it is no longer listed, its passwords may still be in the config
+      // and must be masked.
       const [list = '', ...alias] = transform?.split('.') ?? [];
       const isListed = config[list]?.split(',').some((each) => each.trim() === alias.join('.')) === true;
       const prefix = isListed || alias.length === 1 ? transform : converter;

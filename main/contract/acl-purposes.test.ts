@@ -40,7 +40,7 @@ test("applies the prefix option to a consumer's topic, but not to its group", ()
   ]);
 });
 
-test('treats the name * as a literal wildcard, never as a prefix', () => {
+test('always uses the pattern type literal for the wildcard name *, even if a prefix is requested', () => {
   expect(lines({ purpose: 'own', topic: '*', isPrefix: true })).toEqual([
     'User:alice from *: All on topic * (literal)',
   ]);

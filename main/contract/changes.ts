@@ -7,7 +7,10 @@
 
 import type { ClusterEndpoint } from './contract.ts';
 
-/** `loss` means that the request can cost data, offsets, access or availability. */
+/**
+ * What a request does to the cluster. `none` is read-only, `change` modifies the cluster, and `loss` may also lose data
+ * or offsets, revoke access or reduce availability.
+ */
 export type EndpointEffect = 'none' | 'change' | 'loss';
 
 /**
@@ -114,7 +117,7 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'producers.presets': 'none',
   'producers.measurements': 'none',
   // The remaining endpoints exist only on local clusters. Users break local clusters on purpose, so none of these
-  // endpoints counts as a `loss`.
+  // endpoints is classified as destructive (`loss`).
   'broker.logTail': 'none',
   'drill.list': 'none',
   'drill.check': 'none',
@@ -175,8 +178,9 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
 };
 
 /**
- * Returns the effect of a request, or null for an unknown endpoint. Two inputs override the table. A request with
- * `validateOnly: true` has the effect `none`. Any other request with `unclean: true` has the effect `loss`.
+ * Returns whether a request is read-only (`none`), modifies the cluster (`change`) or is potentially destructive
+ * (`loss`), or null for an unknown endpoint. A request with `validateOnly: true` is always `none`. Otherwise, one with
+ * `unclean: true` is always `loss`.
  */
 export function endpointEffect(endpoint: string, input: unknown): EndpointEffect | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };

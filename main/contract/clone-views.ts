@@ -32,7 +32,7 @@ export type CloneTopic = {
 
 export type CloneGroup = {
   readonly groupId: string;
-  /** The group's committed offsets in the source, for the partitions that the clone has. */
+  /** The group's committed offsets in the cluster that is being cloned, limited to the partitions that are copied. */
   readonly offsets: readonly { readonly topic: string; readonly partition: number; readonly offset: number }[];
 };
 

@@ -150,7 +150,7 @@ export type ClusterShapeGroupOffset = { readonly topic: string; readonly partiti
  * others are present.
  */
 export type ClusterDataKind =
-  /** Used when entire topics may be missing from the topic list. */
+  /** The list of topics. If this kind of data is reported as missing, the list may be incomplete. */
   | 'topics'
   | 'topic-settings'
   | 'broker-settings'
@@ -160,7 +160,7 @@ export type ClusterDataKind =
   | 'moves'
   | 'log-dirs'
   | 'offsets'
-  /** Used when entire groups may be missing from the group list. */
+  /** The list of groups. If this kind of data is reported as missing, the list may be incomplete. */
   | 'groups'
   | 'group-members'
   | 'group-offsets';

@@ -79,7 +79,9 @@ export type ConnectorView = {
   /** Null until Connect reports a status. */
   readonly instance: ConnectorOrTaskView | null;
   readonly tasks: readonly ConnectorOrTaskView[];
-  /** The topics in the first of the connector's `topics`, `topic` and `kafka.topic` settings that is present. */
+  /**
+   * The topics named by the connector's `topics` setting. If that is not set, `topic` and then `kafka.topic` are used.
+   */
   readonly topics: readonly string[];
   /** The consumer group of a sink. */
   readonly groupId: string | null;

@@ -1,8 +1,8 @@
 // Settings of a connection to an external cluster, and the results of testing it step by step (DNS, TCP, TLS and so
 // on).
 //
-// Passwords and keys belong in `ConnectionSecrets`, not in the settings. Secrets are sent from the page to the engine
-// and are not part of any view, so settings can be displayed and exported without exposing them.
+// Passwords and keys belong in `ConnectionSecrets`, not in the settings, so that the settings can be displayed and
+// exported without exposing them.
 
 import type { RegistrySettings } from './registry-settings.ts';
 
@@ -99,8 +99,9 @@ export function canReuseSavedSecrets(before: SecretDestination, now: SecretDesti
 }
 
 /**
- * Identifies the recipient of the secret, so that two settings can be compared. For OAUTHBEARER, it is the URL of the
- * token endpoint. An AWS secret key is never sent.
+ * Returns a string that identifies who receives the secret, so that two settings can be compared. For OAUTHBEARER, it
+ * is the URL of the token endpoint. For AWS it is `nowhere`, because the secret key only signs requests and is never
+ * sent.
  */
 function secretRecipient({ mechanism, token }: SecretDestination): string {
   if (mechanism === 'AWS_MSK_IAM') return 'nowhere';

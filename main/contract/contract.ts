@@ -155,7 +155,10 @@ export type ErrorResponse = { readonly code: string; readonly message: string; r
 export const clientMessageBytesMax = 160 * 1024 * 1024;
 
 const workspace = v.optional(v.string());
-/** Messages from a client to the host. `workspace` defaults to the one that the app was started with. */
+/**
+ * The messages that the UI, the command line or the MCP server sends to Highwater's engine. `workspace` selects the
+ * cluster, and defaults to the one that the app was started with.
+ */
 export const clientMessageSchema = v.union([
   v.object({ type: v.literal('request'), id: v.number(), endpoint: v.string(), input: v.unknown(), workspace }),
   v.object({ type: v.picklist(['subscribe', 'unsubscribe']), channel: v.picklist(pushChannelNames), workspace }),

@@ -1,4 +1,4 @@
-// Selects the decoded text that an export writes next to a record's bytes. Pure.
+// Selects the decoded text that an export writes next to a record's bytes.
 
 import type { DecodedView, MessageView } from './endpoints/messages.ts';
 

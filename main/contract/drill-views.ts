@@ -12,7 +12,8 @@ export type DrillSummary = {
   readonly title: string;
   readonly teaches: string;
   /**
-   * A description of the drill that does not give away the answers to its questions. Null if the drill file has none.
+   * A description of the failure scenario that does not reveal the answers to the quiz in `questions`. Null if the
+   * drill file has none.
    */
   readonly situation: string | null;
   readonly story: string;
@@ -160,21 +161,25 @@ export type ElectionRecord = {
   readonly leader: number;
   readonly previousLeader: number | null;
   readonly isUnclean: boolean;
-  /** Time of the fault that caused the election, or null if no fault did. */
+  /**
+   * Time of the last fault or repair before the election, which is assumed to have caused it. Null if there was none.
+   */
   readonly faultAtMs: number | null;
   /** When the controller chose the partition's leader. For a quorum election, when the candidate won. */
   readonly decidedAtMs: number;
-  /** Time from the fault until it was detected: the broker was fenced, or a voter requested pre-votes. */
+  /**
+   * Time from the fault until it was detected, for example when the broker was fenced or a voter requested pre-votes.
+   */
   readonly detectionMs: number | null;
   /** The duration of a quorum election's vote. Null for a partition leader election. */
   readonly voteMs: number | null;
-  /** Time from the decision until the new leader applied it. */
+  /** Time from the election (`decidedAtMs`) until the new leader took over. */
   readonly metadataMs: number | null;
   /** Time from the new leader taking over until it first acknowledged or rejected a write. */
   readonly discoveryMs: number | null;
   /**
    * Time from the first write that was rejected for too few in-sync replicas until the first acknowledgement. Null
-   * unless both occurred. Absent in runs saved by earlier Highwater versions.
+   * unless both occurred. Absent for a quorum election, and in runs saved by earlier Highwater versions.
    */
   readonly refusedMs?: number | null;
   /**
@@ -238,7 +243,8 @@ export type LostRecord = {
  * A record's final state:
  * - `once`: it is in the log exactly once
  * - `twice`: it is in the log two or more times
- * - `lost`: it is not in the log, and its write was either acknowledged or definitely rejected
+ * - `lost`: it is not in the log, and the outcome of the write is known. Rejected writes count here too, so only
+ *   `lostAcknowledged` measures real data loss.
  * - `unknown`: it is not in the log, and the producer never learned the outcome of the write
  */
 export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
@@ -246,8 +252,8 @@ export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
 export type LedgerRecord = {
   readonly bucket: LedgerOutcome;
   /**
-   * The record's sequence number in the drill's producer. For a read-process-write program, it is the offset of the
-   * input record.
+   * Identifies the record: the sequence number that the test producer gave it or, for a client that copies one topic to
+   * another, the offset of the input record.
    */
   readonly number: number;
   readonly partition: string;
@@ -323,7 +329,7 @@ export type DrillVerdict = {
   /** Why the run could not finish, or null if it finished. */
   readonly failure: string | null;
   readonly expectations: readonly ExpectationResult[];
-  /** All measured values, by the names used in expectations. */
+  /** All measured values, by name. The pass/fail checks in the drill file refer to these names. */
   readonly measures: Readonly<Record<string, number | null>>;
   readonly producers: readonly ProducerVerdict[];
   readonly groups: readonly GroupVerdict[];
@@ -399,8 +405,8 @@ export type DrillProgress = {
   /** True if the drill runs on a dedicated temporary cluster instead of the cluster that the page shows. */
   readonly isOnOwnCluster?: boolean;
   /**
-   * The view of the drill's dedicated cluster, limited to the drill's topics. Absent if the drill has no dedicated
-   * cluster, and during an incident.
+   * The state of the temporary cluster on which the scenario runs, limited to the scenario's topics. Absent if there is
+   * no such cluster, or if the user has to diagnose a hidden fault, which this state would reveal.
    */
   readonly ownCluster?: ClusterView;
   readonly isOver: boolean;

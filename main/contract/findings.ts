@@ -24,9 +24,9 @@ export const healthCheckNames = {
 export type HealthCheckId = keyof typeof healthCheckNames;
 
 /**
- * The severity levels, highest first:
- * - `critical`: harm is being done now, or one failure would take data offline or stop a whole cluster function.
- * - `warning`: one failure would stop writes, or harm is approaching.
+ * The severities of a health finding, highest first:
+ * - `critical`: the problem exists now, or one failure would take data offline or stop a cluster-wide service.
+ * - `warning`: one failure would stop writes, or a problem is developing.
  * - `info`: the risk depends on conditions that a Kafka client cannot see.
  */
 export const findingLevels = ['critical', 'warning', 'info'] as const;
@@ -68,8 +68,8 @@ export type HealthFindingFix = {
   /** Shell commands that apply the fix, in order. They read the cluster's address from `$BOOTSTRAP`. */
   readonly commands: readonly string[];
   /**
-   * The same fix as `commands`, as a list of actions that a program applies in order. A reassignment must finish before
-   * the next action starts. Empty if the fix needs a decision or a change outside the cluster.
+   * The fix as a list of actions that a program applies in order. A reassignment must finish before the next action
+   * starts. Empty if the fix cannot be applied automatically.
    */
   readonly actions: readonly HealthFindingFixAction[];
 };
@@ -104,7 +104,7 @@ export type UncheckedData = {
   readonly reason: string;
   /** The topics, groups or brokers concerned. Empty if the whole cluster is concerned. */
   readonly subjects: readonly string[];
-  /** The highest severity that a finding could have had if the data had been available. */
+  /** The highest severity of any finding that the incomplete checks may have missed. */
   readonly level: FindingLevel;
 };
 

@@ -62,7 +62,10 @@ export type AppApi = {
   ): () => void;
 };
 
-/** Wraps one cluster as an AppApi. Requests to app endpoints, or to a named workspace, are rejected. */
+/**
+ * Adapts one cluster to the `AppApi` interface that a session needs. Only that cluster's endpoints work: a request that
+ * manages workspaces or preferences, or that names a workspace, is rejected.
+ */
 export function singleClusterAppApi(api: EngineApi): AppApi {
   const refuse = (): never => {
     throw Object.assign(new Error('this connection is limited to one cluster and cannot access the app'), {
@@ -97,7 +100,7 @@ const tooManyRequests: ErrorResponse = {
 /** Maximum number of subscriptions per session. A page needs few, because it follows one cluster. */
 const subscriptionsMax = 64;
 
-/** Opens a session that delivers responses and pushes through `send`. */
+/** Opens a session for one client. The session calls `send` for each response and each push message. */
 export function openSession(app: AppApi, send: (message: HostMessage) => void): HostSession {
   const subscriptions = new Map<string, () => void>();
   let inFlight = 0;

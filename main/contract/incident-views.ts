@@ -2,15 +2,18 @@
 // the same causes and repairs, so the choices do not give away the actual cause. Pure.
 
 /**
- * The kind of component that a cause or repair applies to. `client` means a producer or consumer that the incident
- * drill runs.
+ * The kind of component that the user can diagnose as faulty, or repair, in a simulated incident. `client` is a
+ * producer or consumer.
  */
 export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 
 type Choice = {
   /** The label in a list of choices. */
   readonly say: string;
-  /** The label once a target has been chosen. The target's name replaces `{target}`. */
+  /**
+   * A template that describes this choice for a specific broker, topic or client, such as "The disk of {target} is
+   * slow".
+   */
   readonly sentence: string;
   readonly at: IncidentTargetKind;
 };
@@ -159,14 +162,17 @@ export type IncidentReport = {
   readonly why: string;
   readonly cure: string;
   readonly brokeAtMs: number | null;
-  /** When the clients first measured an effect of the fault. `wellAtMs` is when they finally recovered. */
+  /** When the fault first affected the clients, or null if it never did. */
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly IncidentSymptom[];
-  /** The user's diagnoses and repairs. Null if the incident ran unattended, with the drill file's scripted fix. */
+  /** The user's diagnoses and repairs, or null if a script handled the incident instead of a user. */
   readonly onCall:
     | (Omit<OnCallView, 'level' | 'places' | 'isClosed'> & {
-        /** When the user gave the final diagnosis. Null if there was none or it was wrong. */
+        /**
+         * When the user settled on the correct diagnosis, with no wrong one after it. Null if there was no diagnosis or
+         * the last one was wrong.
+         */
         readonly diagnosedAtMs: number | null;
       })
     | null;

@@ -1,4 +1,4 @@
-// Types for the key-skew lab, which shows how unevenly used keys overload partitions and consumers.
+// Types for the key-skew lab, an experiment that shows how hot keys overload some partitions and consumers.
 
 export type KeyTrafficShare = { readonly key: string; readonly share: number };
 
@@ -35,7 +35,8 @@ export type KeyLabSetup = {
   /** A member's processing time per record. */
   readonly workMs: number;
   /**
-   * The initial partition count, consumer count and key strategy. This partition count decides which keys count as hot.
+   * The initial partition count, consumer count and key strategy. A key counts as hot if its traffic exceeds half the
+   * average per partition at this partition count.
    */
   readonly layout: KeyLabLayout;
   /** If absent, the controller places the replicas and the brokers have no bandwidth limit. */
@@ -88,14 +89,14 @@ export type KeyLabSample = {
   readonly sentByBroker: Readonly<Record<string, number>>;
 };
 
-/** A layout change applied during the run. */
+/** A change to the partition count, consumer count or key strategy, made while the key-skew lab runs. */
 export type KeyLabChange = {
   readonly atMs: number;
   readonly layout: KeyLabLayout;
   readonly lag: number;
   /**
-   * The time from this change until the lag fell to one second's worth of records. Null if the lag was already that
-   * low, or did not fall that far under this layout.
+   * The time from `atMs` until the consumer lag fell to one second's worth of records. Null if the lag was already that
+   * low, or has not fallen that far with these settings.
    */
   readonly drainedMs: number | null;
 };

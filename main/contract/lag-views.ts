@@ -11,8 +11,8 @@ export type PartitionLagTimes = {
   /** The age of `oldestUnread`. It is 0 if no record is unread, and null if it is unknown. */
   readonly timeBehindMs: number | null;
   /**
-   * The time until `oldestUnread` exceeds `retention.ms`, or 0 if it already has. `never` means that there is no time
-   * limit or no unread record. Null means unknown.
+   * The time until the oldest unread record is older than `retention.ms`, or 0 if it already is. `never` means that
+   * there is no time limit or no unread record. Null means unknown.
    */
   readonly expiresInMs: number | 'never' | null;
   /** True if the topic also has `retention.bytes`, which may delete the unread records before `expiresInMs`. */
@@ -49,7 +49,10 @@ export type LagHistoryView = {
   readonly problem: string | null;
 };
 
-/** Pushed when a watched group stalls or stops. */
+/**
+ * An alert about a consumer group that the user watches: its members make no progress (`stalled`), or it is no longer
+ * consuming at all (`stopped`).
+ */
 export type GroupAlert = {
   readonly groupId: string;
   readonly status: Extract<GroupStatus, 'stalled' | 'stopped'>;

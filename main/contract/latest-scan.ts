@@ -31,8 +31,8 @@ export class LatestPerKeyScan {
   }
 
   /**
-   * The latest values of the fully scanned partitions, sorted by partition and offset. Unfinished partitions are left
-   * out, because their values may still be superseded.
+   * The latest record of each key, sorted by partition and offset. Partitions that are not fully scanned are left out,
+   * because a newer record may still be found.
    */
   get messages(): MessageView[] {
     return [...this.#values.values()]

@@ -1,4 +1,4 @@
-// The page's content security policy. It is embedded in built pages, and also sent as a response header. Pure.
+// The content security policy of the UI. It is embedded in the built HTML, and also sent as a response header.
 
 /**
  * Builds the page's content security policy. `connect` lists the origins that the page may connect to in addition to

@@ -1,12 +1,11 @@
-// The result types of a probe, which injects faults into a user's program and checks what happens to its records. A
-// probe consists of trials, called "moments" in these types. Each trial injects one kind of fault before or after one
-// kind of request.
+// The result types of `highwater probe`, which tests whether a user's Kafka program loses or duplicates records under
+// faults. Each trial (a `ProbeMoment`) injects one kind of fault before or after one kind of request.
 
 /** The guarantees that a program can be tested against: no lost records, no duplicates, or both. */
 export const deliveryGuarantees = ['exactly-once', 'at-least-once', 'at-most-once'] as const;
 export type DeliveryGuarantee = (typeof deliveryGuarantees)[number];
 
-/** The faults that a probe can inject at one of the program's requests. */
+/** The faults that `highwater probe` can inject while it tests a user's Kafka program. */
 export const probeFaultKinds = [
   'kill',
   'drop',
@@ -64,16 +63,22 @@ export type RecordOutcome = {
 /** The history of one lost record. Times are counted from the moment at which the record was sent. */
 export type LostRecordHistory = {
   readonly id: string;
-  /** The input topic. It is empty if the record was passed to the program by the probe's `send` command. */
+  /**
+   * The name of the input topic, or an empty string if a user-supplied `send` command delivered the record to the
+   * program under test.
+   */
   readonly topic: string;
   readonly partition: number;
   readonly offset: number | null;
   /**
-   * The number of outputs that the program produced for this record. A record also counts as lost if only some of its
-   * outputs are missing.
+   * The number of outputs that the program under test produced for this lost record. It can be above 0, because a
+   * record with only some of its outputs counts as lost.
    */
   readonly copies: number;
-  /** When the program committed an offset beyond this record, or null if no such commit was observed. */
+  /**
+   * The time from sending this record until the program under test committed an offset beyond it, or null if no such
+   * commit was observed.
+   */
   readonly committedAfterMs: number | null;
   readonly disturbedAfterMs: number;
 };
@@ -81,19 +86,16 @@ export type LostRecordHistory = {
 export type ProbeMomentResult = {
   readonly moment: ProbeMoment;
   /**
-   * The result of the trial:
+   * The result of injecting one fault into the program under test:
    * - sound: the delivery guarantee held
    * - broken: the guarantee was violated, or the program stalled repeatedly
-   * - not reached: the program never sent the request
+   * - not reached: the request that triggers the fault was never sent
    * - undecided: there is no evidence either way, and `note` gives the reason
    */
   readonly outcome: 'sound' | 'broken' | 'not reached' | 'undecided';
-  /** Why the trial is undecided, or an observation that does not violate the guarantee. */
+  /** A remark on the result. If `outcome` is `undecided`, it gives the reason. */
   readonly note?: string;
-  /**
-   * The number of attempts in this trial, and how many of them violated the guarantee or stalled repeatedly. Absent in
-   * older reports.
-   */
+  /** The number of times that the fault was tried. Absent in older reports. */
   readonly attempts?: number;
   readonly failedAttempts?: number;
   readonly elapsedMs: number;
@@ -103,7 +105,7 @@ export type ProbeMomentResult = {
   readonly twice: number;
   readonly outOfOrder: number;
   readonly slowestMs: number | null;
-  /** True if the program stopped processing records in at least two attempts. */
+  /** True if the program under test stalled at least twice while this fault was being tried. */
   readonly stoodStill: boolean;
   /** Number of times that the program exited on its own. */
   readonly ended: number;
@@ -111,20 +113,22 @@ export type ProbeMomentResult = {
   readonly lastWords: string | null;
   /** Up to 20 records that were lost or processed twice. */
   readonly examples: readonly RecordOutcome[];
-  /** The history of one lost record. Absent if no record was lost, and in older reports. */
+  /**
+   * The history of one lost record, chosen as an example. Absent if no record was lost. Older reports never have it.
+   */
   readonly story?: LostRecordHistory;
   /** The `cause` of the ProbeFinding that explains this result, or null if there is none. */
   readonly cause: string | null;
 };
 
-/** An explanation of why the program fails the probe, and how to fix it. */
+/** Explains why the user's program failed a fault-injection test, and how to fix it. */
 export type ProbeFinding = {
   readonly cause: string;
   readonly title: string;
   readonly why: string;
   readonly advice: string;
   /**
-   * The trials that demonstrate this finding, as indexes into `ProbeReport.moments`. The clearest example comes first.
+   * Indexes into `ProbeReport.moments` of the results that demonstrate this finding. The clearest example comes first.
    */
   readonly moments: readonly number[];
 };
@@ -148,8 +152,7 @@ export type ProbeReport = {
   /** Why a probe that ran without an error could not reach a verdict. */
   readonly undecided?: string;
   /**
-   * The text of `--only`, which limited the probe to the trials with matching names. Absent if all trials were
-   * selected.
+   * The value of the `--only` option, which selects by name the faults to inject. Absent if the option was not given.
    */
   readonly only?: string;
   /** Why the probe could not start or finish, or null if it finished. */
@@ -163,7 +166,9 @@ export type ProbeReport = {
   readonly findings: readonly ProbeFinding[];
 };
 
-/** The live state of a probe, including all results so far. */
+/**
+ * The live state of a `highwater probe` run, which injects faults into a user's program. Includes all results so far.
+ */
 export type ProbeView = {
   readonly probeId: string;
   readonly command: readonly string[];

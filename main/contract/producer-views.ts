@@ -28,7 +28,10 @@ export type PresetBenchmarkRound = {
   readonly latencyP99Ms: number | null;
 };
 
-/** The measurements of one preset on this cluster. Counts are exact, not sampled. */
+/**
+ * The benchmark results of one producer preset (a named set of producer configs) on this cluster. Counts are exact, not
+ * sampled.
+ */
 export type PresetBenchmarkResult = {
   readonly preset: string;
   readonly recordBytes: number;
@@ -75,7 +78,7 @@ export type PresetBenchmarkView = {
   readonly isRunning: boolean;
   readonly current: { readonly preset: string; readonly phase: PresetBenchmarkPhase; readonly round: number } | null;
   readonly rounds: number;
-  /** Presets that have yet to run in this round. */
+  /** The names of the producer presets that are still to be measured in the benchmark's current round. */
   readonly waiting: readonly string[];
   /** The latest result for each preset. */
   readonly results: readonly PresetBenchmarkResult[];

@@ -1,4 +1,4 @@
-// A project file (highwater.yaml) as the page uploads it, and the limits that the engine and the page share. Pure.
+// Schemas and size limits for uploading a project file (highwater.yaml), shared by the UI and the backend.
 
 import * as v from 'valibot';
 
@@ -28,11 +28,14 @@ export type ProjectSummary = {
   readonly brokers: number;
   readonly topics: number;
   readonly users: number;
-  /** The paths of the schema and seed files that the project file names. */
+  /** The paths of the schema files and seed data files that the project file refers to. */
   readonly files: readonly string[];
 };
 
-/** Distinguishes a project file from a drill file by its top-level keys, or else by its name. */
+/**
+ * Whether a YAML file is a project file (highwater.yaml) rather than a drill, which scripts a failure scenario. The
+ * top-level keys decide first, then the file name.
+ */
 export function isProjectFile(fileName: string, text: string): boolean {
   if (/^(?:steps|title|teaches|story|producers)\s*:/m.test(text)) return false;
   return /^(?:cluster|topics|users|acls)\s*:/m.test(text) || /^highwater\b/i.test(fileName);

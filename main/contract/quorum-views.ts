@@ -1,4 +1,4 @@
-// Details for the Quorum screen that are not part of the pushed cluster view.
+// Quorum details that the Quorum screen requests on demand, because `ClusterView` does not include them.
 
 export type QuorumReplica = {
   readonly id: number;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { addReadWarnings, noReadWarnings, formatReadWarnings } from './read-obstacles.ts';
 
-test('describes the first few gaps of each cause, the size of the remaining gaps, and the longest throttle', () => {
+test('formats warnings about deleted and truncated offsets and about throttling, listing only the first few offset ranges', () => {
   const deleted = [0, 1, 2, 3, 4].map(
     (partition) => ({ partition, fromOffset: 10, toOffset: 20, cause: 'deleted' }) as const,
   );

@@ -4,9 +4,12 @@
 import type { MessageOutputs, ReadGap } from './endpoints/messages.ts';
 
 export type ReadWarnings = {
-  /** The first few gaps of each cause, kept as examples. */
+  /**
+   * Examples of offset ranges that could not be read: the first few that were deleted, and the first few that were
+   * truncated.
+   */
   readonly gaps: readonly ReadGap[];
-  /** The total number of missing offsets for each cause, including the gaps that were not kept as examples. */
+  /** The total numbers of offsets that were deleted, and that were truncated, before they could be read. */
   readonly offsets: Readonly<Record<ReadGap['cause'], number>>;
   /** The longest throttle. */
   readonly throttledMs: number;
@@ -17,7 +20,8 @@ export const noReadWarnings: ReadWarnings = { gaps: [], offsets: { deleted: 0, t
 const examplesPerCause = 3;
 
 /**
- * Adds a response's gaps and throttle time to `known`. Returns the same `known` object if the response has nothing new.
+ * Adds the missing offset ranges and the throttle time of a `messages.read` response to `known`. Returns the same
+ * object if there is nothing new.
  */
 export function addReadWarnings(
   known: ReadWarnings,

@@ -4,8 +4,8 @@ export const registryAuthMethods = ['none', 'basic', 'bearer', 'oauth'] as const
 
 export type RegistrySettings = {
   /**
-   * Connections that use the same name share these registry settings, so an edit applies to all of them. If absent, the
-   * settings are not shared.
+   * A name for these registry settings. Connections that use the same registry name share the settings, so an edit
+   * applies to all of them. If absent, the settings are not shared.
    */
   readonly name?: string | undefined;
   /** One URL, or several comma-separated URLs of the same registry. */

@@ -20,7 +20,7 @@ export type RehearsalDifference = {
   readonly field: keyof OutageOutcome;
   /** The name of the partition or group that differs, or `quorum`. */
   readonly subject: string;
-  /** Whether the failure was only predicted or only observed. */
+  /** `predicted` if the failure was predicted but not observed, and `observed` if it was observed but not predicted. */
   readonly only: 'predicted' | 'observed';
 };
 
@@ -29,9 +29,12 @@ export type RehearsalResult = {
   readonly without: readonly string[];
   /** The outcome predicted for the source cluster, limited to the partitions and groups that the rehearsal tests. */
   readonly predicted: OutageOutcome;
-  /** The outcome measured with requests to the clone. Null if the run ended before the measurement. */
+  /** The outcome that was measured on a local copy of the cluster, or null if the test ended before the measurement. */
   readonly observed: OutageOutcome | null;
-  /** The reason that the clone gave for each observed failure, such as NOT_ENOUGH_REPLICAS. */
+  /**
+   * The error behind each failure that was observed during the outage, such as NOT_ENOUGH_REPLICAS, by partition or
+   * group.
+   */
   readonly responses: Readonly<Record<OutageOutcomeListName, Readonly<Record<string, string>>>>;
   /**
    * The cases in which the observed outcome differs from the prediction. An outcome that was predicted as unknown never
@@ -46,10 +49,14 @@ export type RehearsalResult = {
   /** The numbers of partitions and groups that were tested. */
   readonly tested: { readonly partitions: number; readonly groups: number };
   /**
-   * Descriptions of the suggested fixes that were applied to the clone. Empty for a rehearsal of the cluster as it is.
+   * Descriptions of the suggested fixes that were applied to the local copy of the cluster before the outage was
+   * tested. Empty if none were applied.
    */
   readonly appliedFixes: readonly string[];
-  /** The suggested fixes that can be applied to the clone when this outage is rehearsed again. */
+  /**
+   * Descriptions of the suggested fixes that another test of this outage could apply first. Empty if this test already
+   * applied them.
+   */
   readonly availableFixes: readonly string[];
   /** The ways in which the clone differs from the source. */
   readonly notes: readonly CloneNote[];

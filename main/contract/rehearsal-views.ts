@@ -11,8 +11,8 @@ import type { Finding } from './findings.ts';
 export type RehearsalSubject = { readonly findingId: string } | { readonly without: readonly string[] };
 
 /**
- * The progress of a rehearsal. Each push contains the full state, so a page that connects during a rehearsal needs no
- * earlier pushes.
+ * The progress of a test outage on a temporary clone of a cluster. Each push contains the full state, so a page that
+ * connects late needs no earlier pushes.
  */
 export type RehearsalProgress = {
   readonly subject: RehearsalSubject;
@@ -25,18 +25,21 @@ export type RehearsalProgress = {
 };
 
 /**
- * The most recent rehearsal. `original` is the run on an unchanged clone, and `fixed` is the run with the suggested fix
- * applied. Each run's result is in `verdict.rehearsal`.
+ * The most recent test of an outage on a temporary clone of a cluster. `original` ran on the clone as it was, and
+ * `fixed` ran after applying the health check's suggested fix. Each run's result is in `verdict.rehearsal`.
  */
 export type RehearsalView = {
   readonly progress: RehearsalProgress;
   readonly original: DrillRunRecord | null;
   readonly fixed: DrillRunRecord | null;
-  /** Why the most recent attempt produced no run, for example because it was cancelled. */
+  /** Why the most recent outage test ended without a result, for example because it was cancelled. */
   readonly problem: { readonly code: string; readonly message: string; readonly advice: string | null } | null;
 };
 
-/** Returns a sentence that explains why the finding cannot be rehearsed, or null if it can. */
+/**
+ * Explains why a health check finding cannot be demonstrated by stopping brokers on a clone of the cluster. Returns
+ * null if it can.
+ */
 export function whyNotRehearsable({ outage }: Pick<Finding, 'outage'>): string | null {
   return outage === null ? 'This finding cannot be rehearsed, because stopping brokers does not demonstrate it.' : null;
 }

@@ -101,9 +101,12 @@ export type MessageField = BinaryFieldView & { readonly fields: readonly Message
 
 export type MessageTree = {
   readonly fields: readonly MessageField[];
-  /** True if the tree is incomplete, because the rest was not captured or is too long to show. */
+  /**
+   * True if `fields` is incomplete, because the rest of the message was not captured, is malformed or has too many
+   * fields to show.
+   */
   readonly endsEarly: boolean;
-  /** Number of records in all record sets whose batch headers were captured. */
+  /** The number of records in the message. Only batches whose headers are among the captured bytes are counted. */
   readonly recordCount: number;
   readonly frame: CapturedFrame;
 };
@@ -111,13 +114,13 @@ export type MessageTree = {
 export type RequestDetails = {
   readonly correlationId: number;
   /**
-   * The decoded request and response. Each is null if it was not captured, because it may contain secrets or too many
-   * requests arrived at once. `answer` is also null if there was no response.
+   * The decoded request and response. Each is null if its bytes were not captured, as happens under heavy load and for
+   * APIs that can carry secrets. `answer` is also null if there was no response.
    */
   readonly request: MessageTree | null;
   readonly answer: MessageTree | null;
 };
 
 export const clientsListedMax = 500;
-/** Number of requests that the engine retains. Details of older ones are no longer available. */
+/** The maximum number of requests that the request monitor retains. Details of older ones are no longer available. */
 export const requestsKeptMax = 10_000;

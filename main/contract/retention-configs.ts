@@ -34,8 +34,8 @@ export function parseRetentionConfigs(configs: readonly Config[]): RetentionConf
  */
 export function exceededRetentionMs(configs: readonly Config[], timestamp: number, nowMs: number): number | null {
   const { deletes, retentionMs } = parseRetentionConfigs(configs);
-  // The timestamp is irrelevant if the broker replaces it (LogAppendTime), or if it is negative, which means "no
-  // timestamp".
+  // The producer's timestamp does not affect retention if the broker replaces it (LogAppendTime), or if it is negative,
+  // which means "no timestamp".
   const isReplaced = configs.some(({ name, value }) => name === 'message.timestamp.type' && value === 'LogAppendTime');
   if (!deletes || retentionMs < 0 || isReplaced || timestamp < 0) return null;
   return nowMs - timestamp > retentionMs ? retentionMs : null;

@@ -1,5 +1,5 @@
-// Counts the records that could not be decoded, by reason. The engine reports counts per read, and clients sum them
-// across reads.
+// Counts the records that could not be decoded, by reason. Each read response carries its own counts, and these helpers
+// sum them across responses.
 
 export type UndecodedCountByReason = { readonly reason: string; readonly count: number };
 

@@ -121,7 +121,7 @@ export type PartitionView = {
   readonly logStartOffset: number | null;
   readonly highWatermark: number | null;
   readonly logEndOffset: number | null;
-  /** Null if the leader is external and does not respond. */
+  /** Null if the partition is in an external cluster and its leader does not respond. */
   readonly messagesInPerSecond: number | null;
 };
 

@@ -1,5 +1,4 @@
-// The Kafka APIs that an injected `error` fault can make fail. main/broker/error-faults/ builds the error response for
-// each.
+// The Kafka APIs for which an error response can be injected. main/broker/error-faults/ builds the response for each.
 
 /** The APIs whose responses have an error code for each topic, so that a fault can be limited to one topic. */
 export const apisWithTopicErrors = [

@@ -8,7 +8,7 @@ type FaultParameters<F extends Fault> = Omit<F, 'kind' | keyof FaultTarget>;
 type ParameterBase<T> = {
   /** The command-line option, without leading dashes. */
   readonly option: string;
-  /** The key in a drill step. */
+  /** The parameter's name in the YAML of a drill (a scripted failure scenario), such as `by` for a delay. */
   readonly setting: string;
   /** The default value, or undefined if the parameter is required. */
   readonly otherwise?: T;
@@ -16,8 +16,8 @@ type ParameterBase<T> = {
 export type NumericFaultParameter = ParameterBase<number | null> & {
   readonly form: 'number';
   /**
-   * The parameter's unit. Drill files write 'ms' values as durations such as `10s`. 'percent' values are entered in
-   * percent and stored as fractions.
+   * The parameter's unit. In YAML files, 'ms' values are written as durations such as `10s`. 'percent' values are
+   * entered in percent and stored as fractions.
    */
   readonly unit: 'ms' | 'percent' | 'bytes' | 'count' | 'times';
   readonly least: number;
@@ -50,7 +50,10 @@ type StepPhrases = {
 };
 
 type FaultKindRow<F extends Fault> = {
-  /** What the fault applies to. A 'link' fault has a peer and a direction, and a 'message' fault has only a peer. */
+  /**
+   * What the fault applies to. 'link' is the traffic between a broker and a peer, in one or both directions. 'message'
+   * is a single request from a peer, or its response.
+   */
   readonly on: F extends { direction: FaultDirection }
     ? 'link'
     : F extends { peer: FaultPeer }
@@ -68,7 +71,7 @@ type FaultKindRow<F extends Fault> = {
    * cut`.
    */
   state(amounts: FaultParameters<F>): string;
-  /** Describes the fault as a drill step. */
+  /** Describes injecting the fault as an instruction, such as "Fill the disk of broker 2". */
   step(amounts: FaultParameters<F>, words: StepPhrases): string;
 } & (F extends { direction: FaultDirection }
   ? {

@@ -27,7 +27,7 @@ export function describeHoldTarget(fault: MessageHold): string {
   return `next ${messageText(fault, fault.clientId ?? peerText(fault.peer))}`;
 }
 
-/** Describes a held message and its sender. */
+/** Describes the request or response that a `hold` fault is delaying, such as "Fetch from broker 2 to broker 1". */
 export function describeHeldMessage(fault: MessageHold, { from, clientId, subject }: HeldMessage): string {
   const sender = from === 'clients' ? (clientId ?? 'a client') : `broker ${from}`;
   return `${messageText(fault, sender)}${subject === '' ? '' : ` for ${subject}`}`;

@@ -15,7 +15,7 @@ describe('IP addresses', () => {
   });
 
   it.each(['node-1', '1:2:3', '1::2::3', '1.2.3.999', ''])(
-    'does not reformat the invalid address %j, and encodes it as the IPv6 loopback',
+    'leaves the invalid address %j unchanged as text, and falls back to ::1 when converting to bytes',
     (text) => {
       expect(formatAddressLikeJava(text)).toBe(text);
       expect(addressFromBytes(addressToBytes(text))).toBe('0:0:0:0:0:0:0:1');

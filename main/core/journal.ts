@@ -165,7 +165,7 @@ export type JournalEntry =
       /** The generation in a classic group, or the member epoch in the newer protocols. */
       readonly epoch: number;
       /**
-       * How the coordinator learned of the change:
+       * Why the member's partitions changed:
        * - rejoined: a classic member rejoined and reported the partitions it kept
        * - assigned: the classic group leader's assignment was distributed
        * - reconciled: a heartbeat in a newer protocol assigned or revoked partitions
@@ -205,8 +205,8 @@ export type JournalEntry =
       readonly startedWallMs: number;
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
       /**
-       * The number of commits by this transactional id since its previous event. When commits are frequent, most are
-       * only counted here and get no event of their own.
+       * The number of commits by this transactional id that were left out of the journal since its last
+       * `transaction.completed` event. Frequent commits are sampled.
        */
       readonly untold: number;
     }
@@ -260,11 +260,12 @@ export type JournalEntry =
       readonly held: HeldMessage;
       readonly heldMs: number;
     }
-  // Actions of AI assistants and drills. Drill steps that only wait are not recorded.
+  // Events from AI assistants and from drills (scripted failure scenarios). Drill steps that only wait are not
+  // recorded.
   /** An AI assistant called a tool of `highwater mcp`. */
   | { readonly kind: 'assistant.called'; readonly tool: string; readonly subject: string }
   | { readonly kind: 'drill.step'; readonly drill: string; readonly step: number; readonly text: string }
-  // The built-in workload, as seen by its clients.
+  // Events of the demo workload's producers and consumers.
   | { readonly kind: 'client.error'; readonly client: string; readonly error: string; readonly detail: string }
   | { readonly kind: 'client.recovered'; readonly client: string; readonly unavailableMs: number };
 
@@ -273,7 +274,7 @@ export type JournalKind = JournalEntry['kind'];
 export type JournalEvent = {
   readonly id: EventId;
   readonly source: EventSource;
-  /** Increases by one with each event of the source. */
+  /** Numbers the events of each `source` consecutively. */
   readonly sequence: number;
   readonly wallMs: number;
   /**

@@ -1,5 +1,5 @@
 // Computes the combined effect of all network faults on one direction of a link. Brokers apply the result, and the
-// screens show it. Pure.
+// screens show it.
 
 import type { ActiveFault, Fault, FaultDirection, FaultOf, FaultPeer, FaultTarget } from './faults.ts';
 
@@ -15,12 +15,12 @@ export type FlapSchedule = {
   readonly sinceMonotonicMs: number;
 };
 
-/** The combined condition of one direction of a link. */
+/** The combined effect of all injected network faults on one direction of a link. */
 export type LinkCondition = {
   readonly isCut: boolean;
   readonly delayMs: number;
   readonly jitterMs: number;
-  /** The fraction of segments lost, from 0 to 1. */
+  /** The fraction of TCP segments that are lost, from 0 to 1. */
   readonly loss: number;
   /** The bandwidth limit, or null for no limit. */
   readonly bytesPerSecond: number | null;
@@ -83,8 +83,8 @@ type Effect<K extends LinkKind> = {
 };
 
 /**
- * Two conversions for each kind of network fault. `apply` adds the fault to a link condition. `read` extracts the
- * fault's parameters from a link condition.
+ * For each kind of network fault, `apply` adds the fault to a `LinkCondition` (the combined effect of a link's faults),
+ * and `read` recovers the fault's parameters from one.
  */
 const effects: { readonly [K in LinkKind]: Effect<K> } = {
   cut: {

@@ -41,7 +41,10 @@ export class LoggerRegistry {
   /** The levels that were set explicitly. */
   readonly #levels: Map<string, LogLevel>;
 
-  /** `levels` holds the initial log levels. `names` lists additional loggers, which inherit their level. */
+  /**
+   * `levels` holds the initial log levels. `names` lists additional loggers, each of which inherits the level of its
+   * nearest ancestor.
+   */
   constructor(names: readonly string[], levels: Readonly<Record<string, LogLevel>>, write: (text: string) => void) {
     this.#levels = new Map([[rootLoggerName, 'INFO'], ...Object.entries(levels)]);
     const all = [...new Set([...this.#levels.keys(), ...names])].sort();

@@ -1,5 +1,5 @@
-// Matches the client ids that Highwater's screens and supervisor use on a local cluster. The demo workload, labs and
-// drills count as ordinary clients.
+// Matches the client ids that Highwater's UI and supervisor use on a local cluster. Producers and consumers that
+// Highwater runs to generate load do not match.
 
 const ownClients = /^highwater(-(ui|supervisor|quorum-reader)(-|$)|$)/;
 

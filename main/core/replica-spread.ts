@@ -89,8 +89,8 @@ export function planBrokerRemoval(
 }
 
 /**
- * Reorders a partition's replicas if another preferred leader would even out the brokers' leader counts. No data is
- * copied. `replicaIndex` is the position of the replica that has just moved, and only position 0 can cause a change.
+ * Swaps a partition's preferred leader with another of its replicas if that evens out the brokers' leader counts. No
+ * data is copied. Does nothing unless `replicaIndex`, the position that the caller is filling, is 0.
  */
 export function balancePreferredLeader(
   replicas: readonly number[],

@@ -17,7 +17,10 @@ export type AppOptions = {
   readonly isRootEphemeral: boolean;
 };
 
-/** Locks the initial cluster's directory and prepares the app. Throws ClusterError on failure. */
+/**
+ * Creates the workspace manager and the engine for the cluster that the app is launched with. Locks that cluster's
+ * directory, but does not start its brokers. Throws ClusterError on failure.
+ */
 export async function prepareApp(options: AppOptions): Promise<{ workspaces: Workspaces; engine: Engine }> {
   const { engine: first, root, isRootEphemeral } = options;
   const { brokerScript, dataDir, ephemeral = false } = first;

@@ -1,5 +1,7 @@
-// Publishes the changes to a local cluster's view as deltas, batched over 100 ms. While a user is diagnosing an
-// incident, a filter hides the injected faults from pages and commands. Drill recorders get the unfiltered view.
+// Publishes the changes to a local cluster's view as deltas, batched over 100 ms.
+//
+// In an incident exercise the user must diagnose an injected fault, so a filter hides that fault from pages and
+// commands. The recording of a drill gets the unfiltered view.
 
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
@@ -63,22 +65,25 @@ export class ClusterPublisher {
     return this.#incidentFilter.faults(this.#supervisor.listFaults());
   }
 
-  /** Gives a drill the unfiltered cluster view, and control of the filter that hides an incident's faults. */
+  /**
+   * Returns what a drill (a scripted failure scenario) needs: the unfiltered cluster view, and the means to hide
+   * injected faults while the user diagnoses them.
+   */
   forDrill(): Pick<DrillEnvironment, 'view' | 'follow' | 'incidentFilter'> {
     const { view } = this.#supervisor;
     return {
       view: () => view.view(),
       follow: (receive) => {
-        // Publish the pending delta first, so that the drill does not receive changes that its snapshot already
-        // includes.
+        // Publish the pending delta first, so that the new subscriber does not receive changes that its snapshot
+        // already includes.
         this.#publishDelta();
         this.#recorders.add(receive);
         return { snapshot: view.view(), end: () => this.#recorders.delete(receive) };
       },
       incidentFilter: {
         over: (control) => this.#incidentFilter.over(control),
-        // Stops hiding the incident's faults. Open pages still show the filtered view, so a delta number is skipped,
-        // which makes them fetch a new snapshot.
+        // Stops hiding injected faults from the user. Open pages still hold the filtered view, so this deliberately
+        // skips a delta number, which makes them fetch a new snapshot.
         lift: () => {
           const wasFiltering = this.#incidentFilter.lift();
           if (wasFiltering) view.skipNumber();
@@ -88,7 +93,7 @@ export class ClusterPublisher {
     };
   }
 
-  /** Schedules a delta if any page is subscribed or a drill is recording. */
+  /** Schedules the publication of the pending changes to the cluster view, if there is any subscriber. */
   changed(): void {
     const hasSubscribers = this.#recorders.size > 0 || this.#pushes.hasReceivers('cluster.delta');
     if (!hasSubscribers || this.#timer !== null) return;

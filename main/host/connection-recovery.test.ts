@@ -44,7 +44,10 @@ const plain: ExternalSettings = {
 };
 const secrets = { password: 'a+b/c=', privateKey: null };
 
-/** Starts a broker that offers only Metadata. `judge` returns the reason to reject a login, or null to accept it. */
+/**
+ * Starts a broker that supports only login and Metadata. `judge` returns the reason to reject a login, or null to
+ * accept it.
+ */
 async function startBroker(
   judge: (message: string) => string | null = () => null,
   sessionLifetimeMs = 0,

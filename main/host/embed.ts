@@ -128,8 +128,9 @@ export type RunningCluster = {
    */
   powerLoss(brokerId: number, how?: PowerLossOptions): Promise<void>;
   /**
-   * Runs a library drill or a drill file on this cluster, and resolves with the drill's verdict and evidence. The
-   * drill's topics and groups are prefixed with `drill-`. Throws if the file is invalid or the cluster is too small.
+   * Runs a drill (a scripted failure scenario) on this cluster, and resolves with its results. Pass the name of a
+   * built-in drill or the path of a drill file. The drill's topics and groups are prefixed with `drill-`. Throws if the
+   * file is invalid or the cluster is too small.
    */
   runDrill(nameOrFile: string, options?: RunDrillOptions): Promise<DrillRunRecord>;
   /**
@@ -146,7 +147,10 @@ export type RunningCluster = {
 };
 
 export type RunDrillOptions = {
-  /** Seeds the drill's random choices, such as followers and keys. Defaults to 1. */
+  /**
+   * The seed for the drill's random choices, such as which follower to pick and which record keys to write. Defaults to
+   * 1.
+   */
   readonly seed?: number;
 };
 
@@ -164,7 +168,10 @@ export type ProbeOptions = {
    * environment variables, such as HIGHWATER_BOOTSTRAP.
    */
   readonly command: readonly string[];
-  /** The topic or topics that the program reads. Use `send` instead if the program only produces. */
+  /**
+   * The topic or topics that the program reads. For a program that only produces, omit this and set `send`, a command
+   * that passes it each input record.
+   */
   readonly in?: string | readonly string[];
   /** The topic or topics that the program writes. Use `check` for results outside Kafka. */
   readonly out?: string | readonly string[];
@@ -188,7 +195,10 @@ export type ProbeOptions = {
   readonly schema?: string;
   /** The Protobuf message type in `schema`. Defaults to the first one. */
   readonly message?: string;
-  /** The path of a project file whose topics, schemas and seeds are created before the program starts. */
+  /**
+   * The path of a project file (highwater.yaml) whose topics, schemas and seed records are created before the program
+   * under test starts.
+   */
   readonly file?: string;
   /** A command that runs once before the program starts, for example to clear a database. */
   readonly reset?: readonly string[];
@@ -198,8 +208,8 @@ export type ProbeOptions = {
    */
   readonly send?: readonly string[];
   /**
-   * The first broker's port, for a program with a hard-coded bootstrap address. It cannot be set when probing on a
-   * running cluster.
+   * The first broker's port, for a program with a hard-coded bootstrap address. `RunningCluster.probe` rejects this
+   * option, because its cluster already has ports.
    */
   readonly port?: number;
   /** The schema registry's port. It cannot be set when probing on a running cluster. */

@@ -1,5 +1,5 @@
 // Runs the parts of a local cluster that live outside the broker processes, such as the supervisor, the demo workload
-// and the page's endpoints. The CLI, the app and the embedded API all start this engine.
+// and the endpoints that the UI calls. The CLI, the app and the embedded API all start this engine.
 
 import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
@@ -56,7 +56,10 @@ import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
   /** Topics to create before the start completes. */
   readonly firstTopics?: StartupTopicOptions;
-  /** A project file to apply before the start completes. Rate-limited seeding continues in the background. */
+  /**
+   * A project file (highwater.yaml) that `Engine.start` applies before it resolves. Seed records that have a rate limit
+   * are then still written in the background.
+   */
   readonly project?: ProjectStartOptions;
 };
 
@@ -73,8 +76,8 @@ const electionWaitMs = 250;
  */
 const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirname(brokerScript)), 'drills');
 /**
- * The client id of a schema registry that is started for a probe. Probes ignore this id, so the registry's requests are
- * not mistaken for those of the program under test.
+ * The client id of a schema registry that `highwater probe` starts. The probe ignores requests with this id, so that it
+ * does not mistake them for those of the program under test.
  */
 const probeRegistryClientId = 'highwater-ui-registry';
 
@@ -270,7 +273,7 @@ export class Engine implements HostedCluster {
     return started;
   }
 
-  /** Shuts everything down and releases the directory. */
+  /** Stops the brokers and all other components, and releases the lock on the cluster's data directory. */
   stop(): Promise<void> {
     return runAllSteps([
       () => this.#projectRun?.stop(),
@@ -299,14 +302,13 @@ export class Engine implements HostedCluster {
     await this.#schemaRegistry.start();
   }
 
-  /** Applies the project file, if there is one. */
   async #applyProject(): Promise<void> {
     if (this.#project === null) return;
     this.#projectRun = await this.#createProjectRun(this.#project);
     this.#projectReport = await this.#projectRun.apply();
   }
 
-  /** Loads the code for project files on demand, and creates a run. */
+  /** Creates the `ProjectRun` that applies a project file to this cluster. Its module is loaded on demand. */
   async #createProjectRun(options: ProjectStartOptions): Promise<ProjectRun> {
     const { ProjectRun } = await import('./project/project-run.ts');
     return new ProjectRun({
@@ -403,7 +405,10 @@ export class Engine implements HostedCluster {
     };
   }
 
-  /** Runs a library drill or a drill file on this cluster. */
+  /**
+   * Runs a drill (a scripted failure scenario) on this cluster, given the name of a built-in drill or the path of a
+   * drill file.
+   */
   runDrill(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     return this.#drills.run(nameOrFile, seed);
   }
@@ -463,8 +468,8 @@ export class Engine implements HostedCluster {
   }
 
   /**
-   * Clears the faults that the user can see. The hidden faults of an incident that the user is diagnosing stay active
-   * and hidden.
+   * Clears only the faults that the user can see. A fault that is hidden for the user to diagnose, as in an incident
+   * exercise, stays active.
    */
   async #clearVisibleFaults(): Promise<{ readonly cleared: number }> {
     const known = this.#publisher.faults().map(({ id }) => id);
@@ -479,8 +484,8 @@ export class Engine implements HostedCluster {
   }
 
   /**
-   * Reverts the cordoned log directories of an interrupted broker removal, and the quotas of an interrupted drill. If
-   * that fails, it is retried when the cluster or one of its brokers next starts.
+   * Cleans up after interrupted work: uncordons the log directories that a broker removal cordoned, and restores the
+   * quotas that a drill changed. If that fails, it is retried when the cluster or one of its brokers next starts.
    */
   async #revertLeftoverChanges(): Promise<void> {
     await this.#fleet.liftCordons().catch(() => undefined);

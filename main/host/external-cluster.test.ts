@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../broker/simulated/simulated-cluster.test-kit.ts';
 import { ExternalCluster } from './external-cluster.ts';
 
-test('a read-only connection does not remove a replication throttle that an earlier, writable connection saved', async () => {
+test('a read-only connection does not clean up a replication throttle left by an earlier, writable connection', async () => {
   const cluster = new SimulatedCluster(1, 1);
   await cluster.startAll();
   const { world } = cluster;

@@ -126,8 +126,8 @@ export class ExternalCluster implements HostedCluster {
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
       onPoll: () => this.#publish(),
     });
-    // Do not give a read-only connection its state directory. Otherwise it could modify the cluster by removing saved
-    // throttles or undoing offset changes.
+    // The state directory records the throttles and offset changes of earlier sessions. A read-only connection must not
+    // see them, or it could modify the cluster by removing those throttles or undoing those changes.
     const directory = path === null || settings.readOnly ? null : new ClusterDirectory(path, runtime.disk);
     this.#topics = new TopicAdmin({
       client: this.#client,
@@ -190,8 +190,8 @@ export class ExternalCluster implements HostedCluster {
   }
 
   /**
-   * Refreshes the view. Returns false if that fails, for example because no broker responds or the cluster id has
-   * changed.
+   * Polls the cluster now to update its `ClusterView`. Returns false if that fails, for example because no broker
+   * responds or the cluster id has changed.
    */
   async look(): Promise<boolean> {
     await this.#watcher.pollNow(refreshTimeoutMs);
@@ -240,7 +240,9 @@ export class ExternalCluster implements HostedCluster {
     };
   }
 
-  /** Does nothing. The URL is only needed by CLI commands such as `status`, which attach to local clusters. */
+  /**
+   * Does nothing for an external cluster. Only local clusters record the UI's URL, for CLI commands such as `status`.
+   */
   setUiUrl(): void {}
 
   #ownHandlers(): Partial<EndpointHandlers> {

@@ -54,7 +54,7 @@ async function startCluster(...counts: number[]) {
     const response = await cluster.ask(1, offsetCommitApi, { groupId, topics: [{ ...topic, partitions }] });
     expect(response.topics[0]?.partitions[0]?.errorCode).toBe(ErrorCode.NONE);
   };
-  /** Joins the group, and returns a function that sends the member's heartbeats for the given time. */
+  /** Joins the group, and returns a function that keeps sending the member's heartbeats for `forMs` milliseconds. */
   const join = async (groupId: string) => {
     const member = { groupId, memberId: 'member' };
     const first = {

@@ -22,8 +22,8 @@ export type TemporaryClusterDrillOptions = {
 };
 
 /**
- * Runs a drill on a temporary cluster. Throws ClusterError if the cluster cannot start. Failures during the run are
- * reported in the verdict.
+ * Runs a scripted failure scenario on a temporary cluster. Throws ClusterError if the cluster cannot start. Failures
+ * during the run are reported in the returned record.
  */
 export async function runDrillOnFreshCluster(options: TemporaryClusterDrillOptions): Promise<DrillRunRecord> {
   const { plan, seed, dataDir, brokerScript, onProgress, onStart, isOnCall = false } = options;

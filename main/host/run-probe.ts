@@ -1,4 +1,5 @@
-// Runs a probe on a temporary or an existing cluster. For the command line and the embedded API.
+// Runs a probe, which injects faults while a user's Kafka application runs and then checks every record. The CLI and
+// the embedded API call this module, with a temporary or an existing cluster.
 
 import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
@@ -14,9 +15,11 @@ import { readProgramFiles } from './project/program-setup.ts';
 const partitionsDefault = 2;
 
 /**
- * Validates the probe's project and schema files, and returns the partition count for its topics. Without a `given`
- * count, returns the default, capped at the project file's counts because partitions cannot be removed later. Throws
- * ClusterError or ProjectFileError.
+ * Returns the partition count for the input and output topics of the program under test: `given` if set, and otherwise
+ * the default. The default is lowered if highwater.yaml gives one of these topics fewer partitions, because partitions
+ * cannot be removed later.
+ *
+ * Throws ClusterError or ProjectFileError if highwater.yaml or a schema file is invalid.
  */
 export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
   const { project } = readProgramFiles(nodeRuntime().disk, plan);
@@ -39,8 +42,8 @@ export type TemporaryClusterProbeOptions = ProbeSettings & {
 };
 
 /**
- * Runs a probe on a temporary cluster. Throws ClusterError if the cluster cannot start. Later failures are included in
- * the report.
+ * Runs a probe on a temporary cluster. Throws ClusterError if the cluster cannot start or the topics cannot be set up.
+ * Later failures are included in the report.
  */
 export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptions): Promise<ProbeReport> {
   const { dataDir, brokerScript } = options;
@@ -53,8 +56,8 @@ export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptio
 }
 
 /**
- * Runs a probe on an existing cluster. Afterwards, the probe's faults are cleared and the brokers that the probe
- * stopped are restarted, even if the probe was interrupted.
+ * Runs a fault-injection test of a user's program on an existing cluster. Afterwards, the injected faults are cleared
+ * and the brokers that the test stopped are restarted, even if the test was interrupted.
  */
 export async function runProbeOnExistingCluster(
   world: DrillEnvironment,

@@ -23,8 +23,8 @@ export type ClientRequestFeed = {
 };
 
 /**
- * The registered schema with which a drill encodes the input records of a user's program. `message` names the Protobuf
- * message type, if any.
+ * A registered schema for encoding the test records that the application under test consumes. `message` names the
+ * Protobuf message type, if any.
  */
 export type InputSchema = {
   readonly subject: string;
@@ -37,8 +37,8 @@ export type InputSchemas = { readonly key: InputSchema | null; readonly value: I
 
 export type ProgramSetup = {
   /**
-   * Starts a schema registry if the plan needs one, and applies the plan's project file. Resolves with the schemas of
-   * each input topic.
+   * Prepares the cluster for the application under test: starts a schema registry if needed, and creates the topics,
+   * schemas and seed records defined in `plan.file`. Resolves with the schemas of each input topic.
    */
   prepare(plan: ProgramPlan): Promise<ReadonlyMap<string, InputSchemas>>;
   readonly registry: SchemaRegistryProvider;

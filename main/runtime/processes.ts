@@ -1,5 +1,5 @@
-// The interface for broker processes, which run in the current executable, exchange messages over a channel and receive
-// real signals. It is implemented in runtime/node/node-processes.ts.
+// The interface for spawning broker processes, exchanging IPC messages with them and sending them OS signals. It is
+// implemented in runtime/node/node-processes.ts.
 
 export type ExitStatus = { readonly code: number | null; readonly signal: string | null };
 

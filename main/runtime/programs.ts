@@ -1,5 +1,5 @@
-// The interface for running the user's own programs in a drill or a probe. It starts any command, captures its output,
-// and sends real signals to it and its children. It is implemented in runtime/node/node-programs.ts.
+// The interface for running the user's own programs during a failure test. It starts any command, captures its output,
+// and sends OS signals to the program and its children. It is implemented in runtime/node/node-programs.ts.
 
 export type ProgramCommand = {
   readonly command: readonly string[];

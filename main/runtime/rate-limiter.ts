@@ -29,8 +29,8 @@ export class RateLimiter {
   }
 
   /**
-   * Waits until the rate limit lets the caller proceed, and resolves to true. Resolves to false if `block` holds
-   * callers back until after `deadlineMs`.
+   * Waits until the rate limit lets the caller proceed, and resolves to true. Resolves to false if a call to {@link
+   * RateLimiter.block} has paused the limiter until after `deadlineMs`.
    */
   async acquire(deadlineMs = Infinity): Promise<boolean> {
     do {

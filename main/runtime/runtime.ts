@@ -122,7 +122,10 @@ export type Disk = {
   writeFileAtomic(path: string, bytes: Uint8Array): void;
   modifiedMs(path: string): number;
   setModifiedMs(path: string, ms: number): void;
-  /** Writes a small file that `hasKeptPower` later checks to detect a reboot or power loss. */
+  /**
+   * Records the OS's current boot id in a small file at `path`, so that `hasKeptPower` can later detect a reboot or
+   * power loss.
+   */
   markPower(path: string): void;
   /**
    * Whether the machine has certainly kept running since `markPower(path)`. If so, every completed write to that disk

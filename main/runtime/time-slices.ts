@@ -1,6 +1,6 @@
 // Runs long tasks in short time slices, so that the event loop can handle heartbeats, client requests and Raft traffic
-// in between. A task's first slice runs immediately. Unfinished tasks are queued per clock, and share 8 ms per
-// event-loop iteration.
+// in between. A task's first slice runs immediately. Unfinished tasks then share 8 ms per event-loop iteration. Each
+// Clock has its own task queue, so simulated nodes in one process do not share one.
 
 import type { Clock } from './runtime.ts';
 

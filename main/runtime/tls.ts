@@ -4,7 +4,7 @@
 /** A node's private key and certificate chain, as PEM. */
 export type TlsIdentity = {
   readonly certificateChain: string;
-  /** The key in PKCS #8 format. */
+  /** The private key as PEM. A broker's key must be PKCS #8, as in Kafka. */
   readonly privateKey: string;
   /** The private key's password, or null if the key is not encrypted. */
   readonly keyPassword: string | null;

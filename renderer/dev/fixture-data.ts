@@ -1,6 +1,6 @@
-// Handles the fixture's requests about topics, partitions, segments and messages. For segment requests, it writes real
-// batches to a simulated disk and reads them with the real inspector, so the byte-level pages show Kafka's actual
-// format.
+// Implements the topic, partition, segment and message endpoints of the fake backend used for UI development and tests.
+// For segment requests, it writes real batches to a simulated disk and reads them with the production
+// `SegmentInspector`, so the byte-level pages show Kafka's actual format.
 
 import type { DecoderChoices, MessageOutputs } from '../../main/contract/endpoints/messages.ts';
 import type { MoveOutputs } from '../../main/contract/endpoints/moves.ts';

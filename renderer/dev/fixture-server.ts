@@ -32,7 +32,7 @@ export type FixtureServer = {
    * delta numbers.
    */
   skipDelta(act: () => void): void;
-  /** Stops or resumes the cluster's clock, for screenshots. */
+  /** Stops or resumes the cluster's clock. No cluster updates are sent while it is stopped. */
   freeze(frozen: boolean): void;
   close(): Promise<void>;
 };

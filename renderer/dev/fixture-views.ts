@@ -1,4 +1,4 @@
-// Converts the fixture's state into the views that the engine would publish.
+// Converts the state of the fake cluster into the views that the real backend would send to the UI.
 
 import type {
   BrokerView,

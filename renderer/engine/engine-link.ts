@@ -9,7 +9,7 @@ export type ConnectionState =
   | { readonly phase: 'connected' }
   /** `retryAtMs` and `lostAtMs` are on the page's own monotonic clock. */
   | { readonly phase: 'reconnecting'; readonly attempt: number; readonly retryAtMs: number; readonly lostAtMs: number }
-  /** The host rejected the page (wrong or expired token), so retrying is pointless. */
+  /** The backend refused the connection because the token is wrong or has expired, so retrying is pointless. */
   | { readonly phase: 'rejected'; readonly reason: string };
 
 export type EngineLink = {

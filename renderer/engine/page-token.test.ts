@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { obtainToken } from './page-token.ts';
 
-/** A fake browser with local storage. Its host accepts the code `good` once. */
+/** A fake browser with local storage. Its `fetch` exchanges the single-use login code `good` for a token. */
 function browser(stored: string | null = null) {
   const codes = new Set(['good']);
   const shown: string[] = [];
@@ -28,14 +28,14 @@ test('exchanges a code for a token and removes the code from the URL, keeping th
   expect(shown).toEqual(['http://127.0.0.1:1/#/topics?q=a']);
 });
 
-test("falls back to the stored token when the URL's code is missing or already used", async () => {
+test('falls back to the stored token when the URL has no login code or an already used one', async () => {
   const { open } = browser();
   await open('http://127.0.0.1:1/?code=good');
   expect(await open('http://127.0.0.1:1/')).toBe('token-1');
   expect(await open('http://127.0.0.1:1/?code=good')).toBe('token-1');
 });
 
-test('returns null when there is no valid code and no stored token', async () => {
+test('returns null when the URL has no valid login code and no token is stored', async () => {
   expect(await browser().open('http://127.0.0.1:1/?code=bad')).toBeNull();
   expect(await browser().open('http://127.0.0.1:1/')).toBeNull();
 });

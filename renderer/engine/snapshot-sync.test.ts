@@ -11,7 +11,7 @@ function following(number: number): SnapshotSync {
   return sync;
 }
 
-test('requests a snapshot when the link connects', () => {
+test('requests a snapshot after connecting to the backend', () => {
   expect(new SnapshotSync().connected()).toEqual({ do: 'request-snapshot' });
 });
 

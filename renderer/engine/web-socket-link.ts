@@ -1,5 +1,5 @@
-// The engine link over a WebSocket: requests with ids and deadlines, subscriptions that survive a reconnect, and
-// back-off with jitter. It only transports messages; `snapshot-sync.ts` interprets the deltas.
+// Connects the UI to the app's backend over a WebSocket. Requests time out, subscriptions survive a reconnect, and
+// reconnect attempts use back-off with jitter.
 
 import { ContractClient } from '../../main/contract/client.ts';
 import {
@@ -173,11 +173,11 @@ class WebSocketLink {
   }
 
   /**
-   * Checks after a failed connection attempt whether the host has rejected this page.
+   * Checks whether a failed WebSocket attempt means that the server refused this page's token.
    *
-   * Browsers hide the 403 status of a refused WebSocket handshake. The link therefore infers a rejection when the host
-   * responds to HTTP but refuses the socket. The host may also have started just after the failed attempt, so the first
-   * successful HTTP check only triggers another attempt.
+   * Browsers hide the 403 status of a refused handshake, so a refusal is inferred if the server still responds to HTTP.
+   * One such check is not enough, because the server may have started just after the failed attempt. The WebSocket is
+   * therefore tried once more before the refusal is reported.
    */
   async #checkForRejection(): Promise<void> {
     const attempt = this.#attempt;

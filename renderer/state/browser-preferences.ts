@@ -12,7 +12,10 @@ const preferencesSchema = v.fallback(v.pipe(json, v.record(v.string(), v.unknown
 const schemasSchema = v.fallback(v.pipe(json, v.array(v.unknown())), []);
 const namedSchema = v.looseObject({ name: v.string() });
 
-/** Returns null if there is nothing to import. */
+/**
+ * Reads the preferences and schemas that earlier versions left in localStorage. Returns null if there are none or they
+ * have already been imported.
+ */
 export function readBrowserPreferences(page: {
   readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
 }): PreferenceImport | null {

@@ -62,7 +62,7 @@ test("reports an event's delay since the preceding fault even if the filter hide
   expect(bursts.map((burst) => burst.sinceFaultMs)).toEqual([612]);
 });
 
-test('reports no delay for an event long after the last fault', () => {
+test('reports no time since the last fault for an event that occurs long after it', () => {
   expect(
     groupIntoBursts([testEvent(0, 0, killed), testEvent(1, 60_000, elected(0, 1))], all)[1]?.sinceFaultMs,
   ).toBeNull();
@@ -139,7 +139,7 @@ test('describeLatestEvent describes a fault without mentioning the time since th
   ).toBe('Broker 3 was killed (SIGKILL). The controller detects this when its session expires.');
 });
 
-test('describeLatestEvent mentions how long writes were blocked only if that differs from the time since the fault', () => {
+test('describeLatestEvent states how long writes were blocked, unless that repeats the time since the broker was killed', () => {
   const sentenceFor = (unavailableMs: number) =>
     describeLatestEvent([
       testEvent(0, 0, killed),

@@ -7,9 +7,12 @@ import { type EventFamily, eventFamilyOf } from '../../main/rehearsal/timeline/j
 
 /** The maximum gap between consecutive events of one burst, for most kinds of events. */
 const burstGapMs = 150;
-/** A longer gap for client errors and denied votes, which repeat at the retry interval. */
+/**
+ * Repeated client errors or denied votes are shown as one group if they are at most this far apart. The limit is long
+ * because they recur at the retry interval.
+ */
 const retryGapMs = 1_500;
-/** The UI shows the time since a fault only for events that occur within this window after it. */
+/** The UI shows how long after a broker fault an event occurred, but only up to this duration. */
 export const faultTimingWindowMs = 30_000;
 
 /**
@@ -37,8 +40,8 @@ export function groupIntoBursts(
   shown: ReadonlySet<EventFamily>,
 ): readonly EventBurst[] {
   const bursts: GrowingBurst[] = [];
-  // The latest burst for each grouping key. Several bursts can grow at once, because events of different kinds
-  // interleave.
+  // The latest group (burst) for each key that `groupingOf` returns. Several groups can grow at once, because events of
+  // different kinds interleave.
   const open = new Map<string, GrowingBurst>();
   const faults = new LatestFaultTracker();
   for (const event of events) {
@@ -84,8 +87,8 @@ export class LatestFaultTracker {
   }
 
   /**
-   * Whether the entry is a fault. This updates internal state, so pass every event once and in order, either to this
-   * method or to `before`.
+   * Whether the entry reports a broker fault. Also tracks which brokers are expected to exit, so call it once per
+   * entry, in order. The `before` method already calls it.
    */
   isFault(entry: JournalEntry): boolean {
     switch (entry.kind) {
@@ -108,7 +111,8 @@ export class LatestFaultTracker {
 }
 
 /**
- * Returns the event's grouping key and the maximum time gap within its burst, or null if the event is never grouped.
+ * Events with the same `key` are displayed as one group if they follow each other within `gapMs`. Returns null for an
+ * event that is never grouped.
  */
 function groupingOf({ source, entry }: JournalEvent): { key: string; gapMs: number } | null {
   const key = `${source} ${entry.kind}`;

@@ -22,7 +22,10 @@ export type ClusterModel = {
   readonly facts: ClusterWideState;
   /** Sorted by id. */
   readonly brokers: readonly BrokerView[];
-  /** Sorted by name within three sections: user topics, drill and lab topics, and internal topics. */
+  /**
+   * Sorted by name within three sections: the user's topics, topics created by Highwater's own experiments, and
+   * internal topics.
+   */
   readonly topics: readonly TopicView[];
   /** Each topic's partitions, sorted by partition number. */
   readonly partitions: ReadonlyMap<string, readonly PartitionView[]>;
@@ -165,8 +168,8 @@ function byGroup(a: GroupView, b: GroupView): number {
 }
 
 /**
- * Returns a sort key for a topic or group name. Names created by drills and labs sort last, so that they do not push
- * the user's own topics and groups off the screen.
+ * Returns a sort key for a topic or group name. Names created by Highwater's own experiments (drills, labs and
+ * benchmarks) sort last, so that they do not push the user's topics and groups off the screen.
  */
 export function nameSortKey(name: string): string {
   return `${isDrillOrLabResource(name) ? '\uffff' : ''}${name}`;

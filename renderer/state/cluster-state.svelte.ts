@@ -1,5 +1,6 @@
-// The reactive cluster model. It applies the engine's snapshots and deltas, publishes at most once per frame, and can
-// be paused. It also provides the page's clock.
+// The reactive cluster model. It applies the snapshots and deltas that Highwater's backend (the engine) sends,
+// publishes at most once per frame, and can be paused. It also provides a reactive current time for ages and
+// countdowns.
 
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
@@ -26,7 +27,9 @@ export class ClusterState {
   heldBack = $state(0);
   /** The page's monotonic clock, updated ten times per second, for ages and countdowns. */
   nowMs = $state(performance.now());
-  /** The error message if the engine is connected but the snapshot request failed. */
+  /**
+   * The error message if the backend is connected but the request for the full cluster state failed, otherwise null.
+   */
   snapshotProblem = $state<string | null>(null);
 
   readonly history = new WorkloadHistory();
@@ -97,14 +100,17 @@ export class ClusterState {
   }
 
   /**
-   * The time by which to advance the engine's clocks and timers to estimate their current values. It is the age of the
-   * data while the view is live, and 0 otherwise.
+   * The time to add to a clock or timer value from the last cluster update, to estimate its current value. It is the
+   * age of that update, or 0 while updates are paused, stale or unavailable.
    */
   get extrapolatedMs(): number {
     return this.freshness === 'live' ? this.ageMs : 0;
   }
 
-  /** The engine's wall clock, extrapolated with the page's clock while the view is live. */
+  /**
+   * An estimate of the backend's current wall-clock time. It stays at the time of the displayed data while updates are
+   * paused, stale or unavailable.
+   */
   get engineNowMs(): number {
     if (this.model === null) return 0;
     return this.model.facts.wallMs + this.extrapolatedMs;

@@ -20,7 +20,7 @@ test('reports under-replication as degraded, and a missing controller or partiti
   ).toBe('unavailable');
 });
 
-test('a leaderless partition makes the cluster unavailable even if the engine reports it as degraded', () => {
+test('a leaderless partition makes the cluster unavailable even if its reported state is degraded', () => {
   const partitions = [testPartition('orders', 0, { leader: -1 })];
   expect(clusterStatus(buildClusterModel(testClusterView({ state: 'degraded', partitions })))).toBe('unavailable');
   expect(clusterStatus(buildClusterModel(testClusterView({ state: 'degraded' })))).toBe('degraded');

@@ -1,4 +1,4 @@
-// Debounces requests to the engine, for example to validate a form once the user pauses typing.
+// Debounces requests to the backend, for example to validate a form once the user pauses typing.
 
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import { toRefusal } from '../engine/engine-link.ts';

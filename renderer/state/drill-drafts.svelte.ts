@@ -36,13 +36,13 @@ export class DrillDrafts {
     return this.#store.drills;
   }
 
-  /** Saves the source without validating it. */
+  /** Saves the text of a drill file as a draft, without validating it. */
   note(name: string, source: string): void {
     const before = this.all.get(name);
     if (before?.source !== source) this.#set(name, { summary: null, problems: [], ...before, source });
   }
 
-  /** Saves the source and validates it. */
+  /** Saves the text of a drill file as a draft, and validates it. */
   async write(name: string, source: string): Promise<DrillDraft> {
     this.note(name, source);
     const before = this.all.get(name);
@@ -53,7 +53,10 @@ export class DrillDrafts {
     return draft;
   }
 
-  /** Validates the drafts that were restored from the preferences, which store only the source. */
+  /**
+   * Validates the drafts that have no validation result yet. A draft that was restored from the preferences has none,
+   * because only its text is stored.
+   */
   async checkRestored(): Promise<void> {
     for (const [name, { summary, problems }] of this.all) {
       const source = this.all.get(name)?.source;

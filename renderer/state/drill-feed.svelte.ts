@@ -45,7 +45,7 @@ export class DrillProgressTracker {
     try {
       const { current } = await this.#link.bridge.request('drill.runs', {});
       if (current !== null) this.run = current;
-      // The engine has no current run, so mark any run that is still shown as finished.
+      // The backend reports that no drill is running, so the displayed run has ended.
       else if (this.run !== null) this.run = { ...this.run, isOver: true };
     } catch {
       // The request failed, usually because the connection was lost. It is repeated on reconnect.

@@ -25,8 +25,8 @@ const secretPatterns = [
 ];
 
 /**
- * Whether free text appears to contain a secret. This is only a second line of defense: forms must not pass their
- * password and key fields to be remembered in the first place.
+ * Whether free text appears to contain a secret. This is only a second line of defense: a form must already exclude its
+ * password and key fields from the input that it saves.
  */
 export function mayContainSecret(text: string): boolean {
   return secretPatterns.some((pattern) => pattern.test(text));

@@ -1,6 +1,6 @@
-// Writes generated messages to topics, with at most one run per topic. The page requests one batch at a time, so a run
-// stops when the page closes. The engine sets the pace by delaying its responses, because browsers throttle timers in
-// hidden tabs.
+// Writes generated messages to topics, with at most one generator per topic. This page asks the backend to write one
+// batch at a time, so writing stops when the page closes. The backend sets the pace by delaying its responses, because
+// browsers throttle timers in hidden tabs.
 
 import type { Bridge, InputOf, ErrorResponse } from '../../main/contract/contract.ts';
 import { type GenerationBatch, runGeneration } from '../../main/serde/generator/generation-run.ts';
@@ -39,7 +39,10 @@ export class MessageGeneratorRun {
     this.isRunning = false;
   }
 
-  /** Writes a single message without pacing, so that a refusal is reported immediately. */
+  /**
+   * Writes only the first message, without any delay. If the request fails, the caller gets the error before continuous
+   * writing starts.
+   */
   async begin(): Promise<void> {
     await this.#writeBatch({ from: 0, count: 1, atLeastMs: 0 });
     this.#begun = 1;

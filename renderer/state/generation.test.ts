@@ -39,7 +39,7 @@ test('a run writes at the requested rate for the requested duration, and numbers
   expect(asked.map(({ from }) => from)).toEqual([0, 1, 51, 101, 151]);
 });
 
-test('start throws if the first message is rejected, but later rejections only count as failures', async () => {
+test('a message generator fails to start if its first request is rejected, but continues after later rejections', async () => {
   const refused = engine(() => true);
   await expect(refused.generations.start({ topic: 'orders', plan, perSecond: 100, forMs: null })).rejects.toThrow(
     'no broker',

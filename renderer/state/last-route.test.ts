@@ -14,7 +14,7 @@ test('reopens the last cluster, screen and tab', () => {
   expect(reopened('#/@orders-dev/topics/a?tab=configs')).toBe('#/@orders-dev/topics/a?tab=configs');
 });
 
-test('does not reopen dialogs, message filters or the query of an oversized URL', () => {
+test('the remembered route omits open dialogs, message filters and oversized query strings', () => {
   expect(reopened('#/groups/billing?reset=open&tab=lag')).toBe('#/groups/billing?tab=lag');
   expect(reopened('#/messages/orders?where=x')).toBe('#/messages');
   expect(reopened(`#/topics?filter=${'x'.repeat(3_000)}`)).toBe('#/topics');
@@ -25,7 +25,7 @@ test('does not reopen a route whose cluster was removed or is no longer the defa
   expect(reopened('#/topics/a', [{ ...other, isHome: true }])).toBeNull();
 });
 
-test('keeps the source parameter on the Events screen, but drops it where it holds file contents', () => {
+test("remembers `?source=` as an event filter, but not on screens where it carries a file's text", () => {
   expect(reopened('#/events?source=broker-1')).toBe('#/events?source=broker-1');
   expect(reopened('#/drills?source=steps')).toBe('#/drills');
   expect(reopened('#/workspaces?projectFile=highwater.yaml&source=topics')).toBe('#/workspaces');

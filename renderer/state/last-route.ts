@@ -7,8 +7,8 @@ import { parseRouteHash, type Route, formatRouteHash } from './route.ts';
 
 export const lastRoutePreferenceName = 'lastRoute';
 /**
- * The stored form of the last route. A URL hash without a workspace id refers to the cluster that the app was started
- * with. That cluster can differ between starts, so `home` records its data directory.
+ * The stored form of the last route. `home` is the data directory of the cluster that the app was started with. A
+ * `hash` that names no cluster refers to that one, so it is reopened only if `home` is unchanged.
  */
 export const lastRouteSchema = v.object({ hash: v.string(), home: v.nullable(v.string()) });
 
@@ -24,13 +24,14 @@ const hashLengthMax = 2_048;
 
 export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute {
   const bare = formatRouteHash({ ...route, path: [], query: {} });
-  // On the Events screen, `source` is a filter and not a file's text.
+  // Elsewhere the `source` URL parameter carries a file's text. On the Events screen it is a filter, so remember it
+  // there.
   const isRemembered = (name: string): boolean =>
     !transientParameters.has(name) || (route.screen === 'events' && name === 'source');
   const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => isRemembered(name)));
   const full = formatRouteHash({ ...route, query });
-  // Drop the path and query of an oversized URL and of the Messages screen. The Messages screen restores its own query,
-  // because it must not restore a filter expression that the user never confirmed.
+  // If the URL is too long, remember only the screen. Do the same for the Messages screen: it saves its own topic and
+  // query, and skips a filter expression that came from a link and was never confirmed.
   const hash = route.screen === 'messages' || full.length > hashLengthMax ? bare : full;
   return { hash, home: homeOf(workspaces) };
 }

@@ -48,8 +48,8 @@ export function buildReplicaMatrixRows(
   const rows: ReplicaMatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
   for (const topic of topics) {
-    // Internal topics are hidden by default, but are still considered when a health filter is selected or when the
-    // topic's name contains the first search word.
+    // Skip a hidden internal topic, unless a health filter is selected or the topic's name contains the first word of
+    // the search text.
     if (
       topic.internal &&
       !choice.showInternal &&

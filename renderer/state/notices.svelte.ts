@@ -110,9 +110,9 @@ export class Notices {
 }
 
 /**
- * Shows the notices of one cluster's page. When the user leaves the page, its notices with a button are removed,
- * because the button could act on the wrong cluster or open a confirmation that is not displayed. Later notices are
- * prefixed with the cluster's name.
+ * Shows the notices of one cluster's page. Once the user has left that page, a notice's action button could act on the
+ * wrong cluster or wait for a dialog that is not displayed. So `leave` removes the notices that have a button, and
+ * notices shown after that start with the cluster's name.
  */
 export class ClusterNotices implements Notifier {
   readonly #all: Notices;
@@ -143,7 +143,8 @@ export class ClusterNotices implements Notifier {
   leave(): void {
     this.#hasLeft = true;
     this.#all.withdraw(({ action }) => this.#undoActions.has(action));
-    // Resume automatic dismissal. If the hovered notice was just removed, no pointer-leave event will do so.
+    // Hovering over a notice suspends automatic dismissal. Resume it here, because removing the hovered notice fires no
+    // `pointerleave` event.
     this.#all.hold(false);
   }
 

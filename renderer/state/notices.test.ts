@@ -50,7 +50,7 @@ test('does not dismiss a success notice while it is hovered or focused', () => {
   expect(titles(notices)).toHaveLength(0);
 });
 
-test("leaving a cluster's page removes notices with an undo button and prefixes later notices with the cluster name", () => {
+test("after leaving a cluster's page, its undo notices disappear and its new notices name the cluster", () => {
   const all = new Notices();
   const shop = new ClusterNotices(all, () => 'Shop');
   const back = { label: 'Start broker 1', run: () => undefined };

@@ -1,4 +1,4 @@
-// Restores election and rebalance events that the page has dropped from its bounded event list. The engine keeps these
+// Restores election and rebalance events that the page has dropped from its bounded event list. The backend keeps these
 // events longer.
 
 import type { JournalEvent } from '../../main/contract/views.ts';

@@ -42,7 +42,10 @@ export class PreferenceStore {
   readonly #entries = new SvelteMap<string, string>();
   /** Names whose current value has not been sent yet. */
   readonly #unsent = new Set<string>();
-  /** Names changed on this page. A read that was in flight must not undo those changes. */
+  /**
+   * The names of the preferences that this page has modified. Loading the stored preferences must not overwrite their
+   * values.
+   */
   readonly #changed = new Set<string>();
   #isConnected = false;
   /**

@@ -82,7 +82,7 @@ test('a refused write is reported once, and the change still applies on the page
   expect(preferences.theme).toBe('light');
 });
 
-test('importing localStorage values neither replaces stored preferences nor restores deleted schemas', async () => {
+test('the migration from localStorage neither overwrites newer preferences nor runs again to restore a deleted schema', async () => {
   const { openPage, stored } = fakeEngine();
   const browser = oldBrowser();
   stored.set('theme', '"light"');
@@ -95,7 +95,7 @@ test('importing localStorage values neither replaces stored preferences nor rest
   expect(new SavedSchemas(await openPage(readBrowserPreferences(browser))).list).toEqual([]);
 });
 
-test('without persistent storage, localStorage values are applied but not marked as imported', async () => {
+test('the migration from localStorage stays pending if the backend cannot save preferences to disk', async () => {
   const browser = oldBrowser();
   expect(new Preferences(await fakeEngine(false).openPage(readBrowserPreferences(browser))).theme).toBe('dark');
   expect(readBrowserPreferences(browser)).not.toBeNull();

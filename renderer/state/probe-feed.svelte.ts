@@ -18,7 +18,7 @@ export class ProbeProgressTracker {
     return this.current?.isOver === false;
   }
 
-  /** Subscribes to the engine's updates. Returns an unsubscribe function. */
+  /** Subscribes to progress updates from the backend. Returns an unsubscribe function. */
   follow(): () => void {
     const endPushes = this.#link.bridge.subscribe('probe.progress', (view) => {
       this.current = view;
@@ -38,7 +38,7 @@ export class ProbeProgressTracker {
       const { current, probes } = await this.#link.bridge.request('probe.list', {});
       this.kept = probes;
       if (current !== null) this.current = current;
-      // The engine has no current probe, so mark any probe that is still shown as finished.
+      // The backend reports that no test is running, so the displayed one has ended.
       else if (this.current !== null) this.current = { ...this.current, isOver: true };
     } catch {
       // The request failed, usually because the connection was lost. It is repeated on reconnect.

@@ -1,5 +1,5 @@
-// Holds back destructive requests to a production cluster until the user has typed the cluster's name. The check wraps
-// the link to the engine, so individual dialogs and menus do not have to implement it.
+// Holds back destructive requests to a production cluster until the user has typed the cluster's name. The check
+// intercepts the page's requests to the backend, so individual dialogs and menus do not have to implement it.
 
 import { untrack } from 'svelte';
 import { endpointEffect } from '../../main/contract/changes.ts';
@@ -23,7 +23,10 @@ export class ProductionGuard {
   readonly #guardedName: () => string | null;
   #latestConfirmation = 0;
 
-  /** `guardedName` returns the name of the displayed cluster if it needs confirmations, otherwise null. */
+  /**
+   * `guardedName` returns the displayed cluster's name if destructive requests to that cluster must be confirmed,
+   * otherwise null.
+   */
   constructor(guardedName: () => string | null) {
     this.#guardedName = guardedName;
   }
@@ -51,7 +54,7 @@ export class ProductionGuard {
     const isConfirmed = await new Promise<boolean>((resolve) => {
       this.question = { cluster, endpoint, input, answer: resolve };
     });
-    // If a newer request replaced this one, the dialog now belongs to that request and must stay open.
+    // Close the confirmation dialog, unless a newer request has already reused it.
     if (number === this.#latestConfirmation) this.question = null;
     if (!isConfirmed) throw new RequestRefused(notConfirmed);
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Bridge } from '../../main/contract/contract.ts';
 import { ResponseCache } from './response-cache.ts';
 
-/** Creates a cache whose bridge responds with the request's sequence number. */
+/** Creates a cache on top of a fake backend, which responds with the request's sequence number. */
 function createCache(): ResponseCache {
   let asked = 0;
   const bridge = { request: () => Promise.resolve({ configs: [], asked: ++asked }) } as unknown as Bridge;

@@ -39,8 +39,8 @@ export class Router {
   }
 
   /**
-   * Replaces the whole route without adding a history entry. Unlike `setQuery`, this does not mark the query parameters
-   * as trusted (see `isChosen`).
+   * Replaces the whole route without adding a history entry. Unlike `setQuery`, this does not record the query
+   * parameters as the user's own input, so they are treated as if they came from a link.
    */
   reopen(route: Route): void {
     this.route = route;
@@ -55,7 +55,8 @@ export class Router {
       else query[name] = value;
     }
     this.route = { ...this.route, query };
-    // Mark only the changed parameters as trusted. The others may still come from a link.
+    // Record the changed parameters as the user's own input, for `isChosen`. The other parameters may have come from a
+    // link.
     this.#chosen = {
       ...this.#chosen,
       ...Object.fromEntries(Object.entries(changes).map(([name, to]) => [name, to ?? ''])),
@@ -64,8 +65,8 @@ export class Router {
   }
 
   /**
-   * Whether a query parameter can be trusted: it is empty, or its value was set through `setQuery`. Any other value may
-   * come from a link.
+   * Whether a query parameter is empty or was set on this page through `setQuery`. Any other value may come from a
+   * link, so a filter expression, for example, must be confirmed before it runs.
    */
   isChosen(name: string): boolean {
     const value = this.query(name);

@@ -1,4 +1,5 @@
-// Recent metric samples of one broker or group: the engine's history, followed by the samples it pushes every second.
+// Recent metric samples of one broker or group. The earlier samples are loaded from the backend, which then pushes each
+// new one.
 
 import type { Bridge } from '../../main/contract/contract.ts';
 import { samplesMax, type ClusterSample } from '../../main/contract/sample-views.ts';

@@ -22,8 +22,8 @@ export class SavedSchemas {
 
   constructor(store: PreferenceStore) {
     this.#store = store;
-    // Derive the schema names as one string, which Svelte compares by value. Adding an unrelated preference then does
-    // not rebuild the schema list and every decoder.
+    // Schemas are stored among the other preferences. Derive their names as one string, which Svelte compares by value,
+    // so that adding an unrelated preference does not rebuild the schema list and every decoder.
     const names = $derived(JSON.stringify(store.namesStartingWith(entryPrefix).sort()));
     this.list = $derived(
       (JSON.parse(names) as string[]).flatMap((name) => store.get<SavedSchema | null>(name, savedSchema, null) ?? []),

@@ -31,7 +31,7 @@ export class ClusterUiState {
   addBrokerOpen = $state(false);
   /** The broker for which the removal confirmation is open. */
   brokerToRemove = $state<number | null>(null);
-  /** The broker for which the dialog that injects error responses is open, or null if it is closed. */
+  /** The broker id shown in the error injection dialog, or null if that dialog is closed. */
   brokerToFail = $state<number | null>(null);
   /** The topics for which the delete confirmation is open. */
   topicsToDelete = $state.raw<readonly string[]>([]);

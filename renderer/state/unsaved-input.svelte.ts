@@ -15,7 +15,7 @@ export class UnsavedInput {
   /** The user's own keys for the key-skew lab. The list is too long to store in the URL. */
   keyList = $state('');
 
-  /** Restores the input and keeps it stored. Call it while a component initializes. */
+  /** Restores the saved input, and saves every later change. Call it while a component initializes. */
   remember(store: PreferenceStore): void {
     rememberForm(store, 'drafts', {
       schema: v.object({ keyList: v.string(), drills: v.array(v.object({ name: v.string(), source: v.string() })) }),

@@ -1,4 +1,4 @@
-// Actions on workspaces (local clusters and saved connections), and the state of the dialog that is open for one.
+// Actions on workspaces (local clusters and saved connections). This module also tracks which workspace dialog is open.
 
 import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
@@ -77,8 +77,8 @@ export class WorkspaceActions {
     if (file !== undefined) saveFile(file.fileName, 'application/json', file.text);
   }
 
-  // Sends a request. A refusal is thrown instead of being shown as a notice, so that the calling dialog can display it.
-  // `stopAndDeleteData`, `reset` and `delete` behave the same way.
+  // Sends a request to any backend endpoint. An error is thrown instead of being shown as a notice, so that the calling
+  // dialog can display it. `stopAndDeleteData`, `reset` and `delete` also throw.
 
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
     return this.#bridge.request(endpoint, input);

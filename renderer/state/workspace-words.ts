@@ -111,8 +111,8 @@ export function workspaceActionDisabledReason(
   const { state, figures, runBy, isAdopted } = workspace;
   const runs = figures !== null;
   /**
-   * Treat a workspace that is still starting as active. Connecting to an unresponsive address can keep it in that state
-   * for a while.
+   * Count `starting` as running, so that the user can cancel a slow start, such as a connection to an unresponsive
+   * address.
    */
   const isTaken = runs || state === 'starting';
   if (workspace.clone === 'building') return 'is being cloned';

@@ -9,7 +9,7 @@ test('parses name=value pairs, skips blank lines and comments, and keeps equals 
   });
 });
 
-test('reports the number of a line that lacks a name or an equals sign', () => {
+test('reports the line number when a line has no name or no equals sign', () => {
   expect(parseConfigLines('a=1\nnonsense').problem).toBe('Line 2 is not name=value.');
   expect(parseConfigLines('=1').problem).toBe('Line 1 is not name=value.');
 });

@@ -4,7 +4,10 @@ export type TimeZone = 'local' | 'utc';
 
 let chosen: () => TimeZone = () => 'local';
 
-/** Registers the getter for the selected zone. It is called on every use, so displayed times react to a change. */
+/**
+ * Registers the getter for the selected time zone. The getter is called whenever a time is formatted, so displayed
+ * times update when the selection changes.
+ */
 export function setTimeZoneSource(choice: () => TimeZone): void {
   chosen = choice;
 }

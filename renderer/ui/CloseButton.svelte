@@ -1,4 +1,7 @@
-<!-- A panel's close button. Escape clicks the last such button on the screen (see WorkspaceShell). -->
+<!--
+  A panel's close button. If several panels are open, the Escape key closes the last one in DOM order (see
+  WorkspaceShell).
+-->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import IconButton from './IconButton.svelte';

@@ -82,9 +82,7 @@
      * null at the top.
      */
     onplace?: (place: TableScrollAnchor | null) => void;
-    /**
-     * Returns extra items for a row's context menu. The table adds the Copy items itself, and Open if `onopen` is set.
-     */
+    /** Returns extra items for a row's context menu. The table adds the standard "Open" and "Copy" items itself. */
     menu?: (row: Row) => readonly MenuItem[];
     empty?: Snippet;
   };
@@ -172,8 +170,8 @@
     fitting.some((column) => column.grow) ? fitting.filter(({ grow }) => grow) : fitting.slice(-1),
   );
   /**
-   * Whether all columns share the extra width. This applies when only the first column has `grow`. On a wide screen,
-   * that column would otherwise push the others to the far right.
+   * Whether to ignore `grow` and spread the extra width over all columns. If the first column grew alone, it would push
+   * the others to the far right of a wide screen.
    */
   const isShared = $derived(growing.length === 1 && growing[0] === fitting[0] && fitting.length > 1);
   const template = $derived(

@@ -25,7 +25,7 @@
     if (!first) return;
     event.preventDefault();
     first.focus();
-    // Select a suggested value, as the Tab key does, so that typing replaces it.
+    // Select any prefilled text, so that typing replaces it.
     if (first instanceof HTMLInputElement) first.select();
   }
 </script>

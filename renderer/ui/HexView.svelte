@@ -10,7 +10,7 @@
   type Props = {
     bytes: Uint8Array;
     label: string;
-    /** File position of the first byte. */
+    /** The address shown for the first byte, such as its position in a file. */
     base?: number;
     /** A range that is temporarily highlighted from another part of the screen. */
     marked?: ByteRange | null;

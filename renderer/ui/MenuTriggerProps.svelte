@@ -1,6 +1,6 @@
 <!--
-  Forwards the menu library's trigger props to Menu's button. Menus are created lazily, so the button is rendered
-  before those props exist.
+  Passes the props of DropdownMenu.Trigger up to Menu.svelte. Menu.svelte renders its button outside the trigger, so
+  that the dropdown can be mounted lazily without replacing the button.
 -->
 <script lang="ts">
   type Given = Readonly<Record<string, unknown>>;

@@ -43,7 +43,7 @@
     gap: 8px;
     color: var(--text-3);
   }
-  /* When space is short, truncate a long last breadcrumb in preference to the summary line. */
+  /* When space is short, let a long last breadcrumb shrink faster than the summary line. */
   .gives {
     flex: 0 8 auto;
     min-width: 0;
@@ -70,10 +70,7 @@
     font-weight: 600;
     flex: none;
   }
-  /*
-   * When space is short, truncate a long title in preference to the summary line, whose values are useless when cut
-   * off.
-   */
+  /* When space is short, truncate a long title first. The values in the summary line are useless when cut off. */
   .long {
     flex: 0 10000 auto;
     min-width: 240px;

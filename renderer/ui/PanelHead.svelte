@@ -45,7 +45,7 @@
     line-height: 16px;
     font-weight: 600;
   }
-  /* Shrink the caption before the title. */
+  /* When space is short, the caption shrinks first, so that the title stays readable. */
   .caption {
     flex: 0 1000 auto;
     min-width: 0;

@@ -1,6 +1,4 @@
-<!--
-  A tab bar and its panel. Callers store the current tab in the URL, so each tab has a link. Arrow keys switch tabs.
--->
+<!-- A tab bar and its panel. The caller keeps track of the current tab, usually in the URL. Arrow keys switch tabs. -->
 <script lang="ts" module>
   export type Tab = { readonly id: string; readonly label: string; readonly count?: string | number | undefined };
 </script>

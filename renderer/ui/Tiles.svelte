@@ -1,4 +1,4 @@
-<!-- The row of key metrics at the top of a page. Each tile shows a label above a value. -->
+<!-- A row of key metrics. Each tile shows a label above a value. -->
 <script lang="ts" module>
   export type MetricTile = {
     readonly label: string;

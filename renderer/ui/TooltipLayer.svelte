@@ -19,8 +19,8 @@
   let explanation = $state.raw<TermExplanation | null>(null);
   let explanationTimer: ReturnType<typeof setTimeout> | undefined;
   /**
-   * Whether the last input was Tab or an arrow key. Terms are explained on focus only during keyboard navigation, not
-   * when a dialog or a click moves the focus.
+   * Whether the last input was Tab or an arrow key. Only then does focusing a control show the glossary tooltip for its
+   * label.
    */
   let isNavigating = false;
   let box = $state<HTMLElement>();

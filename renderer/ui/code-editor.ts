@@ -13,7 +13,6 @@ import { EditorView, keymap, lineNumbers, placeholder } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
 export type EditorLanguage = 'json' | 'yaml' | 'text';
-/** A diagnostic for a range of the text. */
 export type EditorDiagnostic = { readonly from: number; readonly to: number; readonly message: string };
 
 export type EditorOptions = {

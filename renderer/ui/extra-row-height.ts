@@ -2,5 +2,5 @@
 
 import { createContext } from 'svelte';
 
-/** Pixels to add to the compact row height of every list. */
+/** Pixels to add to the compact row height of every DataTable. */
 export const [getExtraRowHeight, setExtraRowHeight] = createContext<() => number>();

@@ -4,7 +4,7 @@ type Value = number | null | undefined;
 
 const hasValue = (value: Value): boolean => typeof value === 'number';
 
-/** Values whose `times` are more than `mostApart` apart are not neighbors. */
+/** A gap is a missing value, or an interval between consecutive `times` that is longer than `mostApart`. */
 export function findIsolatedPointIndexes(
   values: readonly Value[],
   times: readonly number[] = [],

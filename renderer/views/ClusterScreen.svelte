@@ -44,8 +44,8 @@
   .columns {
     display: grid;
     /*
-     * The side column is narrow enough for a three-broker matrix to fit in a 1280 px window. Horizontal overflow would
-     * make scrolling the matrix more expensive.
+     * Keep the side column narrow, so that the partition matrix of three brokers fits in a 1280 px window. Horizontal
+     * overflow would slow down scrolling.
      */
     grid-template-columns: minmax(0, 1fr) clamp(316px, 25vw - 4px, 348px);
     flex: 1;

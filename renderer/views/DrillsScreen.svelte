@@ -36,7 +36,8 @@
     if (source === '') return;
     untrack(() => {
       const file = router.query('file');
-      // Links are untrusted, so their content must never replace a library drill.
+      // The URL is untrusted. Accept only a YAML file name, so that the URL cannot replace a built-in drill by giving
+      // its name.
       const name = isDrillFile(file) ? file : 'drill.yaml';
       void feed.drafts.write(name, source);
       router.replace('drills', [name]);

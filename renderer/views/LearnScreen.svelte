@@ -14,7 +14,7 @@
   const tab = $derived(router.route.path[0] === 'glossary' ? 'glossary' : 'course');
 
   onMount(() => {
-    // An external cluster has no drill library.
+    // Failure drills run only on local clusters.
     if (model.current.facts.external === null) void library.load(cluster.responses.request('drill.list', {}));
   });
 </script>

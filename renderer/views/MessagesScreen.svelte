@@ -29,8 +29,8 @@
     if (last !== undefined && Object.keys(router.route.query).length === 0) router.setQuery(last.query);
   });
 
-  // Remember the current topic and query for the next visit. Skip this while the filter expression comes from a link
-  // and is unconfirmed, because the next visit would run it.
+  // Remember the topic and query for the next visit, unless the `where` filter came from a link and the user has not
+  // confirmed it. Otherwise the next visit would run the untrusted filter without asking.
   $effect(() => {
     const { screen: shown, query } = router.route;
     if (shown !== 'messages' || named === undefined || !exists) return;

@@ -60,8 +60,8 @@
   const clients = $derived(feed.clients.filter(({ kind }) => isListed(kind)));
   const found = $derived(filterRequests(feed.requests, filter));
   /**
-   * The id of the newest request to show while the user hovers over the list or has scrolled it down, and null
-   * otherwise. Hiding newer requests keeps the rows from moving.
+   * Requests with an id above this value are hidden, so that rows do not move while the user hovers over the list or
+   * has scrolled down. Null shows all requests.
    */
   let heldAt = $state<number | null>(null);
   let isHovered = $state(false);
@@ -101,8 +101,8 @@
   let requestsHeight = $state(Math.round(innerHeight * 0.66));
   let detailsWidth = $state(Math.max(400, Math.round(innerWidth * 0.34)));
   /**
-   * The time scale of the Waterfall column follows the visible rows. While the list is scrolled down, it is updated at
-   * most this often, because a change redraws every bar.
+   * Minimum interval between rescalings of the Waterfall column while the list is scrolled down. Each rescaling redraws
+   * every bar.
    */
   const scaleEveryMs = 400;
   let inView = $state.raw<readonly RequestView[]>([]);

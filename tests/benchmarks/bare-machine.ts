@@ -13,10 +13,7 @@ const processCount = 3;
 const partitionCount = 10_000;
 const indexBytes = 10 * 1024 * 1024;
 const idleSeconds = 20;
-/**
- * The Fetch interval and message sizes of an idle cluster with Kafka's defaults. Each of the three brokers polls the
- * other two. The two brokers that are not the active controller each poll it on two more connections.
- */
+/** The Fetch interval and message sizes of an idle cluster with Kafka's defaults. */
 const pollMs = 500;
 const pollBytes = 71;
 const responseBytes = 21;

@@ -10,8 +10,8 @@ import { median } from './parts/figures.ts';
 const version = 17;
 const sampleCount = 31;
 /**
- * The number of warm-up calls. After this many, V8 runs the code in its baseline tier, as it does a broker's code
- * during the first minute.
+ * The number of warm-up calls, chosen so that V8 runs the code in its baseline tier, like the code of a recently
+ * started broker.
  */
 const warmUpCount = 200;
 

@@ -34,7 +34,10 @@ async function timeScreen(page: Page, startedMs: number): Promise<Times> {
   return { shownMs, readyMs: performance.now() - startedMs };
 }
 
-/** Measures a start in a browser that is already running, as a user's browser usually is. */
+/**
+ * Measures the startup time of `highwater app`. Launching the browser is not included, because a user's browser is
+ * usually open already.
+ */
 async function startInBrowser(browser: Browser, home: string): Promise<Times> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   const args = [join(findProjectRoot(), 'dist/cli/main.js'), 'app', '--no-open', '--cluster-port', '0'];

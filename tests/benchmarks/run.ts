@@ -27,8 +27,8 @@ import { throughputBenchmark } from './parts/throughput.ts';
 import { measureMachineCpuPercent } from './processes.ts';
 import { formatResultsAsJson, formatResultTable } from './report.ts';
 
-// The benchmarks in the order in which they run within each timeout profile. `coldVersusWarmBenchmark` warms up the
-// cluster for the later ones that use its profile.
+// The benchmarks, in run order. Those with the same `profile` normally share a cluster, which `coldVersusWarmBenchmark`
+// warms up for the ones after it.
 const parts: readonly Benchmark[] = [
   idleClusterBenchmark,
   coldVersusWarmBenchmark,
@@ -216,7 +216,7 @@ function shownArguments(): string {
     .replace(/ ?--json \S+/, '');
 }
 
-/** Describes the rounds and the profile, with a warning if the background load was high. */
+/** Returns the caption of the result table, with a warning if the background CPU load was high. */
 function describeConditions(
   results: ReadonlyMap<ProductName, SamplesByMetric>,
   rounds: number,

@@ -13,8 +13,8 @@ for (let left = Number(process.argv[1]); left > 0; left -= blockBytes) blocks.pu
 `;
 
 /**
- * Touches `bytes` of memory in a child process, whose exit leaves the pages free but backed by the host. Call it just
- * before measuring.
+ * Writes to `bytes` of memory in a child process that then exits. In a virtual machine, this makes later page faults
+ * cheaper. Call it just before measuring.
  */
 export function pretouchMemoryPages(bytes: number): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -30,8 +30,9 @@ export type CampaignOutcome = {
   readonly counts: HistoryCounts;
   readonly faultCounts: ReadonlyMap<CampaignFaultKind, number>;
   /**
-   * The number of retried batches that a broker rejected although they were already in its log. This is expected: as in
-   * Kafka, a broker that has recovered its log remembers only each producer's last batch instead of the last five.
+   * The number of batches of idempotent producers that failed with a non-retriable error, such as
+   * OUT_OF_ORDER_SEQUENCE_NUMBER. This alone is not a violation: as in Kafka, a restarted leader may remember only a
+   * producer's last batch, and so not recognize a retry.
    */
   readonly refusedSequences: number;
   readonly violations: readonly string[];
@@ -39,8 +40,7 @@ export type CampaignOutcome = {
 };
 
 /**
- * The time limit for each wait for the cluster to recover or for the clients to make progress. It allows for a busy
- * machine.
+ * How long the cluster may take to recover, or the clients to make progress. It is generous enough for a busy machine.
  */
 const recoveryTimeoutMs = 60_000;
 const injectorCount = 2;

@@ -1,5 +1,5 @@
-// The random fault schedule of a campaign. It is drawn from a seed, but timing depends on the machine, so a seed does
-// not reproduce a run exactly.
+// Injects random faults into a real cluster. The faults are drawn from a seed, but timing depends on the machine, so a
+// seed does not reproduce a run exactly.
 
 import type { FaultDirection, FaultPeer } from '../../main/core/faults.ts';
 import type { ClusterControl } from '../../main/cluster/supervisor/cluster-control.ts';
@@ -198,8 +198,8 @@ export class FaultInjector {
       );
       await sleep(durationMs);
       await control.clearFault(fault.id);
-      // Give the broker time to exit before checking whether it needs a restart. As in Kafka, a failed log directory
-      // stays failed even after the fault is cleared.
+      // As in Kafka, a broker exits once its last log directory has failed, even if the fault is cleared. Wait for that
+      // exit before checking whether the broker needs a restart.
       await sleep(exitMsMax);
       if (pidOf(brokerId) === null) await control.start(brokerId);
     } finally {

@@ -1,6 +1,6 @@
-// `npm run check-campaign` tests outage predictions against Apache Kafka by killing each broker and each rack in turn.
-// The outcome that Kafka's Java clients observe must match both the prediction of `highwater check` and its rehearsal
-// of the outage on a local clone.
+// `npm run check-campaign` tests `highwater check` against Apache Kafka by killing each broker and each rack in turn.
+// The outcome that Java clients observe on Kafka must match both the predicted outcome and the outcome of the same
+// outage on a Highwater clone of the cluster.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -192,8 +192,8 @@ export class MisconfiguredKafkaCluster {
       'auto.create.topics.enable': 'false',
       'offsets.topic.num.partitions': String(partitionCounts.get('__consumer_offsets')),
       'transaction.state.log.num.partitions': String(partitionCounts.get('__transaction_state')),
-      // Keep leaders from moving between the prediction and the kill. Without a quorum no leaders are elected, so the
-      // outcome depends on which brokers were the leaders.
+      // Keep leaders from moving after an outage has been predicted. If the outage loses the quorum, no new leaders are
+      // elected, so its outcome depends on which brokers were the leaders.
       'auto.leader.rebalance.enable': 'false',
       // The remaining settings are tuned for running five JVMs on a small machine.
       'controller.quorum.election.timeout.ms': '2000',

@@ -1,6 +1,6 @@
-// `npm run clone-campaign` clones JSON, JSON Schema, Avro and Protobuf topics from Apache Kafka, as a user who may only
-// read and describe. Confluent's Python deserializers then read the clone, and its files are searched for the original
-// values of masked fields.
+// `npm run clone-campaign` clones JSON, JSON Schema, Avro and Protobuf topics from Apache Kafka with some fields
+// masked, as a user who may only read and describe. It checks that Confluent's Python deserializers can read the clone,
+// and that the clone's files contain no unmasked values of those fields.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -60,7 +60,10 @@ async function readCluster(address: Address): Promise<Omit<Source, 'login'>> {
   return { records, description: JSON.parse(await runClients('describe', address)) as Description };
 }
 
-/** Starts `highwater clone`. Its home, temporary files and output are all in `home`, which is searched afterwards. */
+/**
+ * Starts `highwater clone` with all its files and output under the directory `home`, so that one search can find any
+ * leaked private value.
+ */
 function startClone(home: string, args: readonly string[]) {
   mkdirSync(home, { recursive: true });
   const environment = { PATH: process.env['PATH'], HOME: home, TMPDIR: home, HIGHWATER_MASK_SECRET: secret };

@@ -15,7 +15,7 @@ export function readRequestedVersions(): Readonly<Record<string, RequestedVersio
   return JSON.parse(readFileSync(file(), 'utf8')) as Record<string, RequestedVersions>;
 }
 
-/** Saves a client's requested versions, replacing those of any other version of the same client. */
+/** Saves the API versions that a client requested, replacing the entry for any other release of that client. */
 export function saveRequestedVersions(client: string, asked: RequestedVersions): void {
   const [name = ''] = client.split(' ');
   const others = Object.entries(readRequestedVersions()).filter(([each]) => each.split(' ')[0] !== name);

@@ -27,8 +27,8 @@ export type ClientUnderTest = {
   /** Set if the client's test program implements the `transact` subcommand. */
   readonly hasTransactions?: true;
   /**
-   * Installs the client. Throws MissingPrerequisiteError if a prerequisite is missing that cannot be installed into the
-   * cache.
+   * Installs the client and returns the command that runs it. Throws MissingPrerequisiteError if a required system
+   * tool, such as Go or a JDK, is missing.
    */
   prepare(setting: InstallOptions): Promise<ClientCommand>;
 };

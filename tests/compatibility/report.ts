@@ -68,7 +68,7 @@ ${differences === null ? 'Not compared in this run.' : `Both products ran ${comp
 ${failures.length === 0 ? '' : `\n## Failures\n\n${failures.join('\n')}\n`}`;
 }
 
-/** Maximum number of lines shown for a difference that has a known reason. */
+/** Maximum number of lines shown from each cluster's output for a difference that has a known reason. */
 const explainedLinesMax = 4;
 
 export function formatDifferenceList(differences: readonly OutputDifference[]): string {

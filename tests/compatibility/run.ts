@@ -1,5 +1,5 @@
-// `npm run clients` runs every client of the matrix step by step, and then every third-party program, against a
-// cluster. See README.md in this folder.
+// `npm run clients` tests Kafka client libraries against a cluster, and then third-party programs such as Kafka Connect
+// and Kafka's command-line tools. See README.md in this folder.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

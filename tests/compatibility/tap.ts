@@ -1,6 +1,5 @@
 // A proxy that records the API versions that a client requests. It rewrites the broker ports in Metadata,
-// FindCoordinator and DescribeCluster responses, so that the client also reaches the brokers that it discovers through
-// the proxy.
+// FindCoordinator and DescribeCluster responses, so that the client's later connections also go through the proxy.
 
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { NodeAddress } from '../benchmarks/clusters/cluster.ts';

@@ -17,7 +17,7 @@ export type ConnectCampaignContext = {
   readonly directory: string;
   readonly page: Page;
   readonly connectors: ConnectorsPage;
-  /** Every WebSocket message that the engine has sent to the browser. */
+  /** Every WebSocket message that Highwater has sent to the browser. */
   readonly received: string[];
   readonly pageErrors: string[];
   readonly capture: (name: string) => Promise<void>;
@@ -181,8 +181,8 @@ export const connectCampaignSteps: Readonly<Record<string, (campaign: ConnectCam
     await expect.poll(() => Promise.all([leader.isLeader(), follower.isLeader()])).toEqual([true, false]);
     await expect(page.getByRole('grid', { name: 'Tasks' })).toContainText(leader.host);
     await leader.kill();
-    // A follower worker forwards restart requests to the leader. This request therefore fails until the workers have
-    // elected a new leader.
+    // A follower worker forwards restart requests to the leader, which was just killed. Highwater must retry the
+    // request until the workers have elected a new leader.
     await connectors.choose('Restart connector and tasks');
     const restarted = expect(page.getByText('tables and its tasks are restarting')).toBeVisible();
     await Promise.all([restarted, expect(connectors.state).toHaveText(/Unknown|Unassigned/)]);

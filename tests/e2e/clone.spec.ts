@@ -14,7 +14,7 @@ const test = base.extend<{ source: TestCluster }>({
   },
 });
 
-test('clones a cluster with masked fields, resumes the stopped clone, and compares the copy with the source @extended', async ({
+test('stops and resumes cloning a cluster with masked fields, and compares the copy with the source @extended', async ({
   page,
   source,
 }) => {

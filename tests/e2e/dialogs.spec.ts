@@ -1,5 +1,6 @@
-// Tests dialogs and keyboard handling against a mock backend. Typed input must survive, possible data loss must be
-// shown in advance, and a rejected request must be reported even after its dialog has closed.
+// Tests dialogs and keyboard handling against a mock backend. A stray click or a cluster update must not discard typed
+// input, possible data loss must be shown in advance, and a rejected request must be reported even after its dialog has
+// closed.
 
 import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';

@@ -109,7 +109,7 @@ test('a second app instance passes its deep link or drill file to the first inst
   expect(hash()).toContain('#/drills');
 });
 
-test('a YAML file dropped on the window opens in the drill editor instead of replacing the page', async () => {
+test('a YAML file dropped on the window opens in the failure drill editor instead of replacing the page', async () => {
   const drop = (url: string) =>
     app.evaluate(({ BrowserWindow }, address) => {
       const event = { url: address, isMainFrame: true, refused: false, preventDefault: () => (event.refused = true) };

@@ -80,8 +80,8 @@ test('a deep link or menu item for a cluster focuses the window that shows that 
   // The Go menu navigates in the focused window.
   await menuClick('go-events');
   await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/events']);
-  // Closing one window leaves the app and the other window running. When that cluster is opened again, its window has
-  // the same bounds as before.
+  // Closing the window of the cluster "Orders dev" leaves the app and the other window running. When that cluster is
+  // opened again, its window has the same bounds as before.
   const bounds = { x: 90, y: 95, width: 1100, height: 760 };
   await app.evaluate(({ BrowserWindow }, [id, to]) => BrowserWindow.fromId(id)?.setBounds(to) ?? null, [
     await newest(),

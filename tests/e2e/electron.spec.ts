@@ -68,7 +68,7 @@ test('the window shows the live cluster, and kills and restarts a broker over IP
   await cluster.brokerAction(leader, 'Start');
   await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/);
 
-  // A request that the engine rejects reaches the page with its error code and message intact.
+  // When the backend rejects a request, the error code and message reach the page intact.
   const refused = await page.evaluate(() =>
     (globalThis as unknown as { highwater: { request(name: string, input: object): Promise<unknown> } }).highwater
       .request('broker.start', { brokerId: 77 })
@@ -135,8 +135,9 @@ test('the page cannot navigate to another origin or open windows', async () => {
   await expect.poll(() => record('asked')).toEqual([`${otherOriginUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
-  // Reload the page, because on real Electron, Playwright keeps waiting for the blocked navigation until another one
-  // starts. The reload is retried because, on the Electron mock, aborting the blocked navigation can cancel it.
+  // The app just blocked a navigation to another origin. On real Electron, Playwright keeps waiting for that navigation
+  // until a new one starts, so reload the page. Retry because, on the Electron mock, aborting the blocked navigation
+  // can also cancel the reload.
   await expect(async () => void (await page.reload())).toPass();
   await expect(new ClusterPage(page).matrix()).toBeVisible();
 

@@ -31,8 +31,8 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
   await expectAccessible(page, 'on call');
 
-  // During an incident, the other screens show an on-call bar. The Events screen shows the effects of the fault, but
-  // not the drill that injected it.
+  // The Events screen must show the config change, but not the "Drill" event that caused it, which would give away the
+  // answer.
   await navigateToHash(page, '#/events');
   const bar = page.getByRole('region', { name: 'On call' });
   await bar.getByRole('button', { name: 'Something is wrong' }).click();

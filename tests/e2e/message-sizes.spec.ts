@@ -107,7 +107,7 @@ test('exports a hundred messages of 90 KB without truncation', async ({ cluster,
   expect((await exportedHashes(page)).toSorted()).toEqual(messages.map(({ value }) => hashOf(value)).toSorted());
 });
 
-test('the message list and an export skip records that were deleted in the meantime, and report the skipped offsets', async ({
+test('paging and exporting skip records deleted after the message list was opened, and report the missing offsets', async ({
   cluster,
   page,
 }) => {

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { cliPath, eventually, createTemporaryDirectory } from '../support/cluster.ts';
 
-test('the browser logs in through a private file that works only once, and the URL does not keep the access token', async ({
+test('`highwater app` opens the browser with a single-use login link, stored in a file that only the user can read', async ({
   page,
   browser,
 }) => {

@@ -1,5 +1,6 @@
 // Tests probes through the UI. A probe runs a user's program under injected faults, and looks for violations of the
-// program's delivery guarantee. The test replays one violation, and saves it as a drill that reproduces it.
+// program's delivery guarantee. The test replays one violation, and saves it as a drill (a YAML failure scenario) that
+// reproduces the violation.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

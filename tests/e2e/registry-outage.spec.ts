@@ -110,7 +110,7 @@ test('reports decoding and encoding failures during a schema registry outage, an
   await refusal.getByRole('button', { name: 'Try again' }).click();
   await expect(refusal).toBeHidden();
   await expect(page.getByLabel('Value as')).toHaveValue('schema:orders-value');
-  // The schema is already loaded, so producing no longer needs the registry.
+  // Close the proxy in front of the registry. The schema is already loaded, so producing must still work.
   await door.close();
   await produce(page, '{"city": "Rome"}');
   await page.keyboard.press('Escape');

@@ -1,5 +1,5 @@
-// Tests rehearsals on real brokers. A rehearsal takes a risk that the Health screen reports for an external cluster,
-// and demonstrates it on a local clone of that cluster.
+// Tests rehearsals on real brokers. When the Health screen reports a risk in an external cluster, a rehearsal
+// demonstrates that risk on a local clone of the cluster.
 
 import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
@@ -8,7 +8,7 @@ import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const rehearsalMs = 240_000;
 
-test('a rehearsal on a cloned cluster shows a single-replica outage, shows none with the suggested fix, and can be cancelled @extended', async ({
+test('a broker failure on a cloned cluster takes a single-replica partition offline, unless the suggested fix is applied @extended', async ({
   page,
 }) => {
   test.setTimeout(3 * rehearsalMs);

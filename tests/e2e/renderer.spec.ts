@@ -98,7 +98,7 @@ test('killing a leader from the broker menu shows the failure, the election and 
   await expect(clusterPage.replica(row, 2)).toHaveAccessibleName(/in sync/);
 });
 
-test('freezing the active controller shows a new controller, and the controller change event links to the election @extended', async ({
+test('after the active controller is frozen, the UI shows the newly elected controller and links to the election @extended', async ({
   start,
   clusterPage,
 }) => {
@@ -360,7 +360,7 @@ for (const [scenario, words] of [
   });
 }
 
-test('a small cluster opens as a diagram, where a link can be cut and a broker killed by keyboard', async ({
+test('the Cluster screen shows a small cluster as a diagram, where keyboard users can cut links and kill brokers', async ({
   start,
   clusterPage,
 }) => {

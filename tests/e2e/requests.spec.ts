@@ -133,7 +133,8 @@ test('inter-broker requests are shown only when enabled, and pausing stops the r
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('Paused: nothing is recorded')).toBeVisible();
   const count = await requests.getAttribute('aria-rowcount');
-  // Let some time pass by requesting the cluster status. The brokers keep exchanging requests, but no row may be added.
+  // Recording is paused, so no row may be added although the brokers keep exchanging requests. The status calls only
+  // serve as a delay.
   for (let round = 0; round < 3; round++) await cluster.status();
   expect(await requests.getAttribute('aria-rowcount')).toBe(count);
 });
@@ -156,11 +157,12 @@ test('the Requests screen can hold a Produce request, explain the effect on the 
   await expect(held.getByText(/^Produce from parcel-service to broker \d for parcels-0$/)).toBeVisible();
   await expect(held).toContainText('The producer waits for request.timeout.ms');
   await expect(held.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
-  // Check the accessibility of this region only. A hold expires after 30 s, and checking the whole page can take that
-  // long.
+  // Check only the "Held messages" region. The request is held for at most 30 s, and checking the whole page can take
+  // that long.
   await expectAccessible(page, 'held', '[aria-label="Held messages"]');
   await held.getByRole('button', { name: 'Release' }).click();
-  // After the release, the panel stays open, shows the request's outcome and takes the keyboard focus.
+  // After the request is released, the "Held messages" region stays open, shows the outcome and takes the keyboard
+  // focus.
   await expect(held).toContainText(/was released after .*parcel-service sent Produce to broker \d/);
   await expect(held).toBeFocused();
   await held.getByRole('button', { name: 'Close the held message' }).click();

@@ -14,7 +14,7 @@ const schemaWith = (...names: string[]) => ({
   references: [],
 });
 
-test('with conflicting schema ids, sending a record registers the schema on the target, and importing needs confirmation @extended', async ({
+test('a record sent to another cluster still decodes correctly when that cluster uses its id for another schema @extended', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');

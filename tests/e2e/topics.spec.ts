@@ -311,7 +311,7 @@ test('a message produced in the UI is listed at once, and the Refresh button sho
   await expect(page.getByRole('button', { name: /^Refresh \([\d,]+ new\)$/ })).toBeVisible();
 });
 
-test('the list takes focus when Enter is pressed in the search box, or ArrowDown with nothing focused @extended', async ({
+test('Enter in the search box focuses the list, and so does ArrowDown when nothing has focus @extended', async ({
   page,
   open,
 }) => {

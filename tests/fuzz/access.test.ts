@@ -26,7 +26,7 @@ const cases = (['client', 'controller'] as const).flatMap((listener) =>
 );
 
 it.each(cases)(
-  'the authorization check of %s on the %s listener returns encodable responses for random requests',
+  'responses to random %s requests on the %s listener can still be encoded after ACLs are applied',
   async (name, listener, api) => {
     const random = seededRandom(7, `access ${name} ${listener}`);
     const make = (side: 'request' | 'response', version: number): unknown => {

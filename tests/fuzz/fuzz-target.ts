@@ -4,7 +4,7 @@
 import type { Random } from '../../main/runtime/runtime.ts';
 
 export type FuzzTarget = {
-  /** A name of the form `family:subject`. */
+  /** The fuzz target's name, such as `decode:framing`. The `--target` option selects targets by name prefix. */
   readonly name: string;
   /** Runs one seed and returns the number of cases tested. */
   run(random: Random): number | Promise<number>;

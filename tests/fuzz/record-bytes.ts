@@ -162,8 +162,8 @@ function countStoredRecords(stored: Buffer): number {
   try {
     for (const batch of iterateBatches(stored)) {
       batch.ensureValid();
-      // Check only the base offset. Like Kafka, the leader keeps a client's offset deltas even if they are not
-      // consecutive.
+      // Check only the base offset. Like Kafka, the leader may keep a client's non-consecutive offset deltas in an
+      // uncompressed batch.
       if (batch.baseOffset !== settings.nextOffset) throw new Error(`base offset ${batch.baseOffset}`);
       count += [...readBatchRecords(batch)].length;
     }

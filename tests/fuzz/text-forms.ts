@@ -307,8 +307,8 @@ type SmallFile = {
 };
 
 /**
- * Returns a predicate for errors that name the file and are not programming errors. A user needs the name to repair or
- * remove the file.
+ * Returns a predicate that accepts an error only if its message contains the file name `name`, so that a user knows
+ * which file to repair. Programming errors are never accepted.
  */
 const namesFile = (name: string) => (error: unknown) =>
   !isProgrammingError(error) && error instanceof Error && error.message.includes(name);

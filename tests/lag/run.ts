@@ -77,8 +77,8 @@ async function compareWithTools(jars: string, bootstrap: string, { request }: Br
 }
 
 /**
- * Checks the figures that Kafka's tools do not report, such as time behind. The expected values come from the records
- * that `seedGroups` wrote.
+ * Checks the figures that Kafka's tools do not report, such as the age of a group's oldest unread record. The expected
+ * values come from the records that `seedGroups` wrote.
  */
 async function checkTimes({ request }: Bridge, seeded: LagTestGroupsFixture): Promise<void> {
   const timesOf = async (groupId: string) =>

@@ -9,10 +9,7 @@ import { promisify } from 'node:util';
 export const checkoutRoot = fileURLToPath(new URL('../..', import.meta.url));
 export const moduleResolutions = ['node16', 'nodenext', 'bundler'] as const;
 
-/**
- * The size limit for the npm package. The package is about 3.6 MB, and would exceed the limit if source maps or the
- * desktop app were packed by mistake.
- */
+/** The size limit for the npm package. It catches large files that were packed by mistake, such as the desktop app. */
 const packedBytesMax = 4.2e6;
 /** The timeout is long because an install from a git URL also installs the build tools and builds the package. */
 const commandTimeoutMs = 600_000;
@@ -58,8 +55,8 @@ export async function runCommand(
 }
 
 /**
- * Runs `npm pack` in `source`, which also builds dist/. Throws if the package is too large or contains sources, tests,
- * docs or source maps.
+ * Runs `npm pack` in `source`, which also builds dist/. Throws if the package is too large, or contains source maps,
+ * bytecode, or files from main/, tests/ or docs/.
  */
 export async function packTarball(source: string): Promise<Tarball> {
   const [{ filename, size, files }] = JSON.parse(await runCommand(source, 'npm', ['pack', '--json'])) as [

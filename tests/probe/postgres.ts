@@ -9,7 +9,10 @@ import { delimiter, dirname, join } from 'node:path';
 import { MissingPrerequisiteError, runCommand } from '../compatibility/clients.ts';
 
 export type PostgresServer = {
-  /** Creates a database with the services' tables, and returns the environment that selects it. */
+  /**
+   * Creates a database with the tables `invoices` and `outbox`. Returns the environment variables, such as PGHOST, that
+   * a program needs to connect to it.
+   */
   createDatabase(name: string): Promise<Record<string, string>>;
   stop(): Promise<void>;
 };

@@ -48,8 +48,9 @@ export function appendResult(file: string, result: ServiceTestResult): void {
 }
 
 /**
- * Returns an explanation if a probe's verdict is `error` or contradicts the service's known behavior (`truth`).
- * Otherwise returns null. An `undecided` verdict never counts as wrong.
+ * Compares a fault-injection verdict with what is known about the tested service (`truth`). For example, a `sound`
+ * service should get `passed`. Returns a description of the mismatch, or null if the verdict is the expected one or
+ * `undecided`.
  */
 export function explainWrongVerdict(truth: ProbedService['truth'], verdict: ProbeOrDrillVerdict): string | null {
   if (verdict === 'error') return 'the probe gave no verdict';

@@ -79,8 +79,8 @@ async function prepare(service: ProbedService): Promise<void> {
 type Job = { readonly run: ServiceTestRun; readonly start: () => Promise<ServiceTestOutcome> };
 
 /**
- * Lists the runs to perform for a service. If a probe has already found the service's known defect, the list also
- * includes runs of the drill that the probe saved.
+ * Lists the test runs for one service. The `highwater probe` runs come first. If one of them has found the service's
+ * known bug, replays of the saved failure scenario follow.
  */
 function listJobs(own: PreparedService): Job[] {
   const { name, truth, fixedBy, runsMin = 0 } = own.service;
@@ -119,8 +119,8 @@ function listJobs(own: PreparedService): Job[] {
 const busy = new Set<string>();
 
 /**
- * Picks the next pending run of an idle service. Low run numbers go first, so that many services are covered even if
- * the script is interrupted.
+ * Picks the next pending run among the services that are not busy. First runs take priority over repeats, so that an
+ * interrupted script still covers as many services as possible.
  */
 function nextJob(): Job | undefined {
   const rank = ({ run }: Job): number => run.number * 2 + (run.kind === 'probe' ? 0 : 1);

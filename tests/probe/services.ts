@@ -19,15 +19,18 @@ export type ProbedService = {
   readonly truth: 'sound' | 'weak' | 'untestable';
   /** A short description for the report. */
   readonly about: string;
-  /** The name of the service that fixes this service's defect. The drill that reproduces the defect must pass on it. */
+  /**
+   * The name of the corrected variant of this service. The failure scenario that exposes this service's bug must pass
+   * on that variant.
+   */
   readonly fixedBy?: string;
   /** If the probe reports the service as broken, one of its findings must have this cause. */
   readonly cause?: string;
-  /** A pattern that the probe's output must contain. */
+  /** A pattern that the output of `highwater probe` must match. */
   readonly prints?: RegExp;
   /**
-   * The minimum number of times to probe this service, unless `--runs` is 0. Use it to probe a service with the data
-   * that an earlier probe left behind.
+   * The minimum number of `highwater probe` runs for this service, unless `--runs` is 0. Runs share the service's files
+   * and database, so a value of 2 also tests a start with leftover data.
    */
   readonly runsMin?: number;
 };
@@ -57,10 +60,7 @@ const http = [
   'curl -fsS --noproxy "*" -m 10 -X POST http://127.0.0.1:{port}/orders/{id}',
 ];
 
-/**
- * Returns a function that defines a service with the given known behavior. That function takes the service's name, its
- * program and arguments, and a description.
- */
+/** Creates the helpers `sound`, `weak` and `untestable`. Each builds a `ProbedService` with that value of `truth`. */
 const define =
   (truth: ProbedService['truth']) =>
   (

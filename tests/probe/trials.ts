@@ -1,5 +1,5 @@
-// Runs one probe or one saved drill through the command line, and checks the result against the service's known
-// behavior.
+// Runs `highwater probe` (which injects faults into a sample service) or `highwater drill run` (which replays a saved
+// failure scenario). Checks the verdict against whether the service is known to have a bug.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -24,7 +24,10 @@ export type PreparedService = {
   readonly command: readonly string[];
   /** The working directory for all runs of the service. It holds their output and saved drills. */
   readonly directory: string;
-  /** The environment variables that select the service's database, if it has one. */
+  /**
+   * The environment variables, such as PGDATABASE, that point the program under test at its PostgreSQL database. Empty
+   * if it uses none.
+   */
   readonly env: Readonly<Record<string, string>>;
 };
 
@@ -37,7 +40,7 @@ type Finished = {
 type SavedDrill = { programs: Record<string, { command: readonly string[]; env?: Record<string, string> }> };
 
 const verdictsByExitCode: Readonly<Record<number, ProbeOrDrillVerdict>> = { 0: 'passed', 1: 'broken', 3: 'undecided' };
-/** A probe or drill that runs longer than this is killed. */
+/** A `highwater` command that runs longer than this is killed. */
 const runMsMax = 60 * 60_000;
 const exitGraceMs = 10_000;
 
@@ -47,7 +50,10 @@ const fileOf = (
   extension: string,
 ): string => join(directory, `${kind}-${isLoaded ? 'loaded' : 'idle'}-${number}.${extension}`);
 
-/** Returns the path of the drill file that a probe saved, or null if it saved none. */
+/**
+ * Returns the path of the YAML failure scenario that `highwater probe --save` wrote in the given run, or null if there
+ * is none.
+ */
 export function findSavedDrill(prepared: PreparedService, probe: ServiceTestRun): string | null {
   const file = fileOf(prepared, probe, 'yaml');
   return existsSync(file) ? file : null;
@@ -114,8 +120,8 @@ export async function runDrill(
   }
   const finished = await runHighwater(prepared, run, ['drill', 'run', file, '--json'], signal);
   const { survivors } = finished;
-  // Exit code 1 can also mean that the drill could not finish. The report then has a `failure`, and the run does not
-  // count as reproducing the service's defect.
+  // `highwater drill run` also exits with code 1 when it cannot finish. Its report then has a `failure`, and the run
+  // must not count as having reproduced a bug.
   const failure =
     finished.verdict === 'error'
       ? finished.stderr

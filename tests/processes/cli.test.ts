@@ -219,7 +219,7 @@ test('up refuses a log directory that has another cluster id, names both ids, an
   expect(readFileSync(meta, 'utf8')).toBe(foreign);
 });
 
-test('up and certs refuse a directory path that points to a file', async () => {
+test('`highwater up` and `highwater certs` fail when given a file where a directory is expected', async () => {
   const data = directory();
   mkdirSync(data, { recursive: true });
   writeFileSync(join(data, 'file'), 'x');

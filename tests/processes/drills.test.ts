@@ -58,13 +58,13 @@ test('the drill verdict and kafkajs agree that acks=1 loses records and acks=all
   // The saved run must include the cluster view updates and the leader election, because the replay screen shows them.
   expect(run.deltas.length).toBeGreaterThan(10);
   expect(run.verdict?.elections.some((each) => each.of === 'drill-payments-0' && each.totalMs !== null)).toBe(true);
-  // Running a second drill deletes the topics of the first.
+  // Running a second failure scenario deletes the topics that the first one created.
   expect((await engine.runDrill('offset-reset', 3)).state).toBe('passed');
   const topics = engine.view().topics.map(({ topic }) => topic);
   expect(topics.filter((topic) => topic.startsWith('drill-'))).toEqual(['drill-orders']);
 });
 
-test('the verdict’s counts of copied, lost and duplicated records match what a read_committed consumer reads @extended', async () => {
+test('a failure scenario reports the same copied, lost and duplicated record counts that a read_committed consumer sees @extended', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -108,8 +108,8 @@ test('the rebalance timeline and the drill verdict agree on how long a crashed m
     const group = run.verdict?.groups.find((each) => each.groupId === groupId);
     expect(group?.partitionsMoved).toBe(moved);
     expect(run.verdict?.measures[`partitionsUnowned.${group?.group}`]).toBe(unowned);
-    // The timeline uses the coordinator's timestamps and the verdict uses the members' timestamps, so the durations
-    // differ slightly.
+    // `longestMs` comes from the coordinator's timestamps and `unownedMs` from the group members' timestamps, so the
+    // two differ slightly.
     expect(Math.abs(longestMs - (group?.unownedMs ?? 0))).toBeLessThan(1000);
     expect(longestMs).toBeGreaterThan(9000);
   }
@@ -204,7 +204,7 @@ test('drill run writes a journal and reports, and drill replay replays the journ
   expect(replay.stdout).toContain('PASSED');
 });
 
-test('drill run exits with code 1 if an expectation fails, and names the line of an error in the drill file', async () => {
+test('`highwater drill run` exits with code 1 on a failed expectation or an invalid scenario file', async () => {
   const out = directory();
   const mine = join(out, 'mine.yaml');
   const drill = (extra: string) => `name: mine
@@ -229,11 +229,11 @@ ${extra}expect: { lost: { atLeast: 1 } }
   expect(wrong.stderr).toContain('kil');
 });
 
-test('the user’s program is stopped even if the drill fails after its last step', async () => {
+test('the program under test is stopped even if the final check of its results fails', async () => {
   const folder = directory();
   const [pidFile, overFile] = [join(folder, 'pid'), join(folder, 'over')];
-  // The program under test only sleeps. Its `check` command prints all record ids as soon as the program has started.
-  // After the drill's last step, the test creates `overFile`, which makes the command fail.
+  // A scenario that fails only during final verification: its `check` command exits with code 1 once the test has
+  // created `overFile`. Until then, the command pretends that the running program has handled every record.
   const file = {
     name: 'found',
     title: 'A check that fails',
@@ -258,12 +258,13 @@ test('the user’s program is stopped even if the drill fails after its last ste
     onProgress: ({ state }) => void (state === 'settling' && writeFileSync(overFile, '')),
   });
   expect(verdict?.failure).toContain('the check command failed with exit code 1');
-  // The records must count as handled, even though the `check` command listed their ids before they were produced.
+  // The `check` command prints a fixed list of handled ids, including ids of records that are produced only later.
+  // Those records must still be counted.
   expect(verdict?.measures['handled']).toBeGreaterThan(0);
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
 });
 
-test('a drill refuses to replace a topic when a partition leader is down, because the topic may hold records', async () => {
+test('a scenario’s setup does not delete an existing topic whose contents cannot be checked because a leader is down', async () => {
   const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 3, brokerScript };
   const engine = await Engine.prepare(place);
   cleanUps.push(() => engine.stop());

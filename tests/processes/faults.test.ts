@@ -132,8 +132,8 @@ test('delay and clock faults survive a broker restart, and the delay ends when c
   expect(await timed()).toBeGreaterThan(300);
   expect(await fault(cluster, 'list')).toMatch(/fault-1 .*delayed by 150 ms[^]*fault-2 .*3600 s ahead/);
   await fault(cluster, 'clear', 'fault-1');
-  // With the delay, every request takes over 300 ms, so one faster request proves that it is gone. Retry, because a
-  // busy machine may slow down any single request.
+  // While the delay is active, every request takes over 300 ms, so one faster request proves that the delay has ended.
+  // Retry, because a busy machine may slow down any single request.
   await eventually('a request is not delayed', async () => (await timed()) < 300);
 });
 

@@ -1,5 +1,5 @@
-// Checks that an expensive filter over many large messages does not block the engine: other requests are answered
-// meanwhile.
+// Checks that the app's backend keeps answering other requests while it runs an expensive filter over many large
+// messages.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';

@@ -52,8 +52,8 @@ test('a follower leaves the ISR while its Fetch request is held, and rejoins aft
   const who = ['--broker', String(leader), '--client', `broker-${follower}-fetcher`];
   await fault(cluster, 'add', 'hold', ...who, '--api', 'Fetch', '--ms', '60000');
   await cluster.until('its Fetch is held', isHeld);
-  // Write a record that the follower cannot fetch. Without it, the follower would remain caught up and stay in the ISR,
-  // as in Kafka.
+  // Write a record, so that the blocked follower falls behind. As in Kafka, a follower that has every record stays in
+  // the ISR even if it stops fetching.
   const client = await RawClient.connect(cluster.brokerAddresses[leader - 1] ?? '');
   await ask(client, 'news', 1);
   client.close();

@@ -24,7 +24,7 @@ const incidentFile = (name: string) =>
     'utf8',
   );
 
-test('an incident hides its cause, a broker cut off from clients, until the incident is closed', async () => {
+test('in an on-call exercise, the injected network fault stays hidden until the user closes the exercise', async () => {
   const { path, remove } = createTemporaryDirectory();
   cleanUps.push(remove);
   const dataDir = join(path, 'data');
@@ -52,7 +52,8 @@ test('an incident hides its cause, a broker cut off from clients, until the inci
   expect(JSON.stringify(reported)).not.toMatch(/fault\.added|drill\.step|clients-cut-off|victim|"kind":"cut"/);
   expect(await handlers['fault.clearAll']({})).toEqual({ cleared: 0 });
 
-  // All brokers look healthy. In the cluster view, the symptom is a partition that receives no records.
+  // All brokers look healthy. In the cluster view, the hidden network fault shows up as a partition that receives no
+  // records.
   expect(view.brokers.map(({ process, registration }) => [process, registration])).toEqual(
     view.brokers.map(() => ['running', 'active']),
   );

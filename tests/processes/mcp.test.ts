@@ -26,7 +26,7 @@ async function call(name: string, args: Record<string, unknown> = {}): Promise<u
   return JSON.parse(first?.text ?? 'null');
 }
 
-test('the default MCP tools explain lag, read records and run a drill, but cannot change the cluster', async () => {
+test('the default MCP tools can explain lag and read records, but cannot change the user’s cluster', async () => {
   cluster = await TestCluster.up('--ephemeral');
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   const admin = kafka.admin();

@@ -115,7 +115,7 @@ test('the up command prints whether the data directory will be deleted', async (
     let text = '';
     child.stdout.on('data', (chunk: Buffer) => {
       text += chunk.toString();
-      // Send SIGTERM only once. A second signal would make `up` exit immediately, while its brokers are still writing.
+      // Send SIGTERM only once. A second signal could make `up` exit immediately, while its brokers are still writing.
       if (!child.killed && text.includes('Ctrl-C')) child.kill('SIGTERM');
     });
     await new Promise((resolve) => child.on('close', resolve));

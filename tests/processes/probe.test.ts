@@ -63,7 +63,7 @@ test('a program that writes before committing passes the at-least-once probe and
   expect(repeating).toMatchObject({ code: 1, findings: [{ cause: 'two-writes' }] });
 });
 
-test('the probe uses the --check command to detect lost side effects outside Kafka @extended', async () => {
+test('`highwater probe --check` detects records that a program committed but never wrote to its output file @extended', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const outcome = async (commits: string): Promise<ProbeReport> => {
@@ -122,7 +122,7 @@ test('an aborted probe leaves no fault on the running cluster', async () => {
   expect(left).toEqual([]);
 });
 
-test('the probe detects a lost record even if the --check command also prints the ids of an earlier run @extended', async () => {
+test('`highwater probe --check` detects a lost record even if the program’s output file holds an earlier run’s results @extended', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const file = join(directory, 'rows');

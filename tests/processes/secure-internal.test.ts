@@ -38,7 +38,7 @@ describe.each([
   ['with a login over TLS', ['--tls', '--user', 'alice:secret']],
   ['with a login alone', ['--user', 'alice:secret']],
 ])('a cluster whose nodes authenticate %s', (_, options) => {
-  test('handles writes, transactions and a controller failover', async () => {
+  test('the cluster commits a transaction, and keeps accepting writes after the active controller is killed', async () => {
     const cluster = await TestCluster.up('--ephemeral', '--secure-internal', '--config', authorizerConfig, ...options);
     const kafka = createKafkaJsClient(cluster.ready.bootstrap);
     await createTopic(kafka, topic, 6);

@@ -60,7 +60,7 @@ const records = {
   topics: [{ topic: 'heavy', partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 50 * mebibyte }] }],
 };
 
-/** A DescribeConfigs request of 25 KB whose response is 20 MB. */
+/** A small DescribeConfigs request whose response is several megabytes. */
 const settings = {
   includeSynonyms: true,
   includeDocumentation: true,
@@ -90,7 +90,6 @@ test('memory stays bounded with 100 consumers that never read and one that pipel
   await expectBoundedMemoryAndServing();
 });
 
-// Thirty responses of 20 MB are twice this test's memory limit, so more clients would only make the test slower.
 test('memory stays bounded with 30 clients that never read large DescribeConfigs responses', async () => {
   for (let count = 0; count < 30; count++) await sendAndNeverRead(describeConfigsApi, 4, settings);
   await expectBoundedMemoryAndServing();

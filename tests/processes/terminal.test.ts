@@ -58,7 +58,7 @@ test.each([1, 2, 3])('piping consume --json into produce copies random records e
   const packer = new RecordPacker();
   for (let index = 0; index < 150; index++) {
     const record = randomRecord(random);
-    // Brokers reject negative timestamps other than −1.
+    // Replace negative timestamps with −1, which means "no timestamp".
     packer.add({ ...record, partition: index % 2, timestamp: Number(record.timestamp) < 0 ? -1 : record.timestamp });
   }
   const records = Buffer.from(packer.take()).toString('base64');
@@ -191,7 +191,7 @@ test('produce keeps tombstones, empty values and "null" distinct, reads gzipped 
   expect((await run('consume mixed')).stderr).toContain('1 null value printed as an empty line');
 });
 
-test('schemas are checked, registered and used by produce, consume and generate', async () => {
+test('`produce`, `consume` and `generate` use the schemas that `schema register` stored', async () => {
   await output('topic create orders --partitions 1');
   await output('schema register orders-value -', { stdin: orderSchema });
   await output('schema register orders-key -', { stdin: '"string"' });
@@ -321,7 +321,7 @@ test('the CLI bundle contains only ASCII, because its launcher reads the file as
   expect(isAscii(readFileSync(cliPath.replace(/\.js$/, '.cjs')))).toBe(true);
 });
 
-test('status describes a cluster that is given by its address', async () => {
+test('`highwater status --bootstrap` reports the cluster id and the brokers', async () => {
   const { stdout } = await runHighwaterCli('status', '--bootstrap', cluster.ready.bootstrap, '--json');
   expect(JSON.parse(stdout)).toMatchObject({
     clusterId: cluster.ready.clusterId,

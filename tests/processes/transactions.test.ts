@@ -82,7 +82,7 @@ test('a crash mid-batch causes loss with at-most-once, duplicates with at-least-
   expect(exactly).toEqual({ lost: 0, repeated: 0 });
 });
 
-test('exactly-once copying loses and duplicates nothing while the brokers are killed one after another', async () => {
+test('exactly-once copying delivers every record once while the brokers are killed one after another', async () => {
   await createTopic(kafka, 'under-fire', 1);
   let isDone = false;
   const copying = copyWithRestarts('under-fire', -1, 'exactly-once').finally(() => (isDone = true));

@@ -24,8 +24,8 @@ function load(drill: string): DrillRunRecord {
 const inOrder = (run: DrillRunRecord) => run.events.toSorted((one, other) => one.monotonicMs - other.monotonicMs);
 
 /**
- * Computes the expected cluster state from journal events, as entries such as `isr 0` for the ISR of partition 0. It
- * shares no code with the diagram, so it serves as an independent reference.
+ * Computes the expected cluster state from journal events. For example, the key `isr 0` holds the ISR of partition 0.
+ * This function shares no logic with the code under test, so it is an independent reference.
  */
 function journalState(events: readonly JournalEvent[]): Record<string, unknown> {
   const state: Record<string, unknown> = {};
@@ -65,13 +65,13 @@ function shownState({ brokers, partitions, controllerId }: ClusterDiagramState):
 }
 
 describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controller-crash'])(
-  'the cluster diagram for the recorded drill %s',
+  'the cluster diagram shows the recorded failure scenario %s correctly',
   (drill) => {
     const run = load(drill);
     const events = inOrder(run);
     const replay = new StageReplay(run);
 
-    test('matches the journal in a replay, at each event and 1 ms earlier', () => {
+    test('the replayed diagram shows the state that the event journal implies, at each event and 1 ms earlier', () => {
       for (const { atMs } of events.filter((event) => event.atMs > 0)) {
         for (const time of [atMs - 1, atMs]) {
           const expected = journalState(events.filter((event) => event.atMs <= time));
@@ -81,7 +81,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       expect(Object.keys(journalState(events)).length).toBeGreaterThan(2);
     });
 
-    test('matches the journal in the live view, at each event', () => {
+    test('the live diagram shows the state that the event journal implies after each event', () => {
       const live = new LiveDiagramBuilder();
       let model = buildClusterModel(run.snapshot);
       const samples = run.deltas.map(({ delta }) => delta);
@@ -112,7 +112,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       }
     });
 
-    test('is the same in the HTML report as in a replay of the full run', () => {
+    test('the HTML report’s embedded data yields the same cluster diagram as the full recording', () => {
       const report = renderHtmlReport(run, { script: '', sha256: 'hash' });
       const data = /id="replay-data">(.*?)<\/script>/.exec(report)?.[1] ?? '';
       const embedded = new StageReplay((JSON.parse(data) as { run: DrillReplayData }).run);
@@ -161,7 +161,7 @@ test('the diagram shows an isolated leader being fenced, and the producer later 
   expect([targets(2500), targets(2801)]).toEqual([[2], [1]]);
 });
 
-test('the diagram shows a controller election’s votes, and starts the dead broker’s session timer after the election', () => {
+test('the diagram shows a controller election’s votes, and shows the dead broker’s session countdown only after the election', () => {
   const replay = new StageReplay(load('controller-crash'));
   expect(replay.at(1400, topic)).toMatchObject({ controllerId: null, brokers: [{ session: null }, {}, {}] });
   expect(replay.at(1596, topic).brokers).toMatchObject([
@@ -180,7 +180,7 @@ test('the HTML report allows only its own script to run, and escapes HTML in the
 });
 
 test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
-  'in the drill %s, a producer’s link is shown as open once the caption reports resumed writes',
+  'in the scenario %s, the diagram shows a producer as connected when its writes resume',
   (drill) => {
     const run = load(drill);
     const replay = new StageReplay(run);

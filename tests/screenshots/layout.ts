@@ -114,7 +114,10 @@ try {
   await cluster.down();
 }
 
-/** Takes the screen's screenshots and prints its clipped text. Returns its row of the overview image as HTML. */
+/**
+ * Takes a screenshot of the screen in each size and theme, and prints any clipped text. Returns an HTML fragment that
+ * shows the screenshots side by side.
+ */
 async function inspect(page: Page, { name, address, act }: Screen): Promise<string> {
   console.log(name);
   await navigateToHash(page, `#/${address}`);

@@ -25,7 +25,6 @@ function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>)
 
 const row = (page: Page, text: RegExp): Promise<unknown> =>
   page.locator('main').getByRole('row', { name: text }).first().waitFor();
-/** Chooses an action from the menu of broker 1. */
 async function chooseBrokerAction(page: Page, action: string): Promise<void> {
   await page.getByRole('button', { name: 'Actions for broker 1', exact: true }).click();
   await page.getByRole('menuitem', { name: new RegExp(`^${action} `) }).click();

@@ -52,8 +52,8 @@ export function animatePngs(frames: readonly AnimationFrame[]): Buffer {
     // Make unchanged pixels transparent. Skip the first byte of each line, which is the line's filter type.
     const changed = lines.map((value, at) => (at % (width + 1) > 0 && before?.[at] === value ? transparent : value));
     const data = deflateSync(changed, { level: 9, memLevel: 9 });
-    // The last six bytes of an APNG frame control (fcTL) chunk. Four bytes hold the delay in seconds as a fraction. The
-    // last two select drawing this frame over the previous one.
+    // The end of an APNG frame control (fcTL) chunk: delay numerator and denominator (two bytes each), dispose_op 0
+    // (keep this frame) and blend_op 1 (draw over the previous frame).
     const timing = Buffer.from([0, 0, 0, 0, 0, 1]);
     timing.writeUInt16BE(frames[index]?.delayMs ?? 0, 0);
     timing.writeUInt16BE(1000, 2);

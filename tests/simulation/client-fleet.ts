@@ -365,8 +365,10 @@ export class ClientFleet {
   }
 
   /**
-   * Pauses or resumes the replica moves between log directories. Pausing lets the cluster recover. Resuming also
-   * restarts voter changes if they were paused.
+   * Pauses or resumes the replica moves between log directories. Pausing lets the cluster recover.
+   *
+   * The client that changes the quorum's voters can pause itself after a slow removal. `setPaused(false)` resumes that
+   * client too.
    */
   setPaused(isPaused: boolean): void {
     if (this.#mover !== null) this.#mover.isPaused = isPaused;
@@ -390,7 +392,9 @@ export class ClientFleet {
    * - Each active producer has a new acknowledgement.
    * - A consumer group has committed an offset.
    * - A DeleteRecords request and a voter change have succeeded, if the run has these clients.
-   * - The transactions that were open in the snapshot have ended, unless `isCopyingLost` is set.
+   * - The transactions that were open in the snapshot have ended.
+   *
+   * Set `isCopyingLost` to skip the last check if a fault may have destroyed records of the transactional workload.
    */
   hasProgressedSince(before: Progress, isCopyingLost: boolean): boolean {
     const since = this.#options.history.events.slice(before.eventCount);
@@ -418,9 +422,9 @@ export class ClientFleet {
   }
 
   /**
-   * Waits until every broker reports that the workload and internal topics are fully in sync, and that its log
-   * directories are online with no move in progress. If nodes join the quorum automatically, it also waits until all of
-   * them are voters.
+   * Waits until every broker reports full ISRs for the workloads' topics and the internal topics, no offline log
+   * directory, and no move between directories. If nodes join the quorum automatically, it also waits until all of them
+   * are voters.
    */
   async waitUntilRecovered(): Promise<void> {
     for (const broker of this.#options.brokerIds) {
@@ -449,11 +453,11 @@ export class ClientFleet {
   }
 
   /**
-   * Checks whether any partition still depends on a replica in the failed log directory of `broker`, as its leader or
-   * as one of several ISR members.
+   * Looks for a partition whose replica on `broker` is offline but is still the leader or in the ISR. Being the last
+   * ISR member is allowed, because Kafka may keep that member.
    *
-   * In the result, `by` is the broker whose metadata was used. `dependent` is the name of such a partition, null if
-   * there is none, or undefined if the request failed.
+   * Returns the partition's name as `dependent` (null if there is none, undefined if the request failed), and the
+   * broker that supplied the metadata as `by`.
    */
   async findDependentPartition(
     broker: number,
@@ -463,8 +467,8 @@ export class ClientFleet {
     const by = this.#watcher.anyBroker();
     const response = await this.#watcher.request(by, metadataApi, { topics: null });
     for (const { name, partitions } of response?.topics ?? []) {
-      // Skip the topic that is repeatedly deleted and recreated. Its files in the failed directory usually belong to a
-      // deleted topic of the same name.
+      // Skip the topic that is repeatedly deleted and recreated. `isOffline` goes by partition name, so it could
+      // mistake a deleted topic's files for the current replica.
       if (name === recreatedTopic) continue;
       const relied = partitions.find(
         ({ partitionIndex, leaderId, isrNodes }) =>
@@ -498,8 +502,9 @@ export class ClientFleet {
   }
 
   /**
-   * Stops producing, waits for the outcome of every record, and then stops all clients. The copier, the KIP-848 group
-   * and the share group get to catch up first, unless their topics may have lost records.
+   * Stops producing, waits for the outcome of every record, and then stops all clients. Before that, it waits for the
+   * transactional, KIP-848 and share group workloads to consume their input. Each flag skips one of these waits, for a
+   * workload that may have lost records.
    */
   async end({ isCopyingLost, isReadingLost, isSharingLost }: LostWorkloads): Promise<void> {
     this.#isEnding = true;
@@ -556,14 +561,16 @@ export class ClientFleet {
   }
 
   /**
-   * Returns a message for each record that a current leader delivered to the share group again after the group's
-   * acknowledgement was confirmed.
+   * Returns a message for each record that was redelivered to the share group after a confirmed acknowledgement.
+   * Redeliveries by a stale partition leader are allowed and are not reported.
    */
   shareRedeliveries(inSync: readonly IsrSnapshot[]): string[] {
     return this.#shareGroup?.ledger.redeliveries(jobsTopic, inSync) ?? [];
   }
 
-  /** Returns a message for each confirmed admin change that is missing from some broker's metadata. */
+  /**
+   * Checks that the confirmed topic, config and voter changes are in effect. Returns a message for each problem found.
+   */
   async checkAdmin(): Promise<string[]> {
     const wrong: string[] = [];
     for (const broker of this.#options.brokerIds) wrong.push(...(await this.#admin.check(broker)));
@@ -585,8 +592,8 @@ export class ClientFleet {
       logs.push(...found.map((log) => ({ ...log, isCompacted })));
     }
     if (this.#copiers.length === 0) return logs;
-    // If a fault may have destroyed records that the copier depends on, read only with read_uncommitted. A transaction
-    // could stay open forever, which would block a read_committed read.
+    // If a fault may have destroyed records of the transactional workload, read only with read_uncommitted. A
+    // transaction whose state was lost may never end, which would block a read_committed read.
     if (isCopyingLost) return [...logs, ...(await readAll(copiesTopic, 'read_uncommitted'))];
     const committed = await readAll(copiesTopic, 'read_committed');
     for (const log of await readAll(copiesTopic, 'read_uncommitted')) {

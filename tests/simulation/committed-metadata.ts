@@ -20,8 +20,8 @@ export class CommittedMetadata {
   }
 
   /**
-   * Stores the batches on a node's disk that are below that node's high watermark. Reports a violation if one differs
-   * from the batch already stored for its offset.
+   * Reads a node's metadata log from `disk` and remembers the batches below `highWatermark`. Reports a violation if a
+   * batch differs from the one seen earlier at the same offset.
    */
   collect(broker: number, disk: SimulatedDisk, highWatermark: number): void {
     for (const batch of listMetadataBatches(disk)) {

@@ -99,13 +99,13 @@ export type FaultPlan = {
   readonly hasSlowMoves: boolean;
   readonly voters: VoterChangeMode;
   /**
-   * If true, voter changes pause after a slow voter removal until the cluster has recovered. Without the pause, the
-   * next change could correct a wrong voter set before the checks see it.
+   * If true, the admin client stops changing voters once a RemoveRaftVoter request has taken a long time, and resumes
+   * after the cluster has recovered. Otherwise a later change could hide a wrong voter set from the checks.
    */
   readonly isVoterAdminPatient: boolean;
   /** The optional topics (see side-topics.ts) that the planned faults need. The run may add others at random. */
   readonly sideTopics: readonly string[];
-  /** Faults applied one at a time after the episodes, each to a fully recovered cluster. */
+  /** Faults that run last, one at a time. The cluster recovers fully before each one. */
   readonly exercises: FaultEpisode;
 };
 
@@ -323,7 +323,7 @@ function planVoterChangeFaults(
   others: FaultEpisode,
 ): PlannedFault[] {
   if (voters === 'joining') {
-    // If the episode has a power loss, replace the disk of the broker that loses power. Losing data on two brokers
+    // A disk replacement loses data, as does a power loss. If both are planned, they must hit the same broker, or they
     // could destroy both copies of an acknowledged record.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
     return random.below(3) === 0 ? [] : [{ ...planStandaloneFault(random, 'new-disk', brokerCount, 1500), broker }];

@@ -35,7 +35,7 @@ export class FaultApplier {
   #armed: PlannedFault[] = [];
   #undo: (() => void)[] = [];
   #count = 0;
-  /** Brokers that are running with an offline log directory. */
+  /** Brokers on which a log directory has failed. Each is restarted when the disk fault ends. */
   readonly #brokersWithOfflineDirectory = new Set<number>();
   /** The node that most recently became the active controller. */
   #controller: number | null = null;
@@ -82,8 +82,8 @@ export class FaultApplier {
   #trigger(broker: number, kind: PlannedFault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
-      // A power loss waits for an event on its planned broker, because only that broker may lose unsynced data. Other
-      // faults hit whichever broker had the event.
+      // Most faults hit whichever broker had the triggering event. A power loss must hit `fault.broker`, because only
+      // that broker may lose unsynced data.
       if (fault.kind === 'power-loss' && fault.broker !== broker) continue;
       this.#armed = this.#armed.filter((each) => each !== fault);
       const { world } = this.#options;

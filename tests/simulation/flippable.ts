@@ -10,8 +10,8 @@ const epochBytes = 4;
 export function isBitFlipDetectable(name: string, bytes: Buffer, at: number): boolean {
   if (/\.(index|timeindex|txnindex)$/.test(name)) return true;
   if (!name.endsWith('.log')) return false;
-  // Find the batch that contains position `at`. If an earlier batch already has a corrupt length, recovery discards
-  // everything after it, so any flip there is allowed.
+  // Find the batch that contains byte `at`. If an earlier batch already has a corrupt length, recovery discards the
+  // rest of the file, so flipping a bit at `at` is harmless.
   for (let start = 0; start + logOverheadBytes + epochBytes <= bytes.length;) {
     const end = start + logOverheadBytes + bytes.readInt32BE(start + offsetBytes);
     if (end <= start + logOverheadBytes) return true;

@@ -43,9 +43,9 @@ export class HistoryRecorder {
   readonly uncleanEnds: UncleanShutdown[] = [];
   readonly groupPartitions = new Map<string, number>();
   /**
-   * One entry for each batch of an idempotent producer that failed with a non-retriable error, such as
-   * OUT_OF_ORDER_SEQUENCE_NUMBER. This alone is not a violation. Kafka's producer snapshots keep only each producer's
-   * last batch, so a restarted leader may not recognize a retry.
+   * One entry for each batch of an idempotent producer that failed with a non-retriable error. Such a failure is not
+   * necessarily a broker bug. Kafka's producer snapshots keep only each producer's last batch, so a restarted leader
+   * may reject a retry of an earlier batch with OUT_OF_ORDER_SEQUENCE_NUMBER.
    */
   readonly refusedSequences: string[] = [];
   /**
@@ -56,8 +56,7 @@ export class HistoryRecorder {
   readonly #highWatermarks = new Map<string, number>();
   readonly uncleanTopics: string[] = [];
   /**
-   * One message for each time that a fetch from a recreated topic returned a record of the deleted topic with the same
-   * name.
+   * Descriptions of the fetches from a recreated topic that returned a record of the deleted topic with the same name.
    */
   readonly staleTopicRecords: string[] = [];
   /** Called for each acknowledged record, so that the run can check the ISR size at that moment. */

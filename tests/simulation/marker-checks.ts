@@ -59,7 +59,8 @@ function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, nu
 }
 
 /**
- * Checks that each marker has a matching commit or abort decision, logged no later than the marker's coordinator epoch.
+ * Checks that each marker has a matching commit or abort decision in `__transaction_state`. The decision's coordinator
+ * epoch must not exceed the marker's.
  */
 function checkDecisions(
   name: string,

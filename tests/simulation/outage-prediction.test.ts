@@ -37,8 +37,8 @@ it.each(seeds)(
     expect(prediction.unknown.reasons).toEqual([]);
     expect({ ...observed, uncleanElections }).toEqual({
       offline: prediction.offline,
-      // Exclude the internal topics, because clients cannot produce to them. The group and transaction results cover
-      // them instead.
+      // Exclude the internal topics, because the test does not produce to them. Their availability shows in
+      // `groupsStopped` and `transactionCoordinatorsStopped`.
       writesRefused: prediction.writesRefused.filter((name) => !name.startsWith('__')),
       uncleanElections: prediction.uncleanElections,
       groupsStopped: prediction.groupsStopped,

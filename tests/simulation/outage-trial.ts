@@ -1,5 +1,5 @@
-// Sets up an OutageLayout on simulated brokers, and checks through the Kafka protocol which operations still work after
-// an outage.
+// Builds the cluster of an `OutageLayout` on simulated brokers, and checks through the Kafka protocol which operations
+// still work after the outage.
 
 import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import type { ClusterBeforeOutage } from '../../main/contract/outage/outage-cluster.ts';
@@ -50,7 +50,10 @@ export class OutageSimulation {
     });
   }
 
-  /** Starts the brokers, creates the topics, and gives the lagging brokers time to leave the ISRs. */
+  /**
+   * Starts the brokers and creates the topics. Brokers listed in `lagging` are blocked from replicating, and this
+   * method gives them time to drop out of the ISRs.
+   */
   async start(): Promise<void> {
     const cluster = this.#cluster;
     await prepareCompression();
@@ -75,7 +78,7 @@ export class OutageSimulation {
       this.#topicIds.set(name, topicId);
     }
     // Run the client operations twice. The first round creates the internal topics. The second round writes to all
-    // topics, so that followers that cannot fetch fall behind.
+    // topics, which makes the brokers with blocked replication fall behind.
     for (let round = 0; round < 2; round++) {
       await this.observe();
       await cluster.world.runFor(settleMs / 2);

@@ -14,8 +14,8 @@ const triggersByApiKey: ReadonlyMap<number, InterBrokerRequestTrigger> = new Map
 ]);
 
 /**
- * The byte position of the API key in a request frame. A response frame is never mistaken for a triggering request: it
- * has the upper half of its correlation id there, which is always 0 in a simulation.
+ * The byte position of the API key in a request frame. A response frame has the upper half of its correlation id there.
+ * That is always 0 in a simulation, so a response never matches a key in `triggersByApiKey`.
  */
 const keyPosition = 4;
 

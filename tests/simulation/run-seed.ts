@@ -52,7 +52,7 @@ export type SeedRunOptions = {
   readonly seed: number;
   /** Overrides the plan generated from the seed, for example with a shrunk one. */
   readonly plan?: FaultPlan;
-  /** Keeps the journal's text, not only its hash. */
+  /** Keeps the text of the run's event log. By default, only a hash of the text is kept. */
   readonly isTraced?: boolean;
 };
 
@@ -67,13 +67,13 @@ const episodeMs = 4000;
  */
 const triggerWaitMsMax = 3000;
 /**
- * How long the run keeps checking, after a failover, that no partition depends on the failed log directory again. It is
- * more than twice a follower's maximum fetch wait.
+ * After the replicas in a failed log directory have left their ISRs, the run watches for this long that they do not
+ * rejoin. It is more than twice a follower's maximum fetch wait.
  */
 const failoverWatchMs = 800;
 /**
- * If the run trims the metadata log, its committed records must be collected before they are deleted. An extra
- * collection runs whenever the high watermark has advanced by this many offsets.
+ * The final checks need the committed metadata records. In runs that trim the metadata log, the test therefore copies
+ * them from disk whenever the high watermark has advanced by this many offsets.
  */
 const collectEvery = 10;
 const frequentSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
@@ -110,7 +110,7 @@ class SeedRun {
   readonly #committed: CommittedMetadata;
   readonly #violations: InvariantViolation[] = [];
   #comparedBatches = 0;
-  /** The offset up to which the metadata log has been collected. */
+  /** The offset up to which committed metadata records have been copied from disk for the final checks. */
   #collectedTo = 0;
 
   constructor({ seed, plan = planFaults(seed), isTraced = false }: SeedRunOptions) {
@@ -160,7 +160,7 @@ class SeedRun {
         );
         for (const voters of changes) this.#quorum.onVoters(broker, voters);
         if (telemetry.quorum !== null) this.#quorum.onReport(broker, telemetry.quorum, changes.length);
-        // Collect committed records before they are trimmed.
+        // Copy the committed metadata records for the final checks before retention deletes them.
         if (isTrimmed && this.#quorum.highWatermarkOf(broker) >= this.#collectedTo + collectEvery) {
           this.#collectCommitted();
         }
@@ -215,8 +215,8 @@ class SeedRun {
 
   async run(): Promise<SeedRunOutcome> {
     const world = this.#world;
-    // Load the compression codecs before the run. Node before 22.15 loads zstd asynchronously, and the virtual clock
-    // would not wait for it.
+    // Load the compression codecs before the run. On Node before 22.15, the zstd codec is loaded asynchronously, and
+    // the virtual clock would not wait for it.
     await prepareCompression();
     try {
       for (const id of this.#brokers.ids) this.#brokers.ensureStarted(id);
@@ -290,7 +290,8 @@ class SeedRun {
       const unclean = this.#brokers.ids.filter((id) => !this.#brokers.hasStoppedClean(id));
       if (unclean.length > 0) this.#violation('stopped-uncleanly', `brokers ${unclean.join(', ')}`);
     } else if (kind === 'directory-fails') {
-      // Wait with a timeout, because a broker does not notice the failure of a log directory that it is not using.
+      // Wait for the broker to notice the failed log directory. The wait has a timeout, because a broker does not
+      // notice the failure of a directory that it is not using.
       await this.#clients.until(
         () => this.#faults.hasOfflineDirectory(broker) || this.#world.nowMs > startMs + triggerWaitMsMax,
       );
@@ -309,8 +310,8 @@ class SeedRun {
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
-    // The brokers whose metadata has shown the failover. They must never again report a partition that depends on the
-    // failed directory, although other brokers may still lag behind.
+    // The brokers whose metadata has shown that the offline replicas left their ISRs. These brokers must not report
+    // such a replica as a leader or ISR member again. Other brokers may still have stale metadata.
     const brokersAwareOfFailover = new Set<number>();
     for (
       let { dependent, by } = await reliedOn();
@@ -330,7 +331,7 @@ class SeedRun {
 
   /**
    * Returns the ISR history, the broker registrations that followed an unclean shutdown, and the reassignments that
-   * completed too early.
+   * completed before their target replicas were in sync.
    */
   #readMetadata(): Pick<ClientHistory, 'inSync'> & {
     readonly uncleanEnds: readonly UncleanShutdown[];

@@ -12,7 +12,7 @@ export const seedsTimeoutMs = 600_000;
 
 export function defineSeedTests(seeds: readonly number[]): void {
   it.each(seeds)(
-    'seed %i has no violations',
+    'the simulation with seed %i violates no invariant',
     async (seed) => {
       const { violations } = await runSeed({ seed });
       expect(violations, `npm run simulate -- --seed ${seed} --trace`).toEqual([]);

@@ -1,4 +1,5 @@
-// Runs the first half of the seeds. They are split across two files so that they run on two cores.
+// Runs the first half of the seeds, except the one that simulation.test.ts runs. The seeds are split across two files
+// so that they run on two cores.
 
 import { defineSeedTests } from './seed-tests.ts';
 import { determinismCheckSeed, testedSeeds } from './tested-seeds.ts';

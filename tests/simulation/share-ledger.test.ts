@@ -32,7 +32,7 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   });
 });
 
-it('ShareDeliveryTracker counts a record with an unconfirmed acknowledgement as handled until the next delivery', () => {
+it('ShareDeliveryTracker assumes that an unconfirmed acknowledgement took effect until the record is redelivered', () => {
   const ledger = new ShareDeliveryTracker();
   ledger.unsure(record);
   expect(ledger.isHandled(record)).toBe(true);

@@ -42,8 +42,9 @@ export class ShareDeliveryTracker {
   }
 
   /**
-   * Returns a message for each redelivery by a current leader. Redeliveries by a stale leader are allowed: as with
-   * ordinary fetches, Kafka lets a leader that is cut off keep serving until it learns of its successor.
+   * Describes each violation in which the partition's leader redelivered a record that was already accepted or
+   * rejected. Redeliveries by a stale leader are allowed: as with ordinary fetches, Kafka lets a leader that is cut off
+   * keep serving until it learns of its successor.
    */
   redeliveries(topic: string, inSync: readonly IsrSnapshot[]): string[] {
     const isLeading = ({ record, startMs, leader }: Delivery): boolean =>

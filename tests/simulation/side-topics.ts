@@ -57,8 +57,8 @@ const ledger: OptionalTopic = {
 };
 
 /**
- * Picks the optional topics of a run. The topics in `wanted` are always included. Every other topic except `ledger` is
- * included with probability 1/3.
+ * Picks the optional topics of a run. The topics named in `wanted` are always included. The compacted, trimmed and
+ * unclean-election topics are otherwise each included with probability 1/3.
  */
 export function pickOptionalTopics(random: Random, wanted: readonly string[]): OptionalTopic[] {
   const drawn = usual.filter(() => random.below(3) === 0);

@@ -195,7 +195,7 @@ export class SimulatedBrokers {
     }
   }
 
-  /** Handles a node that exited on its own. */
+  /** Handles a node that exited on its own or failed to start. */
   ended({ nodeId: id, error }: NodeFailure): void {
     const { world, note, onBrokenBroker } = this.#options;
     this.#running.delete(id);
@@ -263,8 +263,8 @@ export class SimulatedBrokers {
   }
 
   /**
-   * Stops all brokers at once. Once the quorum has lost its majority, the remaining brokers are told not to wait for
-   * the controller, as with the real supervisor.
+   * Starts a controlled shutdown of every broker. When too few are left for a quorum majority, it tells those to stop
+   * waiting for the controller. The app's supervisor does the same.
    */
   stopAll(): void {
     const { world } = this.#options;

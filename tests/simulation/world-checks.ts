@@ -11,8 +11,8 @@ type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' | 'partition.isrExpanded' }>;
 
 /**
- * An ISR expansion is checked against the disks only if its event is at most this old. An older event comes from a node
- * that was frozen, and the disks may have changed since.
+ * When a replica joins an ISR, its log on disk is checked only if the event is at most this old. An older event comes
+ * from a leader that was frozen, and the replica's log may have changed since.
  */
 const eventAgeMsMax = 100;
 const compactedTopic = 'table';
@@ -47,8 +47,8 @@ export class ClusterInvariantChecks {
    */
   readonly #registered = new Set<number>();
   /**
-   * Records each time that a replica joined an ISR while it was down, unregistered or offline. A second time in the
-   * same leader epoch, with no broker restart in between, is a violation.
+   * The replicas that joined an ISR while down, unregistered or offline. A delayed AlterPartition request can cause
+   * this once. It is a violation if it happens again in the same leader epoch without a restart of that broker.
    */
   readonly #joinedWhileDown = new Set<string>();
 
@@ -147,12 +147,12 @@ export class ClusterInvariantChecks {
   /**
    * Checks that a replica that joins the ISR has every committed record.
    *
-   * The recreated topic is skipped, because its leader epochs restart. The compacted topic is skipped, because its
-   * files do not show where its log ends: the last records may have been compacted away and their replacements
-   * truncated.
+   * Two topics are skipped. `recreatedTopic` restarts its leader epochs each time it is recreated. The segment files of
+   * `compactedTopic` do not always show its log end offset.
    *
-   * A replica that is down cannot be checked. It may still join once, through a delayed AlterPartition request that was
-   * sent while it was up. Joining twice is a violation, because the leader has only one such request in flight.
+   * If the replica is down, the check counts its joins instead. One join is legal, because the leader may have sent
+   * AlterPartition while the replica was still up. A second is a violation, because the leader has only one such
+   * request in flight.
    */
   #onJoined({ topic, partition, leaderEpoch, changed }: IsrExpanded): void {
     const name = `${topic}-${partition}`;

@@ -1,4 +1,4 @@
-// Counts the WebSocket frames of a page, to show that a request is not repeated while the cluster view updates.
+// Counts the WebSocket frames of a page, so that tests can check how often it sends a request.
 
 import type { Page } from '@playwright/test';
 

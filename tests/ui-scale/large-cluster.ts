@@ -59,8 +59,8 @@ export async function createTopics(client: WebSocketApiClient, size: ClusterSize
 }
 
 /**
- * Fills the topic `long` with small records. With 10,000 records per batch, writing ten million takes a minute instead
- * of an hour.
+ * Fills the topic `long` with small records. It writes 10,000 records per batch, so that millions can be written
+ * quickly.
  */
 export async function fillLongTopic(client: WebSocketApiClient, records: number): Promise<void> {
   let left = Math.ceil(records / recordsPerBatch);

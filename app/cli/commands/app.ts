@@ -50,7 +50,8 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
-      // Mark the default cluster as stopped, so that the user can start it from the app's list of clusters.
+      // `prepareClusters` has set up the default cluster without starting it. Release it, because --no-cluster leaves
+      // it unused. The user can still start it from the app.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       void workspaces.resume({ onlyExternal: true });
       removeRedirectFile = open('#/workspaces');

@@ -63,7 +63,10 @@ export async function run(args: string[], io = processConsole()): Promise<number
   });
 }
 
-/** Returns the finding or outage to rehearse, or null if `--rehearse` was not given. */
+/**
+ * Returns what `--rehearse` should simulate: a risk that the check reported (--finding), or the loss of brokers or
+ * racks (--without). Returns null without `--rehearse`.
+ */
 function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarget[]): RehearsalSubject | null {
   if (parsed.values['rehearse'] !== true) {
     const stray = ['finding', 'with-fix'].find((name) => name in parsed.values);
@@ -79,7 +82,8 @@ function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarge
 }
 
 async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  // Read the source cluster and disconnect from it before the rehearsal starts its temporary clone.
+  // Disconnect as soon as the health check is done. The outage is simulated on a temporary local clone built from this
+  // report.
   const { name, report } = await withCluster(
     selectTarget(parsed),
     { readOnly: true, needsView: false },
@@ -88,7 +92,7 @@ async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: 
       report: await client.request('health.check', { observeMs: 0 }),
     }),
   );
-  // Load the rehearsal module on demand, because it imports the cluster engine, which a plain check does not need.
+  // Import lazily: this module loads the code that runs local brokers, which is needed only with --rehearse.
   const { planRehearsals, runRehearsals } = await import('../rehearse-outage.ts');
   const plans = planRehearsals(report, subject, parsed.values['with-fix'] === true);
   const outage = summarizeOutage(report.shape, plans.original.without.map(parseTarget));

@@ -41,7 +41,7 @@ function saveConnection(changes: Partial<ExternalSettings>) {
   return (line: string) => runCaptured(run, [...line.split(' '), '--data', directory]);
 }
 
-test("list and describe show a connector's overall state and the cause of its failure, and hide passwords", async () => {
+test("the list and describe subcommands show a connector's state and failure cause, and hide passwords", async () => {
   expect((await connector('list')).stdout).toMatch(
     /^db +degraded +1\/2 +source +DemoSource +IllegalStateException: no table/m,
   );
@@ -64,7 +64,7 @@ test('create rejects an invalid config and warns about unknown keys', async () =
   expect(worker.connector('new').status.connector.state).toBe('STOPPED');
 });
 
-test('restart restarts the failed tasks, or reports that none has failed', async () => {
+test('the restart subcommand restarts failed tasks, or reports that none has failed', async () => {
   expect((await connector('restart db')).stdout).toContain('Restarting the failed parts of db');
   expect((await connector('restart db')).stdout).toContain('No part of db has failed');
 });

@@ -72,8 +72,8 @@ async function list(parsed: ParsedArguments, rest: readonly string[], asJson: bo
 }
 
 /**
- * Removes the given faults, or all faults. When called as `fault clear`, it prints "cleared" instead of "healed", as
- * earlier versions did.
+ * Removes the given faults, or all faults. For backward compatibility, the alias `fault clear` reports them as
+ * "cleared" instead of "healed".
  */
 async function heal(
   parsed: ParsedArguments,

@@ -1,5 +1,6 @@
-// `highwater mcp`: a Model Context Protocol server on standard input and output. It lets assistants read clusters, run
-// drills and, if allowed, write records and probe programs.
+// `highwater mcp`: a Model Context Protocol server on standard input and output. Assistants can use it to read clusters
+// and run failure drills. Writing records requires --allow-changes, and testing a user's program under faults requires
+// --allow-programs.
 
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { listenForShutdownSignals } from '../end-signal.ts';

@@ -34,8 +34,8 @@ const viewOf = async ({ client }: CliClusterConnection): Promise<ClusterView> =>
   (await client.request('cluster.snapshot', {})).view;
 
 /**
- * Summarizes each topic. `offsets` estimates the record count as the sum of each partition's high watermark minus its
- * log start offset. It is null if one of these offsets is unknown.
+ * Summarizes each topic. The `offsets` field estimates the record count: high watermark minus log start offset, summed
+ * over the partitions. It is null if either value is unknown for any partition.
  */
 function summarize({ topics, partitions }: ClusterView) {
   const byTopic = groupBy(partitions, ({ topic }) => topic);

@@ -99,8 +99,8 @@ export async function prepareClusters(
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;
-  // With --ephemeral, only choose a path for the app's other clusters. The directory is created when the user adds a
-  // cluster, so that a killed process does not leave an empty one behind.
+  // With --ephemeral, clusters that the user adds in the app are saved in a temporary directory. It is not created
+  // until the first one is added, so that a killed process does not leave an empty directory behind.
   const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : resolveWorkspacesDir();
   try {
     return await prepareApp({ engine, root, isRootEphemeral });

@@ -150,7 +150,7 @@ test('read_messages rejects a topic name that is too long', async () => {
   expect(result).toEqual({ isError: true, text: 'topic must be <=249, but is 250 (messages.positions)' });
 });
 
-test('every tool that takes arguments rejects an unknown argument by name', async () => {
+test('every tool that takes arguments rejects an unknown argument and names it in the error', async () => {
   const { call, tools, noted } = await assistant({ mayChange: true, mayRunPrograms: true });
   for (const tool of tools.filter((name) => name !== 'list_drills')) {
     expect(await call(tool, { withuot: ['broker:2'] }), tool).toEqual({

@@ -26,8 +26,8 @@ export type McpClusterConnection = {
   readonly bootstrap: string;
   readonly request: Bridge['request'];
   /**
-   * Refreshes the view of the cluster. Returns false if no broker responds, or if another cluster now runs at the
-   * address.
+   * Refreshes the view of the cluster. Returns false if that fails, for example because no broker responds or another
+   * cluster now runs at the address.
    */
   refresh(): Promise<boolean>;
   /** Records a tool call in a local cluster's event journal. Does nothing for an external cluster. */

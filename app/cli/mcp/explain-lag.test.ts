@@ -36,7 +36,7 @@ test('explains an unknown lag by naming the partition whose log end offset is mi
   );
 });
 
-test('explains a steady pace, an offset reset, manual assignment and a group that appears in only one sample', () => {
+test('explains lag that stays constant, an offset reset, manual assignment, and a group missing from one poll', () => {
   const before = group([partition(0, 100, 200)]);
   expect(why(before, group([partition(0, 200, 300)]))).toContain('is keeping up');
   expect(why(before, group([partition(0, 10, 200)]))).toContain('moved backwards');

@@ -19,7 +19,7 @@ export type LagReport = {
   }[];
 };
 
-/** The share of the total lag from which the report singles out one of several partitions as a possible cause. */
+/** A partition is reported as a possible cause if it has at least this fraction of the group's total lag. */
 const hotShare = 0.6;
 
 export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: number): LagReport {

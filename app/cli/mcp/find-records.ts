@@ -91,8 +91,8 @@ export async function findRecords(
       text: '',
       expression,
       timeZone,
-      // When reading the newest records, the start offsets can cover more than `count` records. Read past `count`, and
-      // keep only the newest afterwards.
+      // A read of the newest `count` records may start earlier than necessary, so a limit of `count` could cut off the
+      // newest ones. Read more, and drop the oldest afterwards.
       limit: isSearch ? count - messages.length : messagesLimitMax,
       control: false,
       previewBytes,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { McpClusterConnection } from './assistant-server.ts';
 import { ReconnectingCluster } from './reconnecting-cluster.ts';
 
-/** Simulates an address at which one cluster replaces another. */
+/** Fakes a bootstrap address. Setting `at.clusterId` replaces the cluster behind it, and null makes it unreachable. */
 function address() {
   const at = { clusterId: 'first' as string | null };
   const events: string[] = [];

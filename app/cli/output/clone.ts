@@ -44,8 +44,8 @@ function recordLines({
 }
 
 /**
- * Formats the result of a finished clone. It repeats the preview's notes, because the preview is printed to standard
- * error and the result to standard output.
+ * Formats the result of a finished clone. It includes the notes that were already shown before confirmation, because
+ * those went to standard error and are missing if only standard output is saved.
  */
 export function cloneReportLines(report: CloneReport, dataDir: string): string[] {
   const { records } = report;

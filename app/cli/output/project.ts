@@ -1,4 +1,4 @@
-// Formats the changes that applying a project file made, for the message that is printed when the cluster is ready.
+// Formats the changes made by applying a project file. They are printed when the cluster is ready.
 
 import type { ProjectReport } from '../../../main/host/project/project-report.ts';
 

@@ -38,7 +38,7 @@ export async function loadSchemaEncoder(
 }
 
 type EncodeOptions = {
-  /** The Protobuf message type of values, or null for the first. */
+  /** The Protobuf message type of record values, or null to use the first message type in the schema. */
   readonly message: string | null;
   /**
    * If true, records from `consume --json` are re-encoded from their `decoded` JSON with the topic's schema. If false,

@@ -1,5 +1,5 @@
-// Decides which Kafka Connect workers `highwater connector` addresses: those at --connect, or those saved for a
-// cluster. It never connects to Kafka, so it also works while the brokers are down.
+// Selects the Kafka Connect workers for `highwater connector`: those given with --connect, or those saved for a
+// cluster. The command never connects to Kafka, so it also works while the brokers are down.
 
 import { readFileSync } from 'node:fs';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
@@ -18,7 +18,9 @@ import { parseLoginOptions } from './login-options.ts';
 import { selectTarget } from './select-target.ts';
 
 export type KafkaConnectTarget = {
-  /** The cluster's name or the workers' addresses, for previews and results. */
+  /**
+   * The name shown in the command's output: the Kafka cluster's name, or the value of --connect without credentials.
+   */
   readonly name: string;
   readonly isReadOnly: boolean;
   readonly isProduction: boolean;

@@ -19,7 +19,10 @@ export type SavedClusters = {
   readonly damaged: readonly { readonly path: string; readonly problem: string }[];
 };
 
-/** Lists the saved clusters of `highwater app` and of the desktop app, and the cluster in $HIGHWATER_DATA. */
+/**
+ * Lists the clusters saved by the browser UI (`highwater app`) and by the Electron app, which use different directories
+ * by default. Also includes the cluster in $HIGHWATER_DATA.
+ */
 export function listSavedClusters(): SavedClusters {
   const roots = [
     resolveWorkspacesDir(),
@@ -57,7 +60,8 @@ export function findSavedCluster(name: string): SavedCluster {
 /** Returns the cluster or connection that the app has saved in a directory, or null if there is none. */
 export function readSavedCluster(directory: string): SavedCluster | null {
   if (!existsSync(join(directory, 'highwater', 'workspace.json'))) return null;
-  // The store loads an arbitrary path only as its default (`home`) cluster, so pass the directory as that.
+  // `directory` may be anywhere on disk. Pass it as the store's `home`, the only cluster that may be outside the
+  // store's root directory.
   const store = openStore(join(directory, 'highwater'), directory);
   const id = store.idOf(directory);
   return id === null ? null : { ...store.get(id), readSecrets: () => store.secretsOf(id) };

@@ -32,7 +32,10 @@ export type ClusterTarget = {
   | {
       readonly kind: 'external';
       readonly connection: SavedConnection;
-      /** The directory of a connection that is saved in the app. */
+      /**
+       * The directory in which the app stores this connection's settings. Absent if the connection was given on the
+       * command line.
+       */
       readonly dataDir?: string;
     }
 );
@@ -137,7 +140,7 @@ export async function resolveTargetConnection(target: ClusterTarget): Promise<Cl
 
 async function localConnection(dataDir: string): Promise<ClusterConnectionSettings> {
   const { brokers, schemaRegistryUrl: url } = await fetchRunningClusterView(dataDir);
-  // Use the plaintext ports rather than the view's bootstrap address, which may require a login.
+  // Use each broker's plaintext port, because the bootstrap address that the cluster reports may require a login.
   const { settings, secrets } = plaintextConnection(brokers.map(({ host, port }) => `${host}:${port}`).join(','));
   const registry: RegistrySettings | undefined = url ? { url, login: 'none', user: '', readOnly: false } : undefined;
   const sockets = new ClusterDirectory(dataDir, nodeRuntime().disk).readRunning()?.socketDirectory;

@@ -100,7 +100,6 @@ export class AccessControl {
     );
   }
 
-  /** Returns the name of the topic with this id, or null if there is no such topic. */
   topicName(topicId: string): string | null {
     return this.#options.image().topics.byId.get(topicId)?.name ?? null;
   }

@@ -162,8 +162,8 @@ export class ClientMetrics {
   #validatePush(instance: Instance, request: PushTelemetryRequest): number {
     if (instance.isTerminating) return ErrorCode.INVALID_REQUEST;
     const nowMs = this.#options.clock.monotonicMs();
-    // Do not throttle the first push after the client fetched its subscription, because clients send that push after a
-    // random delay of 0.5 to 1.5 push intervals.
+    // Do not throttle the first push after the client fetched its subscription. Clients send that push after a random
+    // delay, which can be as short as half the push interval.
     const isDue = instance.lastGetMs > instance.lastPushMs || nowMs - instance.lastPushMs >= instance.intervalMs;
     if (isDue) instance.lastPushMs = nowMs;
     if (!isDue && !request.terminating) {

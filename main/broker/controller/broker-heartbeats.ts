@@ -63,8 +63,8 @@ export class BrokerHeartbeats {
   }
 
   /**
-   * Starts a new session for a broker that is still unfenced but has no session. If the controller failed to fence the
-   * broker, it tries again when this session expires.
+   * Starts a new session for a broker whose session expired but that the controller failed to fence. Fencing is retried
+   * when the new session expires.
    */
   renewUnlessFenced(brokerId: number, nowMs: number): void {
     const contact = this.#brokers.get(brokerId);

@@ -64,7 +64,10 @@ function configRecord(resource: ConfigResource, name: string, value: string | nu
 /** Config changes for one resource, keyed by config name. A null value removes the config. */
 type Changes = ReadonlyMap<string, string | null>;
 
-/** Returns the config records for a resource that the same request creates, so the resource need not exist yet. */
+/**
+ * Returns the config records for a resource that is being created, such as a new topic. Skips the check that the
+ * resource exists.
+ */
 export function configRecordsForNewResource(
   view: ControllerDecisionContext,
   resource: ConfigResource,

@@ -168,7 +168,7 @@ const forAccess: readonly ControllerApi[] = [
   })),
 ];
 
-/** Defines an API whose decision depends on the requester, as the delegation token APIs do. */
+/** Defines an API whose handler needs the identity of the original client, as the delegation token APIs do. */
 function requesterApi<Q, P>(
   api: Api<Q, P>,
   decide: (view: ControllerDecisionContext, request: Q, client: Requester, apiVersion: number) => ControllerResult<P>,

@@ -1,6 +1,5 @@
-// The controller listener's handlers for all APIs that the active controller decides, and for Envelope, in which
-// brokers forward client requests. They support all versions that Kafka 4.3.1 serves. The Raft and SASL APIs are
-// handled elsewhere.
+// The controller listener's handlers for the active controller's APIs, and for Envelope, in which brokers forward
+// client requests. They support all versions that Kafka 4.3.1 serves. The Raft and SASL APIs are handled elsewhere.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { AccessControl } from '../access/access.ts';

@@ -1,5 +1,6 @@
-// Decision functions for CreateDelegationToken, RenewDelegationToken and ExpireDelegationToken (KIP-48, KIP-373,
-// KIP-900), modeled on Kafka's DelegationTokenControlManager. Also removes expired tokens.
+// Computes the metadata records and responses for CreateDelegationToken, RenewDelegationToken and ExpireDelegationToken
+// (KIP-48, KIP-373, KIP-900), and the records that remove expired tokens. Modeled on Kafka's
+// DelegationTokenControlManager.
 
 import {
   isOwnerOrRenewer,

@@ -143,8 +143,8 @@ class History {
     const topicId = this.image.topics.byName.get('t')?.id ?? '';
     const request = { brokerId: leader, brokerEpoch: epochOf(leader), topics: [{ topicId, partitions: [requested] }] };
     const { records } = alterPartition(this.#view, request, 3);
-    // A replica that joins the ISR has caught up, so it has every acknowledged record. Update the model before the
-    // replay, which may complete a reassignment and elect this replica.
+    // A replica that joins the ISR has every acknowledged record. Add it to `holders` before applying the metadata
+    // records, which may complete a reassignment and elect this replica.
     if (records.length > 0 && newIsr.includes(other)) this.#models.get(index)?.holders.add(other);
     this.#replay(records);
   }

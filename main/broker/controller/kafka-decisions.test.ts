@@ -26,8 +26,8 @@ function viewOf(image: MetadataImage): ControllerDecisionContext {
 const heartbeat = { wantFence: false, wantShutDown: false, offlineLogDirs: [], cordonedLogDirs: null };
 
 /**
- * Returns the records that Highwater's controller generates for the event behind Kafka's record `trigger`, such as a
- * broker being fenced. Returns null if `trigger` is not a broker lifecycle record.
+ * Given a record that Kafka wrote, such as one that fences a broker, returns the records that Highwater's controller
+ * writes for the same event. Returns null if `trigger` is not a broker lifecycle record.
  */
 function decide(image: MetadataImage, trigger: MetadataRecord): readonly MetadataRecord[] | null {
   const view = viewOf(image);

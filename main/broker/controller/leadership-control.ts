@@ -1,5 +1,5 @@
-// Pure decision functions for leader elections, whether caused by a change in broker availability, an ElectLeaders
-// request or a periodic task.
+// Computes the metadata records for leader elections, which are triggered by a change in broker availability, an
+// ElectLeaders request or a periodic task. The functions change no state.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';

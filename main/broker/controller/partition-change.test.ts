@@ -149,7 +149,7 @@ describe('reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('completes despite an offline replica that is not being moved, unless the ISR would shrink below min.insync.replicas', () => {
+  it('an unrelated offline replica blocks completion only if the ISR would shrink below min.insync.replicas', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],

@@ -96,8 +96,8 @@ export function buildElrRestoreRecord(
   partitionKey: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {
-  // Restore the ELR only if the ISR is empty. Such a partition accepts no writes, so the ELR members still have all
-  // committed records.
+  // A partition keeps its ELR across a ClearElrRecord only if its ISR is empty. Such a partition accepts no writes, so
+  // the ELR members still have all committed records.
   if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
   const value = { ...emptyChange(partitionKey), eligibleLeaderReplicas, lastKnownElr };
   return { name: 'PartitionChangeRecord', version: partitionChangeVersion, value };
@@ -136,9 +136,8 @@ function isNoOp(change: Change): boolean {
 /**
  * Completes a reassignment once all added replicas are in sync, by dropping the replicas marked for removal.
  *
- * In two cases, it waits until every remaining replica is in sync:
- * - The reassignment lowers the replication factor.
- * - Completing it would shrink the ISR below min.insync.replicas. Kafka does not wait in this case.
+ * If the reassignment lowers the replication factor, the whole target replica set must be in sync first. Unlike in
+ * Kafka, this is also required if dropping the replicas would shrink the ISR below min.insync.replicas.
  */
 function completeReassignment(target: Target, minInSyncReplicas: number): void {
   const { removing, adding } = target;
@@ -168,8 +167,8 @@ function updateEligible(options: PartitionChangeOptions, target: Target): void {
     return;
   }
   const { partition, uncleanShutdownReplicas: unclean = [] } = options;
-  // A broker that leaves the replica set must also leave the ELR, although Kafka keeps it there. A removed broker
-  // deletes its log, and would start empty if it were assigned again.
+  // Unlike Kafka, drop a broker from the ELR when it leaves the replica set. The broker deletes its log, so it would
+  // have no records if the partition were assigned to it again.
   const isStillReplica = (id: number): boolean => partition.replicas.includes(id) && target.replicas.includes(id);
   const candidates = [...new Set([...target.eligible, ...partition.inSyncReplicas])].sort((a, b) => a - b);
   target.eligible = candidates.filter(
@@ -243,8 +242,8 @@ function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): 
   const { leader } = options.partition;
   const isRecorded = lastKnown.length === 1 && lastKnown[0] === leader;
   const keepsLeader = leader !== noLeader && change.leader !== noLeader;
-  // If the partition already had no leader, use its last ISR member as the last known leader. Kafka stores -1 instead,
-  // which leaves no candidate for a later election.
+  // If the partition had no leader before this change, use the final entry of its previous ISR as the last known
+  // leader. Kafka stores -1 instead, which leaves no candidate for a later election.
   const last = leader === noLeader ? (inSyncReplicas.at(-1) ?? noLeader) : leader;
   if (change.isr !== null && change.isr.length === 0 && !isRecorded) change.lastKnownElr = [last];
   else if ((change.leader >= 0 || keepsLeader) && lastKnown.length > 0) change.lastKnownElr = [];

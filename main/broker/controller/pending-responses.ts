@@ -61,7 +61,8 @@ export class PendingResponses {
 
   /**
    * Rejects all pending responses with `error`. Called when this node becomes the active controller again. Its whole
-   * log is committed by then, so any response that is still pending lost its records to another leader.
+   * log is committed by then, so a response that is still pending was waiting for records that another leader
+   * overwrote.
    */
   rejectAll(error: ApiError): void {
     for (const each of this.#waiting.splice(0)) each.reject(error);

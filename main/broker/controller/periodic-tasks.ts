@@ -107,7 +107,7 @@ export class PeriodicTasks {
   #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
     // Write the no-op record just before the pending fetches of idle Raft followers time out (see `nextAlignedTickMs`).
-    // One fetch response then serves both purposes, instead of two separate ones.
+    // Each follower then gets one fetch response with the record, and no separate empty response for the timeout.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#scheduleNoOp();

@@ -184,7 +184,7 @@ describe('a broker that stops heartbeating', () => {
     expect(countIn(cluster.controller.activeImage, ({ inSyncReplicas }) => inSyncReplicas.includes(2))).toBe(2400);
   });
 
-  it('stays unfenced and in its remaining ISRs if its heartbeats resume midway through fencing', async () => {
+  it('is not fenced if its heartbeats resume while the controller is still removing it from ISRs', async () => {
     const { cluster, create } = await threeBrokers(6);
     await create(topicRequest('orders', 3000, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(2)?.epoch ?? -1;
@@ -319,7 +319,7 @@ describe('kraft.version', () => {
 });
 
 describe('controller requests', () => {
-  it('still succeed if the controller loses leadership before their records are committed', async () => {
+  it('succeed if their appended records get committed, even though the controller has lost leadership by then', async () => {
     const { cluster } = await threeBrokers(6);
     const request = topicRequest('in-between', 1, 1);
     const pending = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));
@@ -330,7 +330,7 @@ describe('controller requests', () => {
     expect(cluster.loader.image.topics.byName.has('in-between')).toBe(true);
   });
 
-  it('are decided on metadata that includes earlier, uncommitted changes', async () => {
+  it('see the uncommitted metadata changes of earlier requests', async () => {
     const { cluster } = await threeBrokers(7);
     const request = topicRequest('twice', 1, 1);
     const first = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));

@@ -74,7 +74,10 @@ export type QuorumControllerOptions = {
   readonly loader: MetadataLoader;
   /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax: number;
-  /** Terminates the process after an unrecoverable error, such as a failed assertion in a decision. */
+  /**
+   * Terminates the process after an unrecoverable error, such as a failed assertion while the controller handles a
+   * request.
+   */
   readonly fatal: (error: unknown) => void;
 };
 
@@ -87,7 +90,10 @@ type Active = {
   image: MetadataImage;
 };
 
-/** Callback that updates heartbeat state right after a decision's records are appended, before they are committed. */
+/**
+ * Callback that updates heartbeat state right after an operation's metadata records are appended, before they are
+ * committed.
+ */
 type AfterAppend = (heartbeats: BrokerHeartbeats, lastOffset: number) => void;
 
 export class QuorumController {
@@ -171,8 +177,8 @@ export class QuorumController {
       const lastOffset = change?.after.provenance.lastContainedOffset ?? this.#pending.lastOffset;
       afterAppend?.(active.heartbeats, lastOffset);
       active.tasks.sessionDeadline(active.heartbeats.deadlineMs);
-      // Respond immediately if the decision wrote no records and no earlier write is pending, because the decision then
-      // read only committed metadata.
+      // Respond immediately if the request wrote no records and no earlier write is pending. In that case the response
+      // is based only on committed metadata.
       if (change === null && this.#pending.count === 0) resolve(response);
       else this.#pending.add({ lastOffset, epoch: active.epoch, change, resolve: () => resolve(response), reject });
     });

@@ -24,8 +24,9 @@ export function countNewReplicas(records: readonly MetadataRecord[]): number {
 }
 
 /**
- * Throws POLICY_VIOLATION if the new replicas would take the average replica count per active broker above the heap
- * limit. One limit serves all brokers, because they run on the same machine with the same heap size.
+ * Throws POLICY_VIOLATION if the new replicas would raise the average replica count per active broker above the number
+ * that fits in a broker's heap. One limit serves all brokers, because they run on the same machine with the same heap
+ * size.
  */
 export function checkReplicaMemoryLimit(view: ControllerDecisionContext, newReplicas: number): void {
   const { image, replicasMax = Infinity } = view;

@@ -205,7 +205,7 @@ describe('CreatePartitions and DeleteTopics', () => {
     expect([...(cluster.image.topics.byName.get('a')?.partitions.keys() ?? [])]).toEqual([0, 1, 2, 3, 4]);
   });
 
-  it('counts the new partitions of all topics in a request against broker memory', () => {
+  it('CreatePartitions applies the per-broker replica limit to the total of all topics in the request', () => {
     const cluster = new Cluster();
     cluster.replicasMax = 10;
     for (const name of ['a', 'b']) cluster.create({ name, numPartitions: 1 });

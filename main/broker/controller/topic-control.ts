@@ -334,8 +334,8 @@ function placedPartitions(view: ControllerDecisionContext, topic: CreatableTopic
 type DeletionResult = DeleteTopicsResponse['responses'][number];
 
 /**
- * Decides a DeleteTopics request. Each entry must have a topic name or a topic id, but not both. As in Kafka, an entry
- * with both fails without affecting the other entries.
+ * Returns the metadata records and the response for a DeleteTopics request. Each entry must give either a topic name or
+ * a topic id. As in Kafka, an entry that gives both is rejected, and the other entries are still processed.
  */
 export function deleteTopics(
   view: ControllerDecisionContext,

@@ -305,7 +305,9 @@ export class GroupHarness {
     this.coordinator.onMetadataUpdate(delta, this.image);
   }
 
-  /** Decides which topics consumer group members may describe. Null allows all topics. */
+  /**
+   * Returns whether a member of a consumer group has DESCRIBE permission on `topic`. If null, all topics are allowed.
+   */
   mayDescribe: ((topic: string) => boolean) | null = null;
 
   /** Sends a ConsumerGroupHeartbeat. Omitted member metadata, such as the subscription, means "unchanged". */

@@ -34,8 +34,8 @@ export class ErrorFaultRegistry {
   }
 
   /**
-   * Replaces the set of active faults. A fault that is new to this process continues from its `failed` count, which the
-   * cluster supervisor keeps across broker restarts. A known fault keeps its local count, which is more recent.
+   * Replaces the set of active faults. Each fault's count of failed requests is kept if this process already tracks it.
+   * Otherwise the count starts at the fault's `failed` field, which preserves it across broker restarts.
    */
   apply(faults: readonly BrokerErrorFault[]): void {
     this.#faults = faults;
@@ -54,8 +54,8 @@ export class ErrorFaultRegistry {
   }
 
   /**
-   * Counts one failed request against the fault. Returns false, and counts nothing, if the fault has reached its count
-   * limit or has been removed.
+   * Call before failing a request with this fault: increments the fault's count of failed requests. Returns false if
+   * the fault has reached its limit or was removed, in which case it must not fail the request.
    */
   claim(fault: BrokerErrorFault): boolean {
     if (!this.#isActive(fault)) return false;

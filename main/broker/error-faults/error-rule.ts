@@ -117,7 +117,10 @@ export function failTopics<Request, Response, Q extends ListKey<Request>, P exte
   return mapResponse(result, (response) => withFailed(response as object));
 }
 
-/** Builds the rule for an API whose request and response each have one list of topics. */
+/**
+ * Builds a rule that injects an error for the selected topics, for an API whose request and response each have one list
+ * of topics.
+ */
 export function createPerTopicErrorRule<
   Request,
   Response,
@@ -132,8 +135,8 @@ export function createPerTopicErrorRule<
 }
 
 /**
- * Replaces the entries of the fault's topics with error entries, in a response that the handler has already built. Use
- * it for read-only requests, and for requests that do not list their topics.
+ * Injects an error into a response that the handler has already built: each selected topic is replaced with
+ * `fail(topic)`. Use it for read-only requests, and for requests that do not list their topics.
  */
 export function replaceTopicsWithErrors<Topic extends TopicReference>(
   { selects, claim }: Pick<ErrorInjection<unknown, unknown>, 'selects' | 'claim'>,

@@ -50,8 +50,8 @@ function serveWithFaults(
   const matching = isFromBroker(original, originalRequest) ? [] : faults.matching(api.key, original.clientId);
   if (matching.length === 0) return handler(original, originalRequest);
   const claimed = new Set<BrokerErrorFault>();
-  // Apply the matching faults in order, oldest first. Each fault fails its own topics and passes the rest of the
-  // request to the next fault. If two faults cover the same topic, only the older one applies.
+  // Apply the matching faults in order, oldest first. Each fault injects its error for the topics that it targets, and
+  // passes the rest of the request to the next fault. If two faults target the same topic, only the older one applies.
   const serveFrom = (index: number, context: RequestContext, request: unknown): HandlerResult<unknown> => {
     const fault = matching[index];
     if (fault === undefined) return handler(context, request);

@@ -41,9 +41,9 @@ const fetchSessionErrors: ReadonlySet<number> = new Set([
 ]);
 const fetchSessionsFrom = 7;
 
-// The error rule for Fetch. It runs the handler even for failed topics, so that the broker's fetch session stays in
-// step with the client's, and then replaces those topics with errors. A fault that injects a fetch session error and
-// names no topic fails the whole request instead.
+// Injects an error into a Fetch response, for the topics that the fault targets. The handler still runs for those
+// topics, so that the broker's fetch session stays in sync with the client's. A fetch session error that targets no
+// topic fails the whole request instead.
 export const fetchErrorRule = defineErrorRule(fetchApi, (injection) => {
   const { request, context, error, failsWholeRequest, selects, claim, serve } = injection;
   const { errorCode } = error;
@@ -79,7 +79,8 @@ function listFetchedTopics(
   fetchSession: ErrorInjection<unknown, unknown>['fetchSession'],
 ): FetchedTopic[] {
   const remembered = sessionEpoch === 0 || sessionEpoch === -1 ? [] : fetchSession(sessionId, sessionEpoch);
-  // The fetch session is invalid, so fail no topics and let the handler reject the request.
+  // The fetch session is invalid. Return no topics, so that no error is injected and the handler rejects the request as
+  // usual.
   if (remembered === null) return [];
   const named = topics.flatMap(({ topic, topicId, partitions }) =>
     partitions.map(({ partition }): FetchSessionPartition => ({ topic, topicId, index: partition })),
@@ -105,9 +106,9 @@ const shareSessionErrors: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * Fails the fault's topics in a ShareFetch or ShareAcknowledge, so that their records are neither acquired nor
- * acknowledged. The handler must still run to advance the share session epoch, so it is given the errors through
- * `context.injectedTopicError`.
+ * Injects an error for the selected topics of a ShareFetch or ShareAcknowledge, so that their records are neither
+ * acquired nor acknowledged. The handler must still run to advance the share session epoch, so it is given the errors
+ * through `context.injectedTopicError`.
  */
 function failShareTopics<Request, Response>(injection: ErrorInjection<Request, Response>): HandlerResult<Response> {
   const { request, context, error, selects, claim, serve } = injection;

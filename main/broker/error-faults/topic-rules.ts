@@ -79,21 +79,18 @@ const metadataRule = defineErrorRule(metadataApi, (injection) => {
     }));
   }
   if (!claim()) return serve(request);
-  // Unless `isCarriedOut` is set, leave the failed topics out of the request, so that they are not created
-  // automatically.
+  // Remove the topics that get the injected error from the request, so that the handler does not auto-create them. Keep
+  // them if the fault is set to execute the request anyway (`isCarriedOut`).
   const others = named.filter((topic) => !selects(topic));
   return mapResponse(serve(isCarriedOut ? request : { ...request, topics: others }), (response) => ({
     ...response,
-    // If every requested topic failed, the handler was given an empty list. Ignore the topics that it returned, because
-    // in Metadata version 0 an empty list means all topics.
+    // If all requested topics get the injected error, ignore the handler's topics. Removing them all from the request
+    // leaves an empty list, which means "all topics" in Metadata version 0.
     topics: [...(others.length === 0 ? [] : (response.topics ?? []).filter((topic) => !selects(topic))), ...failed],
   }));
 });
 
-/**
- * The error codes that OffsetFetch always returns per partition. Other codes are returned once per group, provided that
- * the fault names no topic and the request version has a group-level error.
- */
+/** The error codes that an OffsetFetch response carries per partition, never for the whole group. */
 const offsetFetchPartitionErrors: ReadonlySet<number> = new Set([
   ErrorCode.UNSTABLE_OFFSET_COMMIT,
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
@@ -133,8 +130,8 @@ const deleteTopicsByIdFrom = 6;
 
 const deleteTopicsRule = defineErrorRule(deleteTopicsApi, (injection) => {
   const { request, context, serve } = injection;
-  // Older DeleteTopics versions list only topic names. Convert them to the newer (name, id) form for `failTopics`, and
-  // back to names for the handler.
+  // Before version 6, DeleteTopics lists topics in `topicNames`. Present them as `topics`, so that the same code
+  // injects errors for every version.
   const byName: typeof injection = {
     ...injection,
     request: { ...request, topics: request.topicNames.map((name) => ({ name, topicId: zeroUuid })) },

@@ -118,8 +118,8 @@ export const wholeRequestErrorRules: Readonly<Record<ApiWithRequestErrorOnly, Er
   DescribeLogDirs: createCustomResponseErrorRule(describeLogDirsApi, (_, error, version) =>
     version >= logDirsTopLevelErrorFrom ? error : { results: [error] },
   ),
-  // WriteTxnMarkers needs a rule although it is mainly an inter-broker API, because an admin client sends it to abort a
-  // hanging transaction.
+  // WriteTxnMarkers is mainly an inter-broker API. It supports injected errors because an admin client sends it to
+  // abort a hanging transaction.
   WriteTxnMarkers: createCustomResponseErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({
     markers: markers.map(({ producerId, topics }) => ({
       producerId,

@@ -137,7 +137,10 @@ function loggerOutcome(
   return changeLoggerLevels(loggers, nodeId, resourceName, configs, validateOnly);
 }
 
-/** Runs the checks that only this broker can make. Returns null if the resource should be forwarded. */
+/**
+ * Runs the checks that only this broker can make. Returns the error if one fails, or null if the config change can be
+ * forwarded to the controller.
+ */
 function validateLocally(options: ConfigChangeRoutesOptions, resource: Resource, replaces: boolean): Outcome | null {
   const { resourceType, resourceName, configs } = resource;
   const { nodeId, image, listeners, stores } = options;

@@ -152,7 +152,7 @@ function metadataRoutes(dependencies: HandlerDependencies): Route[] {
   ];
 }
 
-/** The DescribeAcls route, served on both listeners. */
+/** The DescribeAcls route, served on the client and controller listeners. */
 function describeAcls({ image, access }: HandlerDependencies): Route {
   return route(describeAclsApi, {}, createDescribeAclsHandler({ image, isAuthorizerOn: access !== null }));
 }

@@ -67,8 +67,8 @@ export function createListOffsetsHandler(
         const { partitionIndex } = partitionRequest;
         const key = `${name}\0${partitionIndex}`;
         const isDuplicate = (requested.get(key) ?? 0) > 1;
-        // A partition that is listed more than once gets a single INVALID_REQUEST result. Its count is then set to 0,
-        // so that the later occurrences are skipped.
+        // A partition that is listed more than once gets a single INVALID_REQUEST result. A value of 0 in `requested`
+        // marks a duplicate that already has its result.
         if (requested.get(key) === 0) return [];
         if (isDuplicate) requested.set(key, 0);
         const result = isDuplicate
@@ -138,10 +138,10 @@ function search(
   const isClient = request.replicaId === consumerId;
   const end = !isClient ? log.logEndOffset : request.isolationLevel === 1 ? log.lastStableOffset : log.highWatermark;
   // A new leader's high watermark may be below offsets that the previous leader has already returned to clients. Until
-  // it reaches the start of the new epoch, a lookup whose result could go backwards fails (KIP-207).
+  // the high watermark reaches the epoch start offset, a lookup whose result could go backwards fails (KIP-207).
   //
-  // Compare the high watermark even for read_committed, because an open transaction can hold back the last stable
-  // offset indefinitely.
+  // This check uses the high watermark even for read_committed. The last stable offset might never catch up, because an
+  // open transaction holds it back.
   const isBehind = isClient && role.kind === 'leader' && role.epochStartOffset > log.highWatermark;
   const notAvailable = version >= 5 ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE;
   if (timestamp === latest) {

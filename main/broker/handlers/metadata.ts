@@ -79,7 +79,7 @@ function requestedTopics(
   describe: (topic: TopicImage) => Topic,
 ): Topic[] {
   const { topics } = request;
-  // Version 0 requests all topics with an empty list. Later versions use null.
+  // A null topic list means all topics. In version 0, an empty list does.
   if (topics === null || (apiVersion === 0 && topics.length === 0))
     return [...image.topics.byName.values()].map(describe);
   // If any topic is requested by id, all names are ignored.

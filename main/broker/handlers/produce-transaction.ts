@@ -22,9 +22,9 @@ const abortableFrom = 11;
 const addsFrom = 12;
 
 /**
- * Checks that each partition with a transactional batch belongs to the producer's transaction, or adds it from Produce
- * version 12 on. Updates `topics` in place, setting an error on the partitions that fail. Returns a promise if it must
- * wait for the transaction coordinator.
+ * Checks that each partition with a transactional batch belongs to the producer's transaction. From Produce version 12
+ * on, it adds the partition to the transaction instead. Errors are written into the entries of `topics`. Returns a
+ * promise if it must wait for the transaction coordinator.
  */
 export function verifyTransaction(
   verification: TransactionVerification,

@@ -1,5 +1,5 @@
 // TxnOffsetCommit, versions 0 to 5 (KIP-98), with leader epochs (KIP-320) and member validation (KIP-447). From version
-// 5 on, the broker adds the offsets partition to the transaction itself (KIP-890).
+// 5 on, the broker adds the offsets partition to the transaction on the client's behalf (KIP-890).
 
 import {
   buildTxnOffsetCommitErrorResponse,

@@ -87,8 +87,7 @@ function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism 
 
 /**
  * Builds the SCRAM credential for a login with a delegation token, or returns null if there is no such token. The
- * password is the token's HMAC. Each login gets a fresh salt. Storing one would add no security, because the HMAC is
- * already as long as the derived keys.
+ * password is the token's HMAC. The credential is derived again for each login, so its salt is random and never stored.
  */
 function tokenLogin(
   tokenId: string,

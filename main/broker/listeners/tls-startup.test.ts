@@ -242,7 +242,7 @@ describe('starting a TLS listener with invalid settings', () => {
       () => ({ ...pem, 'listener.name.outside.ssl.client.auth': 'maybe' }),
       /^listener.name.outside.ssl.client.auth: Invalid value maybe/,
     ],
-  ])('fails %s', (_what, properties, message) => {
+  ])('throws a StartupError that names the setting when started %s', (_what, properties, message) => {
     expect(refusal(properties())).toMatch(message);
   });
 });

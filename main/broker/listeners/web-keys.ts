@@ -72,7 +72,7 @@ export class JwksCache {
     }
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
-      // Skip this refresh if an early refresh has run in the meantime. The early refresh schedules the next one itself.
+      // Do nothing if the keys were reloaded after this timer was scheduled, because that reload sets its own timer.
       if (startedMs === this.#refreshedMs) void this.#refresh();
     });
   }

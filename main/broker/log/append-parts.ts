@@ -26,8 +26,8 @@ export function appendInParts(
 }
 
 /**
- * Returns the end position of the part that begins at `start`. An incomplete batch at the end of the buffer is included
- * in the last part, and is left to append validation. Throws RecordsError on malformed bytes.
+ * Returns the end position of the batches from `start` on that fit into `bytesMax`, taking at least one batch. If it
+ * reaches an incomplete last batch, it includes that batch regardless of size. Throws RecordsError on malformed bytes.
  */
 function endOfPart(records: Buffer, start: number, bytesMax: number): number {
   let end = start;

@@ -269,9 +269,9 @@ export function groupSegmentsBySize(segments: readonly Segment[], config: LogCon
 type Piece = { readonly start: number; end: number };
 
 /**
- * Yields consecutive byte ranges of a segment. The caller must pass each range to `visitPiece` before requesting the
- * next, because `visitPiece` sets the batch boundary at which the range ends. Throws RecordsError if the file ends in
- * the middle of a batch.
+ * Walks a segment in chunks. Each yielded chunk has only its start position: the caller must pass it to `visitPiece`,
+ * which reads it and sets its end. The next chunk starts there. Throws RecordsError if the file ends in the middle of a
+ * batch.
  */
 function* piecesOf(segment: Segment, start: number): Generator<Piece, void, undefined> {
   let position = start;

@@ -38,7 +38,7 @@ test('a new empty log creates its index files and leader-epoch-checkpoint after 
   expect(log.read(0, 100, 'log-end', true).sizeBytes).toBeGreaterThan(0);
 });
 
-test('a log killed before its index files exist recovers without journaling a repair', () => {
+test('recovery reports no repair when the broker was killed before a new log’s index files were created', () => {
   const { world, disk, clock } = newWorld();
   append(openTestLog({ disk, clock }), ['a'], {}, 1);
   world.kill(1);

@@ -5,12 +5,12 @@
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const delayMs = 1000;
-/** The number of deferred writes performed between two pauses. Together they take a few milliseconds. */
+/** The maximum number of deferred file writes per event-loop iteration. Together they take a few milliseconds. */
 const writesPerIteration = 16;
 const pauseMs = 20;
 /**
- * If at least this many writes are queued during one delay, logs are probably being created in bulk. The writes then
- * wait for another delay, so that they do not slow down the log creation.
+ * If the queue grows by at least this many writes within `delayMs`, logs are probably being created in bulk. The writes
+ * are then postponed again, so that they do not slow down the log creation.
  */
 const burstSizeMin = 500;
 
@@ -37,8 +37,8 @@ export class DeferredWriteQueue {
   }
 
   /**
-   * Starts the queued writes after `delayMs`, or waits again if a burst of new writes arrived meanwhile. The wait
-   * cannot go on forever, because each log is queued at most once.
+   * Starts the queued writes after `delayMs`, or waits again if a burst of new writes arrived meanwhile. The waiting
+   * always ends: each repeat requires the queue to grow, and the number of logs limits its size.
    */
   #delay(): void {
     const countBefore = this.#waiting.size;

@@ -58,7 +58,7 @@ export function liveDirectoryName(disk: Disk, parent: string, topic: string, par
   if (!disk.exists(joinPath(parent, plain))) return plain;
   const taken = new Set(disk.list(parent));
   for (let name = plain, digits = String(partition).length; ;) {
-    // Use the name if it is free. Also use it if a directory has exactly this name, in the same case: that is this
+    // Use the name unless it collides with a directory whose name differs only in letter case. An exact match is this
     // log's own directory, left behind by a crash or a disk failure.
     if (taken.has(name) || !disk.exists(joinPath(parent, name))) return name;
     digits += 1;

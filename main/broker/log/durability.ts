@@ -76,8 +76,8 @@ export class RecoveryPointTracker {
   /**
    * Flushes the log if a truncation has not been synced yet. Called before each append.
    *
-   * Disk pages are written in any order. Without this flush, a power loss could keep some new batches but undo the
-   * truncation in front of them. The restored old batch would have a valid checksum, so the replica would diverge
+   * Writes reach the disk in any order. Without this flush, a power loss could leave a truncated batch in the file,
+   * followed by newly appended ones. The old batch would still have a valid checksum, so the replica would diverge
    * undetected.
    *
    * Syncing only the truncated segment is not enough, because a power loss could then still lose the end of the

@@ -220,7 +220,8 @@ test('after a kill, the next flush also syncs the rolled segments that recovery 
   first.flush();
   // Delay the sync after each roll, so that it is unfinished at the kill.
   world.disk(3).syncDelayMs = 1000;
-  // Use large values. With small batches, recovery's header scan would read every byte anyway.
+  // Use large values, so that the batch headers are a small part of the log. The test expects recovery to read few
+  // bytes, but scanning the headers of small batches would read them all.
   for (let count = 0; count < 1000; count++) append(first, ['v'.repeat(3000)]);
   expect(first.segments).toHaveLength(4);
 

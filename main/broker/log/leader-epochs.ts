@@ -41,8 +41,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Returns the end offset of `epoch`. If the log has no such epoch, the result normally describes the closest older
-   * one. Returns null if `epoch` is negative or newer than every known epoch.
+   * Returns the offset at which `epoch` ends, together with the newest known epoch that is at most `epoch` (or `epoch`
+   * itself if all known epochs are newer). Returns null if `epoch` is negative or newer than every known epoch.
    */
   endOffsetFor(epoch: number, logEndOffset: Offset): EpochEndOffset | null {
     if (epoch < 0) return null;

@@ -56,8 +56,8 @@ test("log.cleaner.io.max.bytes.per.second limits the cleaner's reads and writes"
   let bytesPerSecondMax = 10_000;
   const cleaned = openWith(() => ({ ...cleanerDefaults, bytesPerSecondMax }), { 'cleanup.policy': 'compact' });
   const { sizeBytes } = cleaned.log;
-  // Expect the time for about twice the log's size, because the cleaner reads the log once to build the offset map and
-  // once to rewrite it. The time is a little less, because the last throttle delay comes after the log has shrunk.
+  // The cleaner reads the log twice: to build the offset map, and to rewrite it. So cleaning should take roughly 2 ×
+  // sizeBytes / bytesPerSecondMax seconds.
   const tookMs = await millisecondsToClean(cleaned);
   expect(tookMs).toBeGreaterThan(((sizeBytes * 1.4) / bytesPerSecondMax) * 1000);
   expect(tookMs).toBeLessThan(((sizeBytes * 3) / bytesPerSecondMax) * 1000);

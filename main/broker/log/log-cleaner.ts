@@ -66,11 +66,11 @@ export class LogCleaner {
   }
 
   /**
-   * Moves the start of the log's next pass back to `offset`, like Kafka's maybeTruncateCheckpoint. Returns true if it
-   * moved.
+   * Moves the start of the log's next compaction pass back to `offset`, like Kafka's maybeTruncateCheckpoint. Returns
+   * true if it moved.
    *
-   * Without this, records appended after a truncation would count as compacted: their keys would never replace older
-   * values, and an expired tombstone would let a deleted value reappear.
+   * Without this, records appended after a truncation would count as already compacted, so older values of their keys
+   * would not be removed. If such a record is a tombstone, the deleted value would reappear once the tombstone expires.
    */
   lowerCleanedTo(name: string, offset: number): boolean {
     if ((this.#cleanedTo.get(name) ?? 0) <= offset) return false;

@@ -145,8 +145,8 @@ export function logConfigFromSettings(
 }
 
 /**
- * Parses a setting and clamps it to the safe integer range, so Long.MAX_VALUE becomes `infiniteDurationMs`. Timestamp
- * limits are not clamped, because producers can send any 64-bit timestamp.
+ * Parses a setting and clamps it to the safe integer range, so Long.MAX_VALUE becomes `infiniteDurationMs`. The
+ * `message.timestamp.*.max.ms` settings are not clamped, because their maximum must allow any 64-bit timestamp.
  */
 function numberOf(name: string, value: string): number {
   const number = Number(value);

@@ -58,7 +58,7 @@ test('open rejects a directory that is missing, unformatted, or belongs to anoth
   expect(() => open(disk, { clusterId: 'another' })).toThrow(
     /belongs to cluster a-cluster-of-tests-xyz, not to another/,
   );
-  // This open succeeds only if the failed ones released the lock.
+  // The directory opens only if the failed attempts above released the lock.
   open(disk).close(1);
 });
 
@@ -107,7 +107,7 @@ test("logs, high watermarks and log start offsets survive a restart through Kafk
   expect(again.logs.size).toBe(2);
 });
 
-test("a deleted log's directory that is in use is removed later, without a disk failure", async () => {
+test('a busy error while removing a deleted log is retried and does not fail the log directory', async () => {
   const disk = newDisk();
   format(disk);
   const clock = createManualClock();
@@ -252,7 +252,8 @@ test('maintain compacts logs and records the progress in cleaner-offset-checkpoi
   const log = directory.createLog('t', toPartitionId(0), topicId);
   for (let index = 0; index < 40; index++) append(log, [record(`value ${index}`, startMs, `key ${index % 4}`)]);
   const before = log.sizeBytes;
-  // Call `maintain` until the cleaner is idle, which it signals by not needing another call for at least a second.
+  // Call `maintain` until compaction is done. It returns when to call again, which is at least a second away once the
+  // cleaner is idle.
   for (let nextMs = startMs; nextMs < startMs + 1000; await world.runFor(10)) nextMs = directory.maintain(startMs);
   expect(log.sizeBytes).toBeLessThan(before / 2);
   expect(readLogContents(log).slice(-4)).toEqual(['36:value 36', '37:value 37', '38:value 38', '39:value 39']);
@@ -281,14 +282,14 @@ test('the first append makes the topic id survive a power loss', () => {
   const world = new SimulatedWorld({ seed: 15 });
   format(world.runtimeFor(3).disk);
   append(open(world.runtimeFor(3).disk).createLog('t', toPartitionId(0), topicId), ['a']);
-  // Make the partition directory itself survive the crash, but none of its unsynced files. A file system may do this on
-  // its own.
+  // A file system may persist a new directory before the files in it. Simulate that by syncing only the partition
+  // directory's entry.
   world.runtimeFor(3).disk.syncDirectory('/node-3');
   world.crash(3);
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
 });
 
-test('the first append to one new log makes the topic ids of all new logs survive a power loss', () => {
+test('the first append to any new log syncs the topic ids of all new logs together', () => {
   const world = new SimulatedWorld({ seed: 16 });
   format(world.runtimeFor(3).disk);
   const directory = open(world.runtimeFor(3).disk);
@@ -349,7 +350,8 @@ test('an empty log with a partially written partition.metadata still opens after
   append(first.createLog('t', toPartitionId(1), topicId), ['a']);
   first.createLog('t', toPartitionId(0), topicId);
   first.close(7);
-  // Damage the file as a power loss could, since a clean shutdown does not sync an empty log's partition.metadata.
+  // A clean shutdown does not sync an empty log's partition.metadata, so a later power loss can truncate the file.
+  // Simulate that.
   const file = world.runtimeFor(3).disk.open('/node-3/t-0/partition.metadata', 'write');
   file.truncate(20);
   file.close();
@@ -399,14 +401,15 @@ test('topics that differ only in case get separate directories on a case-insensi
   expect([held('Orders'), held('orders'), held('ORDERS')]).toEqual([['0:a'], ['0:b', '1:c'], ['0:d']]);
   second.deleteLog('Orders', partition);
   expect(held('orders')).toEqual(['0:b', '1:c']);
-  // The directory name without zero padding is free again, so the next topic with a colliding name gets it.
+  // Deleting `Orders` freed the directory name `Orders-0`, so this topic gets the suffix `-0` instead of `-00` or
+  // `-000`.
   second.createLog('oRDERS', partition, toTopicId('GGGGGGGGGGGGGGGGGGGGGG'));
   expect(partitions()).toContain('oRDERS-0');
   second.close(1);
   expect(open(world.runtimeFor(3).disk).logs.size).toBe(3);
 });
 
-test("a promoted future log gets a zero-padded directory name if another topic's name differs only in case", () => {
+test('promoting a future log avoids a case-insensitive directory name collision by using orders-00 instead of orders-0', () => {
   const world = new SimulatedWorld({ seed: 22 });
   const partition = toPartitionId(0);
   world.disk(3).ignoresCase = true;

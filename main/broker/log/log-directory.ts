@@ -87,7 +87,10 @@ export type LogDirectoryOptions = {
 type LogIdentity = Pick<PartitionLogOptions, 'directory' | 'topic' | 'partition' | 'topicId' | 'config'>;
 
 export class LogDirectory {
-  /** Takes the lock, checks the identity, and opens and recovers every log. Throws LogDirectoryError. */
+  /**
+   * Locks the directory, checks the node id and cluster id in meta.properties, and opens and recovers every log. Throws
+   * LogDirectoryError.
+   */
   static open(options: LogDirectoryOptions): LogDirectory {
     const lock = lockDirectory(options);
     try {
@@ -166,7 +169,8 @@ export class LogDirectory {
       onCleaned: () => void this.#cleanedToFile.write().catch((error: unknown) => this.#noteFailure(error)),
     });
     this.#openLogs();
-    // Recovery may have truncated a log, or a crash may have come between a truncation and its checkpoint write.
+    // Lower any cleaner checkpoint entry that lies past the start of the log's active segment. Such an entry remains if
+    // recovery truncated the log, or if the broker crashed right after a truncation.
     for (const log of this.#logs.values()) this.#onTruncated(log.name, log.activeBaseOffset);
     this.#hasLostRecords = [...this.#shutdownMarkers.logsToRecover].some((name) => this.#endsBelowHighWatermark(name));
     this.#shutdownMarkers.markPower();
@@ -181,8 +185,8 @@ export class LogDirectory {
   }
 
   /**
-   * The broker epoch recorded by the last clean shutdown. Null after an unclean shutdown, or if records are known to
-   * have been lost since, so that the controller does not treat this broker's replicas as complete.
+   * The broker epoch recorded by the last clean shutdown. Null if the shutdown was unclean or records were lost after
+   * it. Null tells the controller that this broker's replicas may be incomplete.
    */
   get previousBrokerEpoch(): number | null {
     return this.#hasLostRecords ? null : this.#shutdownMarkers.brokerEpoch;
@@ -262,7 +266,7 @@ export class LogDirectory {
     return log;
   }
 
-  /** Deletes the future log of a cancelled move, if there is one. */
+  /** Deletes the partition's future log, if there is one. */
   deleteFuture(topic: string, partition: PartitionId): void {
     const name = partitionName(topic, partition);
     const log = this.#futures.get(name);
@@ -392,8 +396,8 @@ export class LogDirectory {
   }
 
   /**
-   * Runs the due retention, compaction, delayed deletions and time-based flushes, and closes idle files. Returns the
-   * wall-clock time at which to call again, which is `nowMs` if more work is ready.
+   * Runs the background tasks that are due: retention, compaction, delayed deletions, time-based flushes and closing
+   * idle files. Returns the wall-clock time at which to call again, which is `nowMs` if more work is ready.
    */
   maintain(nowMs: number): number {
     if (this.#isClosed) return Number.POSITIVE_INFINITY;
@@ -430,7 +434,6 @@ export class LogDirectory {
     for (const log of this.#everyLog()) log.removeExpiredProducers(nowMs);
   }
 
-  /** The total and usable space of the directory's volume. */
   usage(): { readonly totalBytes: number; readonly usableBytes: number } {
     return this.#options.disk.volume(this.path);
   }

@@ -44,8 +44,8 @@ test('writeNow supersedes a background write in progress', async () => {
   world.disk(node).syncDelayMs = 1500;
   const renewal = checkpoint.write();
   expect(checkpoint.mayContain('t-0')).toBe(true);
-  // Simulate a truncation, which lowers the checkpointed offset. If the earlier background write replaced the file
-  // afterwards, the offset would be too high and recovery would trust unsynced records after a crash.
+  // Simulate a truncation, which lowers the checkpointed offset to 3. The background write still in progress must not
+  // restore 9, or recovery would trust unsynced records after a crash.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 3 };
   checkpoint.writeNow();
   await world.runFor(5000);

@@ -118,8 +118,8 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
   }
 
   /**
-   * Returns the current checkpoint entries, or null if the file already holds the same entries. Skipping unchanged
-   * entries saves an idle broker a write every few seconds.
+   * Returns the current checkpoint entries, or null if the file already holds the same entries. This check saves an
+   * idle broker a write every few seconds.
    */
   #changedLines(): Lines<Log> | null {
     const logs: Log[] = [];

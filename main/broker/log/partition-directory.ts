@@ -95,8 +95,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Makes the next flush sync the partition.metadata and leader-epoch-checkpoint that an earlier process wrote. They
-   * may be unsynced after a crash, and also if the log was empty at a clean shutdown.
+   * Marks the existing partition.metadata and leader-epoch-checkpoint as needing a sync. The previous process may have
+   * left them unsynced, either because it crashed or because a clean shutdown does not sync the files of an empty log.
    */
   noteUnsyncedFiles(): void {
     for (const name of this.#preexistingFiles) this.#unsyncedFiles[name] = ++this.#changeCount;
@@ -168,8 +168,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   writeEpochs(entries: readonly EpochEntry[]): void {
-    // Write the first entries in place. An empty file has nothing to lose, and renaming a new file over it would make
-    // the file system flush immediately.
+    // If leader-epoch-checkpoint has no entries yet, overwrite it in place, since a crash cannot lose any. The usual
+    // write-and-rename would make the file system flush immediately.
     const isFirst = this.#storedEpochs?.length === 0;
     this.#deferredEpochs = null;
     this.#lacksEpochFile = false;
@@ -207,8 +207,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Performs the deferred file writes before a clean shutdown. New leader epochs without records do not cause a write,
-   * because the next start would discard them anyway.
+   * Writes the deferred index files and leader-epoch-checkpoint before a clean shutdown. Skips the checkpoint if its
+   * only change is new epochs without records, which the next start would discard anyway.
    */
   completeBeforeClose(logEndOffset: number): void {
     const isWithin = ({ startOffset }: EpochEntry): boolean => startOffset < logEndOffset;
@@ -291,8 +291,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Starts removing the deleted files whose deletion delay has passed. Returns the time at which the next file is due
-   * for removal.
+   * Starts removing the files queued by `removeLater` whose delay has passed. Returns the time at which the next
+   * removal is due.
    */
   removeDue(nowMs: number): number {
     let nextMs = Number.POSITIVE_INFINITY;

@@ -83,7 +83,7 @@ describe('reading', () => {
     }
   });
 
-  test('returns the aborted transactions that overlap a last-stable read', () => {
+  test('a read_committed read returns the aborted transactions that overlap its records', () => {
     const log = openTestLog({ disk: newDisk(), settings: smallSegments });
     append(log, ['a'], { producerId: 4, producerEpoch: 0, baseSequence: 0, isTransactional: true });
     const marker = buildEndTransactionMarker({

@@ -155,9 +155,9 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   /**
-   * Repairs a log that lost its topic id in a power loss, by writing `topicId` to partition.metadata. Does nothing if
-   * the log has an id. Call it before the first flush, because startup rejects a flushed log whose partition.metadata
-   * is damaged.
+   * Sets the topic id and rewrites partition.metadata, if a power loss damaged that file and left the log without an
+   * id. Call this before the first flush: startup tolerates a damaged partition.metadata only in a log that was never
+   * flushed.
    */
   adoptTopicId(topicId: TopicId): void {
     this.#topicId ??= this.#directory.openTopicId(this.name, topicId, true);
@@ -219,9 +219,9 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   /**
-   * Validates the batches, assigns their offsets and appends them. A retried batch is not written again, and the result
-   * holds its original offsets. The log takes ownership of the `records` buffer, which is patched in place and may be
-   * cached. Throws DiskError, or LogError with the error code for the client.
+   * Validates the batches, assigns their offsets and appends them. A batch retried by an idempotent producer is not
+   * written again, and the result holds its original offsets. The log takes ownership of the `records` buffer, which is
+   * patched in place and may be cached. Throws DiskError, or LogError with the error code for the client.
    */
   appendAsLeader(records: Buffer, options: AppendAsLeaderOptions): AppendResult {
     this.#requireUsable();
@@ -236,7 +236,8 @@ export class PartitionLog implements BackgroundErrorListener {
 
   /**
    * Appends fetched batches unchanged, stopping before the first one whose epoch is above `leaderEpoch`. Returns null
-   * if no batch was appended. Throws UnexpectedAppendOffsetError if the batches start below the log end offset.
+   * if no batch was appended. Throws UnexpectedAppendOffsetError if the batches overlap existing records or end below
+   * the log end offset.
    */
   appendAsFollower(records: Buffer, leaderEpoch: LeaderEpoch | null = null): AppendResult | null {
     this.#requireUsable();

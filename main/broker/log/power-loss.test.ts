@@ -10,8 +10,8 @@ const pageBytes = 4096;
 const twoPagesPerSegment = { 'internal.segment.bytes': String(2 * pageBytes) };
 
 /**
- * Returns a record value whose batch fills exactly one disk page. A power loss keeps or reverts whole pages, so it can
- * then restore an old batch intact.
+ * Returns a record value whose batch fills exactly one disk page. A power loss keeps or reverts whole pages, so
+ * reverting a page that was overwritten brings back the old batch intact.
  */
 function pageOf(name: string): string {
   const overheadBytes = batchOf(['.'.repeat(4000)]).length - 4000;
@@ -54,7 +54,7 @@ const seeds = Array.from({ length: 100 }, (_, seed) => seed);
 describe.each([
   { stop: 'with no earlier restart', isKilled: false },
   { stop: 'after an earlier kill and restart', isKilled: true },
-])('a power loss $stop', ({ isKilled }) => {
+])('log recovery from a power loss $stop', ({ isKilled }) => {
   test('recovery never mixes batches removed by a truncation with batches appended after the truncation', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed);
@@ -82,18 +82,21 @@ describe.each([
     }
   });
 
-  test.each([1, 2, 3])('recovery leaves no gap when segments removed by a truncation at offset %i reappear', (cut) => {
-    for (const seed of seeds) {
-      const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
-      let log = open();
-      write(log, 'old', 6);
-      log.flush();
-      log.truncateTo(cut);
-      if (isKilled) log = killed(log, cut);
-      write(log, 'new', seed % 4, 1);
-      expectStartOf(['old old old old old old', `${'old '.repeat(cut)}new new new`], cut);
-    }
-  });
+  test.each([1, 2, 3])(
+    'recovery leaves no offset gap when a power loss undoes part of a truncation to offset %i',
+    (cut) => {
+      for (const seed of seeds) {
+        const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
+        let log = open();
+        write(log, 'old', 6);
+        log.flush();
+        log.truncateTo(cut);
+        if (isKilled) log = killed(log, cut);
+        write(log, 'new', seed % 4, 1);
+        expectStartOf(['old old old old old old', `${'old '.repeat(cut)}new new new`], cut);
+      }
+    },
+  );
 });
 
 test('records truncated by recovery do not reappear after a second power loss', () => {
@@ -128,7 +131,7 @@ test('recovery keeps the records that follow an offset gap replicated from the l
   expect(offsetsOf(open())).toEqual([0, 1, 7, 8, 20]);
 });
 
-test('recovery keeps the later segments when an unflushed segment ends early because of compaction', () => {
+test('recovery does not mistake records compacted away at the end of an unflushed segment for data loss', () => {
   const { open } = machine(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
   const log = open();
   for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [record('.'.repeat(3000), startMs, key)]);
@@ -138,7 +141,7 @@ test('recovery keeps the later segments when an unflushed segment ends early bec
   expect(readLogContents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);
 });
 
-test('a flush removes the marker files that record unsynced segment rolls and truncations', () => {
+test('a flush leaves no hidden marker files in the partition directory after segment rolls and a truncation', () => {
   const { world, open, write } = machine(0, twoPagesPerSegment);
   const log = open();
   write(log, 'a', 6);

@@ -63,8 +63,8 @@ export function findDuplicateBatch(entry: ProducerEntry, batch: RecordBatch): Ba
 }
 
 /**
- * A pending check with the transaction coordinator that this partition is in a producer's transaction (KIP-890).
- * `lowestSequence` is the lowest sequence number among the batches that wait for the check. The batch with that number
+ * A pending transaction verification (KIP-890), in which the coordinator confirms that the producer added this
+ * partition to its transaction. `lowestSequence` is the lowest sequence number among the waiting batches. That batch
  * must be appended first, so higher numbers are rejected until then.
  */
 export type VerificationState = {
@@ -95,7 +95,7 @@ export type ProducerCheckOptions = {
   readonly transactionVersion: number;
 };
 
-/** Validates one producer's batches within an append and accumulates its updated entry. */
+/** Validates one producer's batches within an append, and builds the producer's resulting state in `updated`. */
 export class ProducerAppendValidator {
   readonly updated: ProducerEntry;
   readonly startedTransactions: number[] = [];

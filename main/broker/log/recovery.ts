@@ -66,7 +66,7 @@ export function loadLog(options: RecoveryOptions, found: LogStateBeforeRecovery)
   return new Recovery(options, found).load();
 }
 
-/** Journals the repairs that recovery made, if any. */
+/** Records recovery's repairs, if there were any, as a `log.recovered` journal event. */
 export function reportRecovery(
   journal: Journal | undefined,
   { topic, partition }: { readonly topic: string; readonly partition: PartitionId },
@@ -239,7 +239,8 @@ class Recovery {
       // As in Kafka, recreate a missing time index as an empty file instead of rebuilding it.
       if (isIndexed && !names.has(stem + timeIndexSuffix)) segment.timeIndex.entries.reset();
       // After an unclean shutdown, the last segment is recovered later anyway, so do not rebuild its missing index
-      // here. Nor is the missing index reported as a repair, because a new log creates its index files after a delay.
+      // here. Do not report the index as damage either: a new log creates its index files after a delay, and the crash
+      // may have come first.
       const isRecoveredLater = !isIndexed && !this.#options.hadCleanShutdown && name === newest;
       if (!isRecoveredLater && (!isIndexed || !segment.transactionIndex.isSane())) {
         this.#findings.push(`rebuilt the indexes of segment ${stem}`);
@@ -298,9 +299,10 @@ class Recovery {
   /**
    * Returns the index of the first segment that recovery must read.
    *
-   * If the machine has not lost power, a rolled segment can be skipped if its last batch agrees with
-   * leader-epoch-checkpoint and a producer snapshot exists at its end offset. The snapshot proves that the indexes are
-   * complete, because a roll writes it after the indexes, and recovery deletes it before changing them.
+   * If the machine has not lost power, fully written rolled segments are skipped. A segment counts as fully written if
+   * its last batch agrees with leader-epoch-checkpoint and a producer snapshot exists at its end offset. That snapshot
+   * exists only while the segment's indexes are complete: a roll writes the snapshot after the indexes, and recovery
+   * deletes the snapshot before rebuilding the indexes.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
@@ -339,8 +341,8 @@ class Recovery {
    */
   #recoverSegment(segment: Segment): number {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
-    // After a clean shutdown, a segment is recovered only because something outside the broker damaged its files, so
-    // verify every checksum.
+    // `hasKeptPower` lets recovery skip most checksums. Turn it off after a clean shutdown, when a segment needs
+    // recovery only if something outside the broker damaged its files.
     const hasKeptPower = !hadCleanShutdown && this.#options.hasKeptPower === true;
     const producers = this.#newProducers();
     this.#rebuild(producers, this.#options.logStartOffset, segment.baseOffset, false);

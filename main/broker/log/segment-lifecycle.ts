@@ -80,7 +80,10 @@ export class SegmentLifecycle {
     this.#options.marks.clear();
   }
 
-  /** Schedules the deletion of segments that were already removed from the list. */
+  /**
+   * Schedules the deletion of the segments' files. The caller must already have removed the segments from the log's
+   * SegmentList.
+   */
   drop(segments: readonly Segment[]): void {
     if (segments.length === 0) return;
     const { directory, producers, durability } = this.#options;

@@ -23,8 +23,9 @@ export type SegmentRecoveryOptions = {
 };
 
 /**
- * Whether a rolled segment ends with a complete batch whose leader epoch matches leader-epoch-checkpoint. A match shows
- * that the checkpoint also has all earlier epochs of the segment, provided that the machine has not lost power.
+ * Whether a rolled segment ends with a complete batch whose leader epoch matches leader-epoch-checkpoint. The
+ * checkpoint is always rewritten as a whole, so if it has that epoch, it also has the segment's earlier epochs. Do not
+ * rely on this after a power loss, which can revert the checkpoint and the batches independently.
  */
 export function endMatchesEpochCheckpoint(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
   let matchesCheckpoint = false;

@@ -548,7 +548,7 @@ export class Segment {
     return this.#firstBatchTimestamp;
   }
 
-  /** Finds the largest timestamp from the last time index entry and the batches after it. */
+  /** Finds the segment's largest timestamp. Starts with the time index's final entry and scans the batches after it. */
   #readMaxTimestamp(): TimestampOffset {
     let largest = this.timeIndex.lastEntry;
     this.#walk(largest.offset, (header) => {

@@ -12,11 +12,11 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 const cleanShutdownName = '.kafka_cleanshutdown';
-/** The power marker: a file that becomes invalid when the machine restarts or loses power. */
+/** The file that identifies the machine's current boot. The next start checks it to detect a reboot or power loss. */
 const powerMarkName = '.highwater-power-mark';
 /**
- * The file that lists the logs to recover at the next start, one name per line. A shutdown on a slow disk left their
- * indexes, producer snapshots and leader epochs unsynced.
+ * The file that lists the logs to recover at the next start, one name per line. A shutdown on a slow disk lists each
+ * log whose indexes, producer snapshot and leader epochs it had no time to sync.
  */
 const logsToRecoverName = '.highwater-logs-to-recover';
 
@@ -29,7 +29,10 @@ export class ShutdownMarkers {
   readonly #disk: Disk;
   readonly #path: string;
 
-  /** Reads the markers, and deletes the clean shutdown marker and the list of logs to recover. */
+  /**
+   * Determines how the previous process ended. Deletes .kafka_cleanshutdown and .highwater-logs-to-recover after
+   * reading them, so that a later crash is not mistaken for a clean shutdown.
+   */
   constructor(disk: Disk, path: string) {
     this.#disk = disk;
     this.#path = path;
@@ -48,8 +51,9 @@ export class ShutdownMarkers {
   }
 
   /**
-   * Writes the marker that lets the next start detect whether the machine lost power. Call this method only after all
-   * logs are open, so that an interrupted recovery is repeated at the next start.
+   * Writes the file that lets the next start detect whether the machine lost power. Without a power loss, recovery
+   * skips most checks, so call this only after all logs are recovered. Otherwise a restart during recovery could trust
+   * damaged logs.
    */
   markPower(): void {
     this.#disk.markPower(this.#powerMark);
@@ -65,14 +69,14 @@ export class ShutdownMarkers {
       joinPath(this.#path, cleanShutdownName),
       Buffer.from(JSON.stringify({ version: 0, brokerEpoch })),
     );
-    // Keep the power marker file if some logs need recovery. If it shows that the machine has not lost power, the next
-    // start can skip most checksum verification.
+    // If some logs need recovery, keep the file that identifies the current boot. If the machine has not rebooted by
+    // the next start, their recovery can skip most checksums.
     if (logsToRecover.length === 0) this.#disk.remove(this.#powerMark);
   }
 
   /**
-   * Removes the power marker after a disk error. The operating system may have dropped the failed writes, so the next
-   * start must run a full recovery.
+   * Makes the next start recover as if the machine had lost power. Call this after a disk error, because the operating
+   * system may have dropped the failed writes.
    */
   removePowerMarker(): void {
     try {
@@ -100,8 +104,8 @@ function takeCleanShutdown(disk: Disk, path: string): number | null {
 }
 
 /**
- * Reads and deletes the list of logs to recover. Delete the clean shutdown marker before calling this function. If a
- * crash left the marker but not the list, the next start would trust the unsynced files of the listed logs.
+ * Reads and deletes the list of logs to recover. Delete the clean shutdown marker first. Otherwise a crash could leave
+ * the marker without the list, and the next start would trust the unsynced files of the listed logs.
  */
 function takeLogsToRecover(disk: Disk, path: string): Set<string> {
   const list = joinPath(path, logsToRecoverName);

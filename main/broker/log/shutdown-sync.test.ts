@@ -1,4 +1,4 @@
-// A clean shutdown on a slow disk, which syncs the records but not the files that recovery can rebuild.
+// On a slow disk, a clean shutdown syncs the records but skips the files that recovery can rebuild.
 
 import { expect, test } from 'vitest';
 import { toPartitionId, toTopicId } from '../../core/ids.ts';
@@ -19,7 +19,10 @@ function open(world: SimulatedWorld) {
   return LogDirectory.open({ disk, clock, random, path, nodeId: 1, clusterId: null, configFor: () => config });
 }
 
-/** Creates logs that each hold records of two leader epochs. One log has rolled, and another has been truncated. */
+/**
+ * Creates logs with records of two leader epochs, then returns their directory. One log has rolled, and another has
+ * been truncated back to its first epoch.
+ */
 function createDirectory(seed: number, syncDelayMs: number) {
   const world = new SimulatedWorld({ seed, wallStartMs: startMs });
   const identity = { clusterId: 'a-cluster-of-tests-xyz', nodeId: 1, directoryId: 'DDDDDDDDDDDDDDDDDDDDDD' };
@@ -53,7 +56,7 @@ function describeLogs(directory: LogDirectory) {
     .sort((a, b) => a.name.localeCompare(b.name));
 }
 
-test('a fast disk syncs every file, so no log needs recovery', async () => {
+test('on a fast disk, a clean shutdown syncs every file, so no log needs recovery', async () => {
   const { world, directory } = createDirectory(1, 1);
   await stop(world, directory);
   expect(world.runtimeFor(1).disk.exists(listPath)).toBe(false);
@@ -105,7 +108,7 @@ test('a record that is appended between the sync and the close survives a power 
 });
 
 test.each(['', '/00000000000000000000.log'])(
-  'a shutdown counts as unclean if the unsynced path t-5%s is missing at the next start',
+  "a shutdown counts as unclean if a partly synced log's directory or segment (t-5%s) is missing at startup",
   async (file) => {
     const { world, directory } = createDirectory(1, slowSyncMs);
     await stop(world, directory);

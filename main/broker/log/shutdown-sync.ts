@@ -37,7 +37,8 @@ export async function syncLogsForShutdown(logs: readonly PartitionLog[], clock: 
     await forEachConcurrently(logs, (log) => log.syncForShutdown());
     return new Set();
   }
-  // Start with the largest logs, because they would take the longest to recover.
+  // There may not be time to sync every log fully. Sync the largest first, because they would take the longest to
+  // recover.
   const remaining = new Set(logs.toSorted((a, b) => b.sizeBytes - a.sizeBytes));
   const deadlineMs = clock.monotonicMs() + extraSyncsMs;
   for (const log of remaining) {

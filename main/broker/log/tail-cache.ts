@@ -26,8 +26,8 @@ const retentionRatioMax = 2;
  */
 const slabBytes = 64 * 1024;
 /**
- * A large append may be cached without copying even if it is only a small part of its request frame. The whole frame
- * then stays in memory, so it must not exceed this fraction of the cache size.
+ * The size of the largest request frame, as a fraction of the cache size, that a large append may keep in memory to
+ * avoid a copy. The whole frame is retained even if the append is only a small part of it.
  */
 const frameFractionMax = 1 / 4;
 /** The maximum length of the eviction queue. A longer queue is compacted and cut to at most half this length. */

@@ -45,7 +45,10 @@ export class TopicIdFile {
     if (this.#synced.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
   }
 
-  /** If the id of `name` is queued, writes all queued ids and blocks until they are synced. */
+  /**
+   * Makes the named log's topic id durable. If that id has not been written yet, writes it together with all other
+   * queued ids and blocks until they are synced.
+   */
   syncIfQueued(name: string): void {
     if (!this.#waiting.has(name)) return;
     const isNew = !this.#disk.exists(this.#path);

@@ -6,12 +6,12 @@ import type { Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 /**
- * The file name prefix of the marker for an unsynced segment roll. The rest of the name is the rolled segment's end
- * offset.
+ * The name prefix of an empty file that exists while a rolled segment is not yet synced. The rest of the name is that
+ * segment's end offset.
  *
- * Without the marker, recovery could not tell whether a segment ends early because it lost batches or because it was
- * compacted. The marker is created before the next segment, and a journaling file system preserves that order in a
- * power loss.
+ * If the segment ends before that offset after a crash, recovery knows that it lost batches and was not merely
+ * compacted. The file is created before the next segment, and a journaling file system preserves that order in a power
+ * loss.
  */
 const rollPrefix = '.highwater-unsynced-to-';
 const truncationMarkerName = '.highwater-unsynced-cut';
@@ -57,8 +57,8 @@ export class UnsyncedChangeMarkers {
   }
 
   /**
-   * Removes the marker files of the rolled segments whose end offset is in the range (from, to]. Called when those
-   * segments no longer need a sync.
+   * Deletes the `.highwater-unsynced-to-<end offset>` files whose offset is in the range (from, to]. Called when the
+   * rolled segments that they represent no longer need a sync.
    */
   removeEnds(from: number, to: number = Number.POSITIVE_INFINITY): void {
     for (const end of this.#ends) {
@@ -69,8 +69,8 @@ export class UnsyncedChangeMarkers {
   }
 
   /**
-   * Removes the markers that a completed sync has made obsolete: the truncation marker, and the roll markers up to
-   * `endOffset`. Do not call this method if the log was truncated after the sync started.
+   * Deletes the `.highwater-unsynced-*` files that a completed sync has made obsolete: the one for a truncation, and
+   * those for segment rolls up to `endOffset`. Do not call this method if the log was truncated after the sync started.
    */
   noteSynced(endOffset: number): void {
     this.removeEnds(0, endOffset);

@@ -41,8 +41,8 @@ class MapDraft<K, V> {
   readonly changed = new Set<K>();
 
   /**
-   * With `startsEmpty`, the draft starts empty and every key of `before` counts as changed. This option is used to load
-   * a snapshot.
+   * With `startsEmpty`, this map starts with no entries and every key of `before` counts as changed. This option is
+   * used to load a snapshot.
    */
   constructor(before: ReadonlyMap<K, V>, startsEmpty: boolean) {
     this.#before = before;

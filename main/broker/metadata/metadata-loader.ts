@@ -10,7 +10,7 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import { MetadataDelta } from './metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from './metadata-image.ts';
 
-/** A committed batch of the metadata log. A control batch has no records. */
+/** A committed batch of the metadata log. `records` holds only metadata records, so it is empty for a control batch. */
 export type CommittedBatch = {
   readonly baseOffset: number;
   readonly lastOffset: number;

@@ -30,7 +30,7 @@ export type LocalPartitionChange = {
   readonly topicId: TopicId;
   readonly partition: number;
   readonly registration: PartitionRegistration;
-  /** The previous registration, or null if the broker had no replica. */
+  /** The partition's previous state, or null if this broker had no replica of the partition. */
   readonly before: PartitionRegistration | null;
 };
 

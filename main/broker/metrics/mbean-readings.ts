@@ -30,8 +30,8 @@ export type MBeanDomainAndType = readonly [domain: string, type: string];
 export class MBeanSampleCollector {
   readonly #families = new Map<string, PrometheusMetricFamily>();
   /**
-   * The sample families by their original name, before it is converted to a Prometheus name. This cache avoids
-   * repeating the conversion for each of thousands of partitions.
+   * Caches each metric family under its unconverted MBean-style name, so that the conversion to a Prometheus name is
+   * not repeated for thousands of partitions.
    */
   readonly #byRawName = new Map<string, PrometheusMetricFamily>();
 

@@ -27,8 +27,8 @@ const syncMsMax = 4000;
  */
 const delaysPerTimeout = 3;
 /**
- * How long a scheduling delay (a message or timer that was handled late) affects the timeouts. The timeouts are based
- * on the third-longest delay in this period. The two longest are ignored, so that a pause in a debugger does not extend
+ * The period for which scheduling delays (messages or timers handled late) are remembered. The timeouts are based on
+ * the third-longest delay in this period. The two longest are ignored, so that a pause in a debugger does not extend
  * the timeouts.
  */
 const waitsRememberedMs = 30_000;
@@ -91,8 +91,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   /**
-   * Records the duration of a disk sync. Returns the new fetch timeout and its causes if the change is large enough to
-   * report, otherwise null.
+   * Records the duration of a disk sync. Slow syncs extend the quorum timeouts. Returns the new fetch timeout and the
+   * delays behind it if it changed enough to report, otherwise null.
    */
   noteSync(tookMs: number): QuorumTimeoutChange | null {
     this.#recent.push(Math.min(tookMs, syncMsMax));

@@ -21,7 +21,10 @@ export type ControlBatchHeaderFields = {
   readonly timestampMs: number;
 };
 
-/** A kraft.version and its voter set, as recorded in the log from kraft.version 1 on. */
+/**
+ * The kraft.version and the voter set, as written to control batches. They are written only if kraft.version is at
+ * least 1.
+ */
 export type KraftVersionAndVoters = { readonly kraftVersion: number; readonly voters: VotersRecord };
 
 function keyOf(type: ControlRecordType): Buffer {

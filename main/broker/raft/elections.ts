@@ -26,13 +26,14 @@ import { ProspectiveRole, type CandidateRole } from './roles/nominee.ts';
 import type { ResignedRole } from './roles/resigned.ts';
 import { UnattachedRole } from './roles/unattached.ts';
 
-/** An identical vote response within this interval is not journaled again. */
+/** An identical vote response within this interval is recorded only once in the diagnostic event journal. */
 const journalRepeatMs = 1000;
 
 export class ElectionHandler {
   readonly #core: QuorumCore;
   /**
-   * The voters whose Vote request is already in the journal for the current election. Retries are not journaled again.
+   * The voters for which a `quorum.voteAsked` diagnostic event was already recorded in the current election. Retried
+   * Vote requests record no further event.
    */
   #journaledRequests: { readonly role: ProspectiveRole | CandidateRole; readonly voters: Set<number> } | null = null;
   /** The last vote response journaled for each candidate. */
@@ -104,8 +105,8 @@ export class ElectionHandler {
   }
 
   /**
-   * Whether to journal a vote response. A rejected node repeats its pre-vote request frequently, so repeated responses
-   * are skipped to keep the journal readable.
+   * Whether to record a diagnostic event for a vote response. A node whose pre-vote was rejected retries frequently, so
+   * identical responses within `journalRepeatMs` are skipped.
    */
   #shouldJournal(candidate: number, text: string): boolean {
     const previous = this.#journaledResponses.get(candidate);

@@ -120,7 +120,7 @@ export class FollowerReplication {
 
   /**
    * Sends the leader a request to add, remove or update this node's voter entry, if one is needed (KIP-853). The
-   * request replaces a fetch, and is sent at most once per fetch timeout. Returns true if a request was sent.
+   * request is sent instead of the next Fetch, at most once per fetch timeout. Returns true if a request was sent.
    */
   #sendOwnVoterChange(role: Follower): boolean {
     if (this.#core.isShuttingDown) return false;

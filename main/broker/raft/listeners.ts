@@ -10,8 +10,8 @@ import type { CommittedBatch, LeaderAndEpoch, RaftListener, RecordCodec } from '
 import type { MetadataLog } from './metadata-log.ts';
 
 /**
- * The log bytes read per listener in one delivery round. A long log takes several rounds, which keeps the event loop
- * responsive.
+ * The maximum log bytes that one `deliver` call reads for each RaftListener. A long log takes several calls, which
+ * keeps the event loop responsive.
  */
 const roundBytesMax = 64 * 1024;
 
@@ -33,7 +33,10 @@ export class RaftListenerDispatcher<R> {
   readonly #codec: RecordCodec<R>;
   readonly #onNewBytes: (sizeBytes: number) => void;
   readonly #subscriptions: Subscription<R>[] = [];
-  /** Caches the bytes read and the batches decoded in this round, because listeners are usually at the same offset. */
+  /**
+   * Caches the bytes read and the batches decoded during one `deliver` call, because all RaftListeners are usually at
+   * the same offset.
+   */
   #lastRead: { readonly offset: number; readonly bytes: Buffer } | null = null;
   readonly #decoded = new Map<number, CommittedBatch<R>>();
   /** Batches before this offset have been reported to `onNewBytes`. */
@@ -50,15 +53,18 @@ export class RaftListenerDispatcher<R> {
     this.#subscriptions.push({ listener, nextOffset: 0, announced: null });
   }
 
-  /** Runs one delivery round. Returns true if another round is needed. */
+  /**
+   * Passes the next committed batches or snapshot, and any leader change, to each RaftListener. Returns true if more
+   * batches are ready and another call is needed.
+   */
   deliver(highWatermark: number | null, status: QuorumLeaderStatus): boolean {
     let hasMore = false;
     for (const subscription of this.#subscriptions) {
       if (highWatermark !== null && subscription.nextOffset < highWatermark) {
         const before = subscription.nextOffset;
         this.#catchUp(subscription, highWatermark);
-        // Request another delivery round only if this round delivered something to the listener. Without progress, more
-        // rounds would be a busy loop.
+        // Request another `deliver` call only if this one delivered something to the listener. Without progress, more
+        // calls would be a busy loop.
         hasMore ||= subscription.nextOffset > before && subscription.nextOffset < highWatermark;
       }
       this.#announce(subscription, status);

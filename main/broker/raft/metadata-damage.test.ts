@@ -50,7 +50,7 @@ test('a node recovers every record from undamaged files', async () => {
   );
 });
 
-test('a truncated snapshot is rejected with its file name', async () => {
+test('startup rejects a truncated snapshot with an error that names the file', async () => {
   const files = await written();
   const [name, bytes] = snapshotOf(files);
   // Truncate the file at every position in its last 100 bytes, which cover the whole footer batch.
@@ -61,7 +61,7 @@ test('a truncated snapshot is rejected with its file name', async () => {
   }
 });
 
-test('a flipped bit in a snapshot either fails startup with the file name or leaves the records intact', async () => {
+test('a flipped bit in a snapshot either causes a startup error naming the file or leaves the records intact', async () => {
   const files = await written();
   const [name, bytes] = snapshotOf(files);
   for (let at = 17; at < bytes.length; at += 7) {

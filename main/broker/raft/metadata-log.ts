@@ -109,8 +109,9 @@ export class MetadataLog implements LogView {
     if (found === null) return { offset: this.endOffset, epoch: this.lastEpoch };
     const { epoch: foundEpoch, endOffset: offset } = found;
     const earliest = this.snapshots.earliest;
-    // The requested epoch ends exactly where the earliest snapshot ends, so the preceding record is in that snapshot.
-    // Return the snapshot's id, which has that record's real epoch.
+    // For an epoch older than all of its entries, the log echoes the requested epoch, which may not be the epoch of any
+    // record. If the returned offset is the end of the earliest snapshot, use that snapshot's id, which has the epoch
+    // of the record before the offset.
     if (earliest !== null && offset === earliest.offset && foundEpoch === epoch) return earliest;
     return { offset, epoch: foundEpoch };
   }
@@ -183,8 +184,8 @@ export class MetadataLog implements LogView {
     history.clear();
     const latest = this.latestSnapshotId;
     if (latest !== null) {
-      // Add the snapshot's voters to the history at the last offset that the snapshot contains. That offset is -1 for
-      // the bootstrap checkpoint, which ends at offset 0.
+      // Add the snapshot's voters to the history at the snapshot's last offset, which is its exclusive end offset minus
+      // 1. For the bootstrap checkpoint, whose end offset is 0, that gives -1.
       replayVoterRecords(this.snapshots.readAll(latest), history, listenerName, latest.offset - 1);
     }
     let offset = Math.max(this.startOffset, latest?.offset ?? 0);

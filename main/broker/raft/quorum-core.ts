@@ -225,8 +225,7 @@ export class QuorumCore {
     this.enter(new Leader({ epoch, selfKey, voterSet, epochStartOffset, grantingVoters, nowMs, timeouts, ownVoter }));
     this.lostElections = 0;
     this.record({ kind: 'quorum.leaderElected', epoch, leader: self });
-    // RaftNode appends the leader-change record and then passes an `appended` input to the quorum, which starts the log
-    // flush.
+    // No flush is started here. RaftNode reports back after it appends this record, and that report starts the flush.
     this.emit({ type: 'appendLeaderChange', epoch, leader: self, voters, grantingVoters });
   }
 
@@ -290,8 +289,8 @@ export class QuorumCore {
       const { epoch, leader, votedFor } = role;
       this.role = new UnattachedRole(epoch, leader, votedFor, this.newElectionDeadline());
     }
-    // This node has just joined or left the voter set, so restart the fetch timeout. An observer with an unresponsive
-    // leader has no fetch timeout running.
+    // This node has just joined or left the voter set, so restart the fetch timeout. This matters when it joins: as an
+    // observer it may have disabled the timeout, and it would then never start an election.
     if (role.name === 'follower') role.restartFetchTimeout(this.nowMs);
   }
 
@@ -484,8 +483,8 @@ export class QuorumCore {
   }
 
   onFailed(id: number): void {
-    // An unattached node sends requests to find the leader. Use a longer backoff in that role, which gives the other
-    // node time to learn who the leader is.
+    // An unattached node sends requests to find the leader. Back off longer in that role, so that node `id` has time to
+    // learn who the leader is.
     const pauseMs = this.role.name === 'unattached' ? this.electionRetryMs : this.timeouts.retryBackoffMs;
     this.peers.pause(id, this.nowMs + pauseMs);
     this.noteUnreachable(id);

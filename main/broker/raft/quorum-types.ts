@@ -109,8 +109,8 @@ export type QuorumRequest =
   | KraftVersionsRequest;
 
 /**
- * Most responses carry the responder's epoch and leader, which is how election results spread through the quorum. The
- * others have epoch -1 and a null leader.
+ * Most responses carry the responder's epoch and leader, which is how election results spread through the quorum. If
+ * the Kafka response has no such fields (ApiVersions, for example), `epoch` is -1 and `leader` is null.
  */
 type ResponseHeader = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
 
@@ -160,8 +160,8 @@ export type QuorumInput =
   | { readonly type: 'tick' }
   | { readonly type: 'request'; readonly token: ReplyToken; readonly request: QuorumRequest }
   /**
-   * A response from another node. `correlation` is the id from the request's `send` effect. A response to an abandoned
-   * request is ignored.
+   * A response from another node. `correlation` is the correlation id with which the request was sent. A response to an
+   * abandoned request is ignored.
    */
   | {
       readonly type: 'response';

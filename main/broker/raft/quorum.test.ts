@@ -26,7 +26,7 @@ function replay(text: string): string {
 
 describe('quorum scenarios', () => {
   it.each(readdirSync(directory).filter((name) => name.endsWith('.txt')))(
-    'scenario %s produces its expected effects',
+    'replaying %s makes the node take exactly the actions that the file lists',
     (name) => {
       const path = new URL(name, directory);
       const expected = readFileSync(path, 'utf8');

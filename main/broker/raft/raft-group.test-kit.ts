@@ -45,13 +45,13 @@ export type RaftGroupOptions = {
   };
   readonly config?: Partial<RaftConfig>;
   readonly delayMaxMs?: number;
-  /** Fills a node's disk before its first start. */
+  /** Writes a node's initial files before its first start on a disk. */
   readonly prepareDisk?: (disk: Disk, nodeId: number) => void;
   /** Called when a node stops on a fatal error. If unset, such an error fails the test. */
   readonly onFailure?: (nodeId: number, error: unknown) => void;
   /**
-   * Set if the disks hold records from an earlier simulation run. The invariant checks then skip the records in the
-   * initial snapshot.
+   * Set if the disks hold records from an earlier simulation run. `checkState` then skips the records covered by the
+   * last snapshot that a node loaded.
    */
   readonly isContinued?: boolean;
 };

@@ -162,7 +162,7 @@ describe('a quorum of three', () => {
     expect(group.world.nowMs - startMs).toBeLessThan(200);
   });
 
-  it("notifies the new leader's listener only after delivering all earlier batches", async () => {
+  it('a new leader calls onLeaderChange only after it has delivered all earlier batches to onCommit', async () => {
     const group = new RaftGroup({ seed: 12, voterCount: 3 });
     group.startAll();
     for (let index = 0; index < 20; index++) await group.appendAndCommit(`r${index}`);

@@ -259,7 +259,6 @@ export class RaftNode<R> {
       this.#voterHistory.forgetBefore(this.#log.earliestSnapshotId?.offset ?? 0);
     });
     this.#snapshotPolicy.snapshotMade(timestampMs);
-    // Run a step, because retention may have deleted older snapshots and segments.
     this.#handleInput({ type: 'tick' });
   }
 

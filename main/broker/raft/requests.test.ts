@@ -44,7 +44,7 @@ const fetchBody = (topicId: string, epoch: number, fetchOffset: number) => ({
 });
 
 describe('raft request validation', () => {
-  it('rejects a wrong cluster id, a missing partition and another topic', async () => {
+  it('rejects a Vote request with a wrong cluster id, no partition, or a non-metadata topic', async () => {
     const { leader, epoch } = await settled();
     const vote = (body: Writable<Parameters<typeof leader.node.requests.vote>[0]>) =>
       leader.node.requests.vote(withRequestDefaults(voteApi, body));

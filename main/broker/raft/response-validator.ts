@@ -40,8 +40,8 @@ export class RaftResponseValidator {
   }
 
   /**
-   * An epoch has at most one leader. Returns a description of the conflict if the response names a different leader for
-   * the current epoch, and null otherwise.
+   * An epoch has at most one leader. If the response names a different leader for the current epoch, either switches to
+   * that leader (see below) or returns a description of the conflict. Returns null if there is no conflict to report.
    */
   #findLeaderConflict(from: number, epoch: number, leader: number | null): string | null {
     const { role } = this.#core;

@@ -126,15 +126,15 @@ describe('a quorum at kraft.version 1', () => {
     expect([...leader.listener.records.values()]).toEqual(['a', 'b']);
   });
 
-  it('does not count a leader that is being removed towards the majority', async () => {
+  it('a leader that is removing itself from the voters does not count towards the majority', async () => {
     const { group, leader } = await settled({ seed: 19 });
     const { nodeId } = leader.node;
     const [, away = 0] = [1, 2, 3].filter((id) => id !== nodeId);
     group.kill(away);
     const removal = remove(group, leader, nodeId);
     const offset = group.append(leader, 'b');
-    // The leader and one follower now have the new records. The leader no longer counts as a voter, so nothing is
-    // committed until the other follower is back.
+    // The leader and one follower now have the new records. The leader stopped counting as a voter when it appended its
+    // own removal, so nothing is committed until the other follower is back.
     await group.world.runFor(1000);
     for (const { listener } of group.members.values()) expect(listener.nextOffset).toBeLessThan(offset);
     group.start(away);

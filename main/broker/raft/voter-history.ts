@@ -35,8 +35,8 @@ export class VoterHistory {
   }
 
   /**
-   * If the latest voter change is not known to be committed, returns the voter set before that change. Otherwise
-   * returns null.
+   * If the latest voter change is not known to be committed, returns the voter set before that change. Returns null if
+   * the change is committed or the history has no earlier set.
    */
   votersBeforeUncommittedChange(highWatermark: number | null): VoterSet | null {
     const isOpen = (this.#voters.at(-1)?.offset ?? -1) >= (highWatermark ?? 0);

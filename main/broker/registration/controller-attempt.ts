@@ -20,7 +20,7 @@ type Attempt<Q> = {
   readonly lane: NodeConnections;
   readonly request: Writable<Q>;
   readonly timeoutMs: number;
-  /** How long to keep waiting for a response after a new controller has been elected. */
+  /** How long to keep waiting for the former controller's response after a new controller has been elected. */
   readonly formerLeaderTimeoutMs: number;
 };
 

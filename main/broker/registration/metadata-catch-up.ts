@@ -1,5 +1,5 @@
-// Waits until this node has read all metadata that is known to be committed. A starting broker must not act on older
-// metadata. It would create, truncate and delete logs for leadership changes that were superseded long ago.
+// Waits until this node has read all metadata that is known to be committed. Without this wait, a starting broker would
+// create, truncate and delete logs for leadership changes that were superseded long ago.
 
 import type { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { LeaderAndEpoch, RaftListener } from '../raft/contract.ts';

@@ -7,7 +7,10 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import type { RaftListener } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/raft-node.ts';
 
-/** Returns a raft listener that must be registered after the metadata loader. */
+/**
+ * Returns a raft listener that writes a metadata snapshot when one is due. Register it after `loader`, so that the
+ * loader's image already includes each committed batch.
+ */
 export function createMetadataSnapshotListener(
   raft: Pick<RaftNode<MetadataRecord>, 'snapshotDue' | 'latestSnapshotId' | 'createSnapshot'>,
   loader: MetadataLoader,

@@ -11,8 +11,8 @@ export class SessionLease {
   readonly #sessionTimeoutMs: number;
   #endMs: number | null = null;
   /**
-   * An expired lease that is renewed stays invalid until this time, one session timeout after the renewal. Leadership
-   * may have moved while the lease was expired, and that metadata can arrive later than the heartbeat response.
+   * `isHeld` is false until this time. Renewing an expired lease sets it one session timeout ahead: leadership may have
+   * moved while the lease was expired, and the broker needs time to read that change from the metadata log.
    */
   #invalidUntilMs = 0;
 

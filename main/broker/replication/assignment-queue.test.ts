@@ -21,7 +21,7 @@ function assignment(topic: string, partition: number, leaderEpoch = 0): LocalRep
 const many = (topic: string, count: number): LocalReplicaAssignment[] =>
   Array.from({ length: count }, (_, index) => assignment(topic, index));
 
-/** `partMs` is the simulated time that applying one chunk takes. */
+/** `partMs` is the simulated time that each call of the queue's `apply` callback takes. */
 function setUp(partMs = 0) {
   const world = new SimulatedWorld({ seed: 1 });
   const applied: AssignmentChanges[] = [];
@@ -48,7 +48,7 @@ test('applies a small set of changes synchronously', () => {
   expect(queue.isDone).toBe(true);
 });
 
-test('applies a large set in order and in chunks, but urgent topics immediately', async () => {
+test("applies 1000 partition changes in order and in chunks, but an internal topic's change immediately", async () => {
   const { world, applied, queue } = setUp();
   queue.enqueue({ removed: [], changed: [...many('orders', 1000), assignment('__consumer_offsets', 7)] });
   expect(applied.map(({ changed }) => changed.map(({ topic }) => topic))).toEqual([['__consumer_offsets']]);

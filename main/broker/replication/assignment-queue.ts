@@ -16,14 +16,14 @@ import type { AssignmentChanges } from './contract.ts';
  */
 export const changesPerChunk = 4;
 /**
- * The maximum number of queued changes applied in one event-loop iteration. A set of at most this many changes bypasses
- * an empty queue.
+ * The maximum number of queued replica changes applied in one event-loop iteration. If the queue is empty, an update
+ * with at most this many changes is applied immediately.
  */
 export const changesPerIteration = 48;
 
 export type ReplicaAssignmentQueueOptions = {
   readonly clock: Clock;
-  /** Applies one chunk. The second argument is true if more chunks follow. */
+  /** Applies some replica changes to this broker. `hasMore` is true if further changes may follow. */
   readonly apply: (changes: AssignmentChanges, hasMore: boolean) => void;
   /**
    * Whether a topic's changes must bypass the queue. True for internal topics, because a coordinator needs their

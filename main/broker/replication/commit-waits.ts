@@ -26,8 +26,8 @@ export class HighWatermarkWaitQueue {
 
   add(wait: HighWatermarkWaiter): void {
     this.dropSettled();
-    // New records always belong at the end. An idempotent producer's retry waits for the offset of its original batch,
-    // which may precede other waiters.
+    // Keep `waits` sorted by offset. A waiter usually goes last, but an idempotent producer's retry waits for the
+    // offset of its original batch, which may be lower.
     let index = this.waits.length;
     while (index > this.head && (this.waits[index - 1]?.requiredOffset ?? 0) > wait.requiredOffset) index--;
     if (index === this.waits.length) this.waits.push(wait);

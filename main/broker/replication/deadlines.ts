@@ -15,11 +15,11 @@ export type Deadline = {
 
 export class DeadlineQueue {
   private readonly clock: Clock;
-  /** The head of each tick's linked list of deadlines. */
+  /** Deadlines grouped by the 5 ms tick in which they expire. Maps a tick number to the head of a linked list. */
   private readonly buckets = new Map<number, Deadline>();
   /**
-   * A min-heap of the ticks that have deadlines. Cancelling does not update the heap, so a tick without a bucket is
-   * skipped when it reaches the top.
+   * A min-heap of the keys of `buckets`, which are expiry times in 5 ms ticks. Cancelling a deadline does not update
+   * the heap, so it may hold stale keys, which `fire` skips.
    */
   private readonly ticks: number[] = [];
   private timer: Timer | null = null;

@@ -359,7 +359,7 @@ describe('a fetch with an unauthorized topic', () => {
     responses.map(({ topicId, partitions }) => [topicId, partitions[0]?.errorCode, valuesOf(partitions[0])]);
   const refusal = [secretId, ErrorCode.TOPIC_AUTHORIZATION_FAILED, []];
 
-  test('returns an error for the unauthorized topic and records for the other topics', async () => {
+  test("fails only the unauthorized topic and still returns the other topic's records", async () => {
     const cluster = await twoTopics();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const reply = await cluster.world.settle(guardedFetch(cluster, { ...request([]), topics: both }));

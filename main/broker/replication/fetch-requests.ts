@@ -213,7 +213,8 @@ export class FetchRequestHandler {
     this.sessions.remove(session);
   }
 
-  // Reads the partitions that the session has queued as having something to send, up to the response size limit.
+  // Reads the partitions in the fetch session's ready queue, up to the response size limit. That queue holds the
+  // partitions that may have something to send.
 
   private read(
     session: FetchSession,

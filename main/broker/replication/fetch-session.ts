@@ -207,8 +207,9 @@ export class FetchSession {
 
   private leave(entry: FetchSessionEntry): void {
     entry.unwatch();
-    // The partition is leaving the session, so the session's later fetches must not count as the follower's progress on
-    // it. The last fetch must not add the follower to the ISR either, because the replica may have gone offline since.
+    // The partition is leaving the session. Give the follower's progress its own copy of the last fetch time, so that
+    // later fetches in this session do not count for this partition. Also prevent that last fetch from adding the
+    // follower to the ISR, because the replica may have gone offline since.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

@@ -58,7 +58,7 @@ function toLeader(leader: number): BrokerId | -1 {
   return leader < 0 ? -1 : toBrokerId(leader);
 }
 
-/** Converts a metadata delta's changes to this broker's replicas into the form that ReplicaManager applies. */
+/** Converts the local replica changes of a metadata delta into the form that ReplicaManager applies. */
 export function toAssignmentChanges(changes: LocalReplicaChanges, nodeId: BrokerId): AssignmentChanges {
   return {
     changed: [...changes.leading, ...changes.following].map((each) => toAssignment(each, nodeId)),

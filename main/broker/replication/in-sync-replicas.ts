@@ -115,8 +115,7 @@ export function isCaughtUp(
 }
 
 /**
- * Whether the follower has sent a fetch within the last `pollAgeMaxMs` that has not yet been checked for an ISR
- * expansion.
+ * Whether the follower's last fetch is at most `pollAgeMaxMs` old and still needs to be checked for an ISR expansion.
  */
 export function hasFetchPendingIsrCheck(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
@@ -128,8 +127,8 @@ export function markFetchCheckedForIsr(follower: FollowerProgress): void {
 }
 
 /**
- * Prevents the fetches that ISR members have sent so far from causing an ISR expansion. A member that is removed later
- * must send a new fetch to rejoin.
+ * Ensures that a current ISR member that is later removed must send a new fetch to rejoin. Otherwise a fetch from
+ * before its removal could add it back at once.
  */
 export function markIsrMemberFetchesChecked(followers: readonly FollowerProgress[], state: IsrState): void {
   for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markFetchCheckedForIsr(follower);

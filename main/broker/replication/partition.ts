@@ -237,7 +237,7 @@ export class Partition {
     return true;
   }
 
-  /** Stops serving the partition, and fails the requests that were waiting on it with `errorCode`. */
+  /** Stops serving the partition. Requests that were waiting on it fail with `errorCode`. */
   close(errorCode: number): void {
     this.isClosed = true;
     this.role = { kind: 'unassigned' };
@@ -291,7 +291,8 @@ export class Partition {
     }
     const endBefore = this.log.logEndOffset;
     for (const follower of role.followers) markCaughtUpIfIdle(follower, endBefore);
-    // List the properties instead of spreading `options`: V8 takes 3 µs to add a property to a copied object.
+    // Copy the fields one by one, because `{ ...options, leaderEpoch }` is slow in V8 and this code runs for every
+    // append.
     const { origin, verificationGuard = null, transactionVersion = 0 } = options;
     const { leaderEpoch } = this;
     const result = this.log.appendAsLeader(records, { origin, leaderEpoch, verificationGuard, transactionVersion });
@@ -343,9 +344,9 @@ export class Partition {
   }
 
   /**
-   * The periodic ISR check on a leader. It proposes removing members that lag. It also proposes adding idle followers
-   * that could not join earlier, for example because they were fenced. As in Kafka, each fetch gives a follower only
-   * one chance to join, so an old fetch cannot bring back a follower that has died.
+   * The periodic ISR check on a leader. It proposes removing members that lag, and adding idle followers that could not
+   * join earlier, for example because they were fenced. Adding a follower requires a recent fetch that has not already
+   * been considered, so an old fetch cannot bring back a follower that has died.
    *
    * Returns the milliseconds until the next check, or Infinity if none is needed.
    */
@@ -367,8 +368,9 @@ export class Partition {
     for (const follower of role.followers) {
       const isMember = role.inSync.inSync.includes(follower.brokerId);
       if (isMember && follower.logEndOffset === end) continue;
-      // An idle follower's fetches list no partitions, so only this periodic check can add it to the ISR. While such a
-      // follower is outside the ISR, check again within `replica.fetch.wait.max.ms`.
+      // A follower normally joins the ISR when the leader reads the partition for its fetch. An incremental fetch skips
+      // idle partitions, so `checkInSync` must add the follower instead. While a follower is fetching but outside the
+      // ISR, check again within `replica.fetch.wait.max.ms`.
       const isPolling = follower.contact !== null && nowMs - follower.contact.lastFetchMs <= pollAgeMaxMs;
       againMs = Math.min(againMs, isPolling && !isMember ? replicaFetchWaitMaxMs : lagMaxMs / 2);
     }
@@ -449,8 +451,8 @@ export class Partition {
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isIsrChangePending(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // If the follower is not eligible yet, for example because it is fenced, do not mark its last fetch as checked.
-    // That fetch can then still add it to the ISR once it becomes eligible.
+    // Check eligibility first, because the next call uses up the follower's last fetch. A fenced follower, for example,
+    // can then still join the ISR on the basis of that fetch once it is unfenced.
     if (!this.isEligible(follower)) return;
     markFetchCheckedForIsr(follower);
     const hasCaughtUp =

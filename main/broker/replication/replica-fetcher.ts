@@ -1,15 +1,14 @@
 // Replicates all partitions that this broker follows from one leader, using one long poll in an incremental fetch
-// session.
+// session. When the leader reports a diverging epoch, the follower truncates and fetches again.
 //
-// The fetch offset acknowledges every earlier record, so it is always the local log end offset. A response is applied
-// only if the partition still has the offset and leader epoch that were sent. A delayed response could otherwise append
-// records from a deposed leader or at the wrong offset. When the leader reports a diverging epoch, the follower
-// truncates and fetches again.
+// The fetch offset acknowledges every earlier record, so it is always the local log end offset. Fetched records are
+// appended only if the partition still has the offset and leader epoch that were sent. Without that check, a delayed
+// response could append records from a deposed leader or at the wrong offset.
 //
-// A partition is `ready` while it is being fetched, and otherwise in one of these states:
+// A partition is `ready` while it is being fetched. Its other states are:
 // - `delayed`: backing off after an error, or throttled
 // - `searching`: requesting the leader's offsets after OFFSET_OUT_OF_RANGE
-// - `syncing`: syncing a truncation
+// - `syncing`: waiting for the log to be flushed to disk after a truncation
 // - `fenced`: waiting for metadata with a newer leader epoch, or stopped by a disk error
 
 import type { BrokerId, TopicId } from '../../core/ids.ts';
@@ -96,7 +95,8 @@ export class ReplicaFetcher {
   private sessionId: number = noSessionId;
   private sessionEpoch = initialSessionEpoch;
   /**
-   * True if the leader declined to create a fetch session. Every fetch is then a full fetch, and must be a long poll.
+   * True if the leader declined to create a fetch session, so that every fetch is a full fetch. Full fetches then wait
+   * for records instead of returning at once, which avoids a busy loop.
    */
   private wasRefusedSession = false;
   private inFlight = 0;
@@ -250,8 +250,8 @@ export class ReplicaFetcher {
     this.changed.clear();
     return {
       replicaState: { replicaId: nodeId, replicaEpoch: brokerEpoch() },
-      // Do not long-poll in the fetch that opens a session. Only a later fetch in the same session can interrupt a long
-      // poll, and the session id is not known yet.
+      // Do not long-poll in the fetch that opens a session. Adding or removing a partition interrupts a long poll with
+      // a second fetch, which needs the session id from this fetch's response.
       maxWaitMs: sent.isFull && !this.wasRefusedSession ? 0 : config.replicaFetchWaitMaxMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
@@ -298,8 +298,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Abandons the fetch session, so that the next request is a full fetch. `closing` is the id of the session that this
-   * request asks the leader to drop, or `noSessionId` if the leader no longer has one.
+   * Abandons the fetch session, so that the next request is a full fetch. That fetch asks the leader to drop session
+   * `closing`. Pass `noSessionId` if the leader no longer has the session.
    */
   private restartSession(closing: number): void {
     this.generation++;
@@ -451,8 +451,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Syncs a truncation asynchronously before fetching resumes. Otherwise the next append would perform a blocking sync
-   * and stall the whole broker.
+   * Flushes the truncated log to disk asynchronously before fetching resumes. Otherwise the next append would perform a
+   * blocking fsync and stall the whole broker.
    */
   private async syncTruncation(entry: FollowedPartition): Promise<void> {
     this.leaveReady(entry, 'syncing');
@@ -493,7 +493,7 @@ export class ReplicaFetcher {
       } else {
         const earliest = await this.listOffset(partition, epoch, -4);
         if (!isCurrent()) return;
-        // The local log end offset is within the leader's log after all. Back off before fetching again, because an
+        // The local log end offset is within the leader's log, so there is nothing to truncate. Back off, because an
         // immediate retry could return OFFSET_OUT_OF_RANGE again.
         if (earliest <= partition.log.logEndOffset) return this.delayEntry(entry);
         partition.truncateFullyAndStartAt(earliest);

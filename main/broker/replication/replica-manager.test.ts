@@ -110,8 +110,8 @@ describe('replication', () => {
     await cluster.createTopic(2);
     const inSync = (index: number) => cluster.controller.partitions.get(`${testTopicId}:${index}`)?.inSyncReplicas;
     cluster.world.kill(2);
-    // From here on, the test sends broker 2's fetches itself. It later drops partition 0 from the session, as if that
-    // log directory had failed.
+    // From here on, the test sends broker 2's fetches itself. A later fetch drops partition 0 from the session, as
+    // broker 2 would if that partition's log directory failed.
     const poll = (more: Writable<FetchRequest>) =>
       cluster.world.settle(cluster.send(1, fetchApi, { replicaState: { replicaId: 2, replicaEpoch: -1 }, ...more }));
     const partitions = [0, 1].map((partition) => ({ partition, fetchOffset: 0, partitionMaxBytes: 1000 }));
@@ -234,7 +234,7 @@ describe('replication', () => {
     expect(cluster.values(1)).toEqual(['new']);
   });
 
-  test('a follower syncs a truncation asynchronously and resumes fetching afterwards', async () => {
+  test('a follower flushes a truncated log to disk asynchronously and resumes fetching afterwards', async () => {
     const cluster = await threeNodes(11);
     await cluster.world.settle(cluster.produce(1, ['first']));
     cluster.world.isolate(1);
@@ -248,8 +248,8 @@ describe('replication', () => {
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runUntil(() => !cluster.values(1).includes('stale'), 30_000);
-    // The follower must still be waiting for its sync, and so lack the new record. A blocking sync takes no simulated
-    // time, so it would fail this check.
+    // The follower's asynchronous fsync takes 3 s, so it must not have fetched the new record yet. A blocking fsync
+    // would fail this check, because it takes no simulated time.
     await cluster.world.runFor(2000);
     expect(cluster.values(1)).toEqual(['first']);
     await cluster.world.runUntil(() => cluster.values(1).length === 2, 30_000);
@@ -449,7 +449,7 @@ describe('telemetry', () => {
     expect(replicas.takeReports(100)).toEqual({ changed: [], removed: [`${testTopic}-0`] });
   });
 
-  test('leaves replicas that do not fit into one report for the next report', async () => {
+  test('takeReports returns at most the requested number of replicas and keeps the rest for later calls', async () => {
     const cluster = new ReplicaCluster({ seed: 25 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);

@@ -357,7 +357,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     this.topicCounters.delete(topic);
   }
 
-  /** The broker's totals, including topics that it no longer hosts. */
+  /** The sum of the traffic counters of all topics, including topics that this broker no longer hosts. */
   allTopicCounters(): TopicCounters {
     const sum = { ...this.formerTopics };
     for (const counters of this.topicCounters.values()) addTopicCounters(sum, counters);
@@ -602,8 +602,8 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
   }
 
   /**
-   * Calls `listener` when a replica changes and no earlier change is waiting to be reported. A removal alone does not
-   * call it.
+   * Calls `listener` when the set of changed, unreported replicas stops being empty. Removing a replica does not call
+   * it.
    */
   watchReports(listener: () => void): void {
     this.reports.watch(listener);

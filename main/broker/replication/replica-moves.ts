@@ -24,7 +24,7 @@ export type DirectoryAssignmentReporter = {
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void;
 };
 
-/** The bytes that one move copies per event-loop iteration. Copying this much takes about 2 ms. */
+/** The maximum number of bytes that one move copies per event-loop iteration, unless a single batch is larger. */
 const chunkBytesMax = 1024 * 1024;
 
 type Move = {
@@ -73,8 +73,8 @@ export class LogDirectoryMover {
     move.timer?.cancel();
     this.#moves.delete(partition);
     if (move.state === 'copying') return;
-    // The controller may already have assigned the replica to the move's target directory, so report the replica's
-    // current directory again.
+    // The controller may already have recorded the move's target as the replica's directory. Correct that by reporting
+    // the directory in which the replica stays.
     const directory = this.#options.logs.directoryOf(partition.log);
     const { topicId, partition: index } = partition;
     if (directory !== null && !partition.isClosed) {

@@ -12,8 +12,8 @@ export class ReplicaChangeTracker {
   private readonly removedNames = new Set<string>();
 
   /**
-   * Calls `listener` when a replica changes and no earlier change is waiting to be reported. A removal alone does not
-   * call it.
+   * Calls `listener` when the set of changed, unreported replicas stops being empty. Removing a replica does not call
+   * it.
    */
   watch(listener: () => void): void {
     this.onFirstChange = listener;

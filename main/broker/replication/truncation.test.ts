@@ -56,7 +56,7 @@ describe('computeFollowerTruncationOffset', () => {
     expect(computeFollowerTruncationOffset(log([[4, 60]], 120), { epoch: 2, endOffset: 90 })).toBe(90);
   });
 
-  test('returns the high watermark if the leader knows no such epoch', () => {
+  test("returns the high watermark if the diverging epoch's end offset is -1", () => {
     expect(computeFollowerTruncationOffset(log([[4, 60]], 120, 70), { epoch: -1, endOffset: -1 })).toBe(70);
   });
 });

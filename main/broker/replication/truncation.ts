@@ -8,8 +8,7 @@ import type { PartitionLog } from '../log/partition-log.ts';
 
 /**
  * The diverging epoch from a Fetch response. `epoch` is the leader's largest epoch that does not exceed the follower's
- * last epoch, and `endOffset` is where that epoch ends on the leader. Both fields are -1 if the leader has no such
- * epoch.
+ * last epoch, and `endOffset` is where that epoch ends on the leader. A field is -1 if it is undefined.
  */
 export type DivergingEpoch = { readonly epoch: number; readonly endOffset: number };
 

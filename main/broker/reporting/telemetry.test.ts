@@ -40,7 +40,7 @@ class Node {
     this.#telemetry.publisher().onUpdate(delta, this.#image, { offset: 0, epoch: 0 });
   }
 
-  /** Runs the telemetry and returns the topics that it reports as existing and as removed. */
+  /** Runs the TelemetryReporter for 100 ms and returns the topics that it reports as existing and as removed. */
   async report() {
     this.#telemetry.start();
     await this.#world.runFor(100);

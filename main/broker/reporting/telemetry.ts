@@ -41,14 +41,15 @@ export type TelemetrySources = {
 
 const idleIntervalMs = 2000;
 /**
- * The maximum number of events, of replicas and of topic partitions in a periodic report. It keeps the time to build a
- * report short. Remaining items go into the next report. A topic is never split, so its partitions may exceed the
- * limit.
+ * A limit that applies separately to the events, the replicas and the topic partitions in one periodic report, so that
+ * building a report is quick. The rest goes into the next report. The partition limit is approximate, because a topic
+ * is never split across reports.
  */
 const perReportMax = 1000;
 /**
- * The number of deleted topics that a standby controller remembers, so that it can report them if it becomes active.
- * The previous active controller will already have reported older deletions.
+ * The maximum number of deleted topic names that a node keeps while it is not the active controller. Only the active
+ * controller includes deletions in its telemetry, so a node keeps the recent ones in case it takes over before they
+ * were reported.
  */
 const removedTopicsMax = 10_000;
 
@@ -144,8 +145,8 @@ export class TelemetryReporter {
   }
 
   /**
-   * Sends one report. Returns whether it contained any events or changed replicas, groups or topics. Removals do not
-   * count.
+   * Sends one report. Returns true if the report has at least one event, replica, group or topic, not counting
+   * removals.
    */
   #report(max: number): boolean {
     const { events, replicas, groups, quorum, counters, isActiveController, image } = this.#sources;

@@ -9,7 +9,10 @@ import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import type { CapturedBytes } from '../contract.ts';
 import { captureFrame } from './frame-capture.ts';
 
-/** Captures a Fetch response frame. Returns null if the frame cannot be decoded, because it might contain secrets. */
+/**
+ * Captures a Fetch response frame. Returns null if the frame cannot be decoded: it might hold metadata log records,
+ * which contain secrets and could not be left out without decoding.
+ */
 export function captureFetchResponse(frame: Buffer, apiVersion: number): CapturedBytes | null {
   try {
     const reader = new WireReader(frame);

@@ -180,8 +180,8 @@ export class RequestMonitor implements RequestTap {
   }
 
   /**
-   * Counts one detailed report of a failed request. Returns false if this interval's limit on such reports is already
-   * reached.
+   * Rate-limits the extra reports for failed requests. Returns true for the first `errorReportsMax` calls in each
+   * `intervalMs` period.
    */
   reserveErrorSlot(): boolean {
     return this.#errorsDescribed++ < errorReportsMax;

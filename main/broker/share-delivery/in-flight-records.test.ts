@@ -183,7 +183,7 @@ describe('acknowledgements', () => {
     expect(records.startOffset).toBe(10);
   });
 
-  it('a failed acknowledgement write releases records whose lock expired during the write', () => {
+  it('releases records if their acknowledgement cannot be persisted and their lock has expired', () => {
     acquire('a');
     const { change } = acknowledge('a', 0, 9, 'accept');
     records.complete(change, false, lockedUntilMs, limits.deliveryCountLimit);

@@ -25,8 +25,8 @@ type Range = RangeState & {
   readonly firstOffset: number;
   readonly lastOffset: number;
   /**
-   * The number of records in this range before any split. When deliveries keep failing, the number of records
-   * redelivered together is a fraction of this count.
+   * The number of records that the range had when it was created. If the range is split, each part keeps this value.
+   * `throttledCount` uses it to decide how many failing records to redeliver at once.
    */
   readonly originalCount: number;
   readonly change: PendingShareStateWrite | null;
@@ -34,8 +34,8 @@ type Range = RangeState & {
 };
 
 /**
- * A token that identifies one pending write to the share coordinator. Each range in that write stores the token until
- * the write completes.
+ * Identifies one pending write to the share coordinator. Every offset range that the write changes is tagged with this
+ * token until the write completes.
  */
 export type PendingShareStateWrite = { readonly id: symbol };
 
@@ -69,8 +69,8 @@ export type AcquireRequest = {
   readonly batches: readonly { readonly firstOffset: number; readonly lastOffset: number }[];
   readonly recordsMax: number;
   /**
-   * The target number of records per acquired range in the response (the request's BatchSize). It applies to new
-   * records outside strict mode. Ranges are split only at batch boundaries, as in Kafka.
+   * The request's BatchSize: the target number of records per acquired range in the response. As in Kafka, ranges are
+   * split only at batch boundaries. Ignored for redelivered records and if `isStrict` is true.
    */
   readonly recordsPerRange: number;
   /** If true, never acquire more than `recordsMax`. Otherwise the limit may be exceeded to complete a batch. */
@@ -88,8 +88,8 @@ const stateCodes: Readonly<Record<DeliveryState, number>> = {
 };
 const noMember = '';
 /**
- * The lowest delivery count at which throttling can begin. Throttling redelivers fewer records at once, to isolate a
- * record that consumers cannot process. It begins at half the delivery count limit if that is higher.
+ * Records that keep failing are redelivered in smaller groups, to isolate one that consumers cannot process. This
+ * throttling starts at half the delivery count limit, but never before this many deliveries.
  */
 const throttledDeliveriesMin = 2;
 
@@ -188,8 +188,8 @@ export class InFlightRecords {
   }
 
   /**
-   * Acquires available records below `nextOffset`. Returns true if it reached a range that is throttled after repeated
-   * failed deliveries. The caller must then acquire no more records.
+   * Acquires available records below `nextOffset`. Returns true if it reached records whose deliveries keep failing.
+   * Such records are redelivered in small groups on their own, so the caller must then acquire no more.
    */
   #acquireInFlight(
     { memberId, lockedUntilMs, batches, isStrict }: AcquireRequest,
@@ -458,7 +458,7 @@ function stateAfterAcknowledgement(
 
 /**
  * Returns how many records to redeliver at once from a range whose deliveries keep failing. The number halves with each
- * attempt. It is 1 on the last attempt, unless the delivery count limit is only 2.
+ * attempt, and normally drops to 1 on the last one.
  */
 function throttledCount({ originalCount, deliveryCount }: Range, throttledFrom: number, limit: number): number {
   if (deliveryCount === limit - 1 && limit > throttledDeliveriesMin) return 1;

@@ -37,8 +37,8 @@ export type SharePartitionOptions = {
    */
   readonly onProgress: (partition: SharePartition) => void;
   /**
-   * Called when the write of an acknowledgement or release shows that this instance must be discarded, for example
-   * because its leader epoch is stale or the group no longer exists.
+   * Called when the share coordinator rejects an acknowledgement or release with a fatal error, such as a stale leader
+   * epoch or an unknown group. This share partition must then be discarded.
    */
   readonly onUnusable: (partition: SharePartition) => void;
 };

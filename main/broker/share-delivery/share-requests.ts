@@ -31,7 +31,9 @@ export type ShareRequestHandlerOptions = {
   readonly clock: Clock;
   readonly image: () => MetadataImage;
   readonly leader: SharePartitionManager;
-  /** Returns the broker's `fetch.max.bytes`. */
+  /**
+   * Returns the byte limit for one fetch response: the broker's `fetch.max.bytes`, or less if response memory is short.
+   */
   readonly fetchBytesMax: () => number;
 };
 

@@ -183,7 +183,7 @@ describe('moving a replica between log directories', () => {
     },
   );
 
-  it('does not keep the former leader out of the ISR when the moved replica is a new leader with an empty log', async () => {
+  it('the former leader rejoins the ISR after the new leader’s empty log is moved', async () => {
     const cluster = await start(4, 3, 1, 3);
     const { partitions } = await cluster.until(1, topic, (each) => each.length === 1);
     const former = partitions[0]?.leaderId ?? 0;

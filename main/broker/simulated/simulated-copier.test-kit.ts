@@ -51,7 +51,7 @@ const retriable: ReadonlySet<number> = new Set([
   ErrorCode.NETWORK_EXCEPTION,
 ]);
 
-/** Thrown when a request fails permanently. The copier then restarts from its committed offset. */
+/** Thrown when a request fails permanently. `run` catches it and resumes from the committed input offset. */
 class FatalRequestError extends Error {}
 
 export class SimulatedCopier {

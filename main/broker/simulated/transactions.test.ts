@@ -88,7 +88,7 @@ async function injectRandomFault(cluster: SimulatedCluster): Promise<void> {
 }
 
 describe.each([1, 2] as const)('transaction version %i', (version) => {
-  it('without faults, the copier never restarts and read_committed hides aborted records', async () => {
+  it('without faults, a transactional application gets no fatal errors and read_committed hides aborted records', async () => {
     const cluster = await clusterWithTopics(1);
     const program = copier(cluster, version);
     await cluster.world.settle(program.run(), 120_000);

@@ -89,7 +89,7 @@ test('an open transaction is listed with its partitions, last stable offsets and
   ]);
 });
 
-test('an open transaction’s last stable offset is still reported after a leader change', async () => {
+test('still reports the last stable offset of a transaction’s partition after a leader change', async () => {
   await write(await begin(), 5);
   const before = client.leaderOf('ledger', 0);
   await cluster.stop(before);

@@ -134,7 +134,6 @@ export class ClusterClient {
     return this.#topics.get(name) ?? null;
   }
 
-  /** Returns the metadata of all cached topics. */
   topics(): readonly TopicMetadata[] {
     return [...this.#topics.values()];
   }
@@ -397,8 +396,8 @@ export class ClusterClient {
   }
 
   /**
-   * Throws ClusterError if the latest Metadata response came from a different cluster than earlier ones. Code that
-   * reaches the same address through another client should call this first.
+   * Throws ClusterError if the latest Metadata response has a different cluster id than earlier ones. Call this before
+   * using a second client with the same bootstrap servers, because that client may not have noticed the change.
    */
   requireSameCluster(): void {
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;

@@ -7,8 +7,8 @@ import { ClusterError } from '../cluster-error.ts';
 import type { CopyChunk } from './source-reader.ts';
 
 /**
- * Reads the topics round-robin, one chunk at a time, until every mask path has matched a field. One chunk is usually
- * enough. Throws ClusterError if a path matched nothing, unless no record could be decoded at all.
+ * Checks that each field path in the masking `rules` occurs in at least one record, reading the topics round-robin
+ * until all are found. Throws ClusterError if a path is never found, unless no record could be decoded at all.
  */
 export async function requireMaskPathsToMatch(
   rules: MaskRules,

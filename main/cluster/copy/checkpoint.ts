@@ -98,8 +98,8 @@ export function reconcileTopicWithTarget(state: TopicCopyState, targetEnds: Read
     const [after, end = 0] = [pending.get(before.partition), targetEnds.get(before.partition)];
     if (end === after?.targetEnd) return after;
     if (end === before.targetEnd) return before;
-    // Other clients may have written to the target partition since the last run. That is acceptable only if the copy
-    // had no write pending there. Otherwise the other clients' records would hide whether the pending write succeeded.
+    // Accept records that other clients appended since the last run, but only if no write to this partition was
+    // pending. With a pending write, the end offset would no longer show whether that write succeeded.
     if (after === undefined && end > before.targetEnd) return { ...before, targetEnd: end };
     throw new ClusterError(
       'CANNOT_RESUME',

@@ -19,7 +19,7 @@ test('warns about a topic’s unmasked values even if the keys were masked', () 
   ]);
 });
 
-test('gives no warning for a topic in which only the keys were to be masked', () => {
+test('does not warn about unmasked values if a topic’s mask rules cover only its keys', () => {
   const topics = [copiedTopic('users', ['key', 'users:value.email']), copiedTopic('orders', ['key'])];
   expect(warningsOf(['key', 'users:value.email'], ...topics)).toEqual([]);
 });

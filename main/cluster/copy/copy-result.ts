@@ -53,8 +53,7 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   if (unmasked.length > 0) {
     warnings.push(`No mask path matched in ${namesOf(unmasked)}, so those records were copied unmasked.`);
   }
-  // Also warn if a topic's keys or headers were masked but its values were not. A path such as `key` can match in every
-  // topic, so the previous check alone would miss this.
+  // Also warn if only a topic's keys or headers were masked, although the rules include fields of its values.
   const partlyMasked = copied.filter((topic) => topic.matchedPaths.length > 0 && missesAllValuePaths(topic, rules));
   if (partlyMasked.length > 0) {
     warnings.push(`No mask path matched a value in ${namesOf(partlyMasked)}, so those values were copied unmasked.`);
@@ -62,7 +61,7 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   return warnings;
 }
 
-/** Whether the rules name fields to mask in this topic's record values, but none of those fields was found. */
+/** Whether this topic has mask paths for its record values, but none of them matched a field. */
 function missesAllValuePaths({ topic, matchedPaths }: CopiedTopic, rules: MaskRules): boolean {
   const paths = maskPathsForTopic(rules, topic).filter(
     ({ segments: [root] }) => root?.kind === 'name' && root.name === 'value',

@@ -48,8 +48,8 @@ export type CopyOptions = {
   /** The mask rules and secret, or null for no masking. They must be the same when a copy is resumed. */
   readonly masking: MaskingSettings | null;
   /**
-   * The consumer groups' committed offsets in the source. The copy translates them to target offsets and returns them,
-   * and the caller must commit them.
+   * The consumer groups' committed offsets in the source. `copyRecords` returns the matching target offsets, which the
+   * caller must commit.
    */
   readonly groupOffsets: readonly GroupOffset[];
   /** The rate limit for reading from the source, in uncompressed bytes. Null means no limit. */

@@ -85,8 +85,8 @@ export function createMasker(topic: string, rules: MaskRules, hash: KeyedHash): 
 }
 
 /**
- * Returns the masked record, or a string that says why the record must be skipped. Throws ClusterError if a schema
- * lookup failed. Otherwise a schema registry outage would make the copy skip records.
+ * Returns the masked record, or a string that says why the record must be skipped. A failed schema lookup throws
+ * ClusterError instead, so that a schema registry outage does not cause skipped records.
  */
 export function maskRecord(
   topic: string,

@@ -21,8 +21,8 @@ export type TargetConfigChanges = {
 
 const unlimitedMs = '9223372036854775807';
 /**
- * The minimum time for which a copied record must survive in the target. The actual minimum is half of `retention.ms`
- * if that is longer. If a record would expire sooner, the target's `retention.ms` is made unlimited.
+ * The target's `retention.ms` is made unlimited if a copied record would expire within this time, or within half of
+ * `retention.ms`.
  */
 const remainingRetentionMsMin = 30 * 60_000;
 /**

@@ -20,8 +20,9 @@ import { findNeededConfigChanges, type PlannedWrite } from './target-settings.ts
 type Entry = { readonly partition: number; readonly offset: number; readonly record: PackedRecord | string };
 
 /**
- * The size limit of one write. Only a single larger record can exceed it. The limit must stay below the producer's
- * batch size limit, so that a write adds at most one batch to each partition. Resuming after a crash relies on that.
+ * The size limit of one write. A larger record is written on its own. Keep this below the producer's batch size limit:
+ * resuming after a crash assumes that each partition got all of a write or none of it, which holds only for a single
+ * batch.
  */
 const writeBytesMax = 850_000;
 /** Upper bounds of the encoding overhead per record and per header in a record batch. */

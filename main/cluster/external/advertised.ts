@@ -83,8 +83,8 @@ async function suggestFixes(
   const reachableAddress = formatHostAndPort({ host: where.host, port: own === null ? broker.port : where.port });
   const line = `advertised.listeners=${listeners.replace(formatHostAndPort(broker), reachableAddress)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
-  // A remote broker that advertises a loopback address may be run by Highwater, so also suggest Highwater's --advertise
-  // flag.
+  // If a remote broker advertises a loopback address, it may be a Highwater cluster that was started without
+  // --advertise, so suggest that flag.
   if (isLoopback(broker.host) && !isLoopback(address)) {
     fixes.push({
       where: 'the command line, if Highwater runs the cluster',

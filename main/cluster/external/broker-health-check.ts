@@ -15,8 +15,8 @@ export type BrokerHealthCheckOptions = {
 };
 
 /**
- * The response timeout of a health check, once the broker has responded at least once. A broker that freezes then
- * appears alive for at most this time plus the check interval.
+ * The timeout of a health check, once the broker has responded at least once. A frozen broker is detected within this
+ * time plus the check interval.
  */
 const responseTimeoutMs = 3000;
 /**
@@ -56,8 +56,7 @@ export class BrokerHealthCheck {
       const wasUnresponsive = this.isUnresponsive(id);
       health.timer?.cancel();
       this.#healthByBroker.delete(id);
-      // A broker that is no longer monitored does not count as unresponsive. Report that change now, because no later
-      // health check will.
+      // Removing the broker has changed `isUnresponsive` to false, and no later health check will report that.
       if (wasUnresponsive) this.#options.onChange(id);
     }
     for (const id of brokerIds) {

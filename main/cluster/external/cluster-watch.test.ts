@@ -248,7 +248,7 @@ test('polls every 2 s while a page is open, every 30 s otherwise, and immediatel
   watch.stop();
 });
 
-test('a broker failure produces events, and a failure of all brokers keeps the last view and reports an error', async () => {
+test('reports fencing when one broker dies, and keeps the last known topics when all brokers die', async () => {
   const { cluster, watch, page } = await watched(2);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);

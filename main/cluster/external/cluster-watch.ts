@@ -67,8 +67,8 @@ export class ClusterWatcher {
   /** The state last published for each broker, as JSON. */
   readonly #published = new Map<number, string>();
   /**
-   * The number of times that any broker has become unresponsive. A poll during which it rises has probably waited for a
-   * timeout, so its duration does not affect the polling interval.
+   * The number of times that any broker has become unresponsive. Slow polls normally lengthen the polling interval, but
+   * not if this count rose during the poll, because the poll probably waited for a timeout.
    */
   #brokerFailureCount = 0;
   #failures = 0;
@@ -124,8 +124,8 @@ export class ClusterWatcher {
   }
 
   /**
-   * Polls the cluster as soon as possible, including the data that most polls skip. Resolves when that poll finishes,
-   * or after `withinMs` (default 2 s).
+   * Polls the cluster as soon as possible, including the log start offsets and log sizes, which most polls skip.
+   * Resolves when that poll finishes, or after `withinMs` (default 2 s).
    */
   async pollNow(withinMs?: number): Promise<void> {
     const before = this.#lastStartedPoll;

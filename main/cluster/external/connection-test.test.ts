@@ -150,7 +150,7 @@ test('an unresolvable advertised name is reported with a corrected advertised.li
   ]);
 });
 
-test('an /etc/hosts entry is suggested when the advertised port is open on the bootstrap host', async () => {
+test('suggests an /etc/hosts entry for an unresolvable advertised host if the bootstrap host has that port open', async () => {
   const port = await broker((own) => [{ host: 'kafka-0.invalid', port: own.port }]);
   expect(lastOf(await run(port))?.fixes[1]).toEqual({
     where: '/etc/hosts of this machine',
@@ -173,7 +173,7 @@ test('the next bootstrap address is tried when one is unreachable', async () => 
   expect(report.steps.filter(({ outcome }) => outcome === 'failed').map(({ stage }) => stage)).toEqual(['tcp']);
 });
 
-test('a server that never responds and a server that closes the connection get different messages', async () => {
+test('the error message distinguishes a server that never responds from one that closes the connection', async () => {
   expect(lastOf(await run(await startSilentServer(false), {}, 300))).toMatchObject({
     stage: 'api-versions',
     message: expect.stringContaining('does not respond') as string,

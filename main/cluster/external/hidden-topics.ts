@@ -6,7 +6,8 @@ import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
 /**
- * The maximum number of disappeared topics that one poll checks by name. Any further ones are assumed to be deleted.
+ * A topic that drops out of the topic list is requested by name, to find out whether it was deleted or access was
+ * revoked. One poll requests at most this many topics, and assumes that the rest were deleted.
  */
 const requestedTopicsMax = 100;
 

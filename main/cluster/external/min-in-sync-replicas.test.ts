@@ -5,13 +5,16 @@ import { MissingPollData } from './missing-poll-data.ts';
 test.each([
   [500, undefined],
   [501, 'requested for only 500 of 501 under-replicated topics'],
-])('with %i under-replicated topics, the reason reported for missing data is: %s', async (count, gap) => {
-  const partitions = [
-    { partition: 0, leader: 1, leaderEpoch: 0, partitionEpoch: 0, replicas: [1, 2], inSyncReplicas: [1] },
-  ];
-  const names = Array.from({ length: count }, (_, index) => `topic-${index}`);
-  const topics = new Map(names.map((topic) => [topic, { topic, topicId: topic, internal: false, partitions }]));
-  const gaps = new MissingPollData();
-  await fetchMinInSyncReplicas({ sendToAny: vi.fn().mockResolvedValue({ results: [] }) }, topics, gaps);
-  expect(gaps.get('min.insync.replicas')).toBe(gap);
-});
+])(
+  'with %i under-replicated topics, the warning about skipped min.insync.replicas lookups is: %s',
+  async (count, gap) => {
+    const partitions = [
+      { partition: 0, leader: 1, leaderEpoch: 0, partitionEpoch: 0, replicas: [1, 2], inSyncReplicas: [1] },
+    ];
+    const names = Array.from({ length: count }, (_, index) => `topic-${index}`);
+    const topics = new Map(names.map((topic) => [topic, { topic, topicId: topic, internal: false, partitions }]));
+    const gaps = new MissingPollData();
+    await fetchMinInSyncReplicas({ sendToAny: vi.fn().mockResolvedValue({ results: [] }) }, topics, gaps);
+    expect(gaps.get('min.insync.replicas')).toBe(gap);
+  },
+);

@@ -10,8 +10,8 @@ import type { ClusterObservation } from './observation.ts';
 
 const setting = 'min.insync.replicas';
 /**
- * The maximum number of topics whose config one poll requests. Further topics are reported as missing data. One failed
- * broker can leave thousands of topics under-replicated.
+ * Limits how many topics a poll requests `min.insync.replicas` for, because one failed broker can leave thousands of
+ * topics under-replicated.
  */
 const topicsMax = 500;
 

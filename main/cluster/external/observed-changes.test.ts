@@ -96,7 +96,7 @@ test('members joining and leaving produce events', () => {
   });
 });
 
-test('the first poll reports every replica, and new records cause a new report only for the leader replica', () => {
+test('publishes every replica after the first poll, and only the leader replica after new records arrive', () => {
   const counted = new Map<number, number>();
   const first = buildBrokerReports(null, buildObservation(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([

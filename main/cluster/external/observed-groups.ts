@@ -28,8 +28,8 @@ type Listed = ListGroupsResponse['groups'][number];
 type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
 /**
- * When a group's coordinator leaves the cluster, the group's last known state is kept for up to this many polls, so
- * that another broker has time to load it.
+ * The number of polls for which a group stays listed after its coordinator has left the cluster. This gives another
+ * broker time to take over the group.
  */
 const orphanPollsMax = 15;
 
@@ -51,8 +51,8 @@ export class GroupObserver {
         continue;
       }
       groups.set(groupId, group);
-      // Start the countdown to dropping this group only once its coordinator has left the cluster metadata. A
-      // coordinator that is still listed is merely unresponsive.
+      // Count this poll toward `orphanPollsMax` only if the group's coordinator has left the cluster metadata. If the
+      // coordinator is merely unresponsive, the group stays listed.
       if (!client.nodeIds.includes(group.coordinator)) this.#orphanPolls.set(groupId, polls);
     }
     this.#last = groups;

@@ -46,8 +46,8 @@ export class ReassignmentObserver {
   }
 
   /**
-   * Returns `topics` with the reassignments added to their partitions. `reported` is the latest result of `poll`, or
-   * null if the controller's list is unavailable.
+   * Returns `topics` with the reassignments added to their partitions. `reported` holds the reassignments that the
+   * controller just listed, or null if they could not be fetched.
    */
   join(topics: ClusterObservation['topics'], reported: Moves | null): ClusterObservation['topics'] {
     const earlier = this.#last;
@@ -66,8 +66,8 @@ export class ReassignmentObserver {
 }
 
 function withMove(partition: Partition, reported: Move | undefined, earlier: Move | undefined): Partition {
-  // The broker's metadata may lag and still list the replicas of a reassignment that the controller no longer reports.
-  // Keep showing the previous poll's reassignment while any of its added replicas is out of sync.
+  // The controller may have dropped a reassignment that the broker's stale metadata still shows. So treat the previous
+  // poll's reassignment as unfinished while that metadata has one of its added replicas outside the ISR.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
   const move = [reported, unfinished].find(
     (each) => each !== undefined && haveSameIds(each.replicas, partition.replicas),

@@ -39,8 +39,8 @@ export function buildBrokerReports(
       }
     }
   }
-  // Also build a report for each broker that has left the cluster, so that the groups it coordinated are removed from
-  // the view.
+  // Include the brokers that have left the cluster since the previous poll, because a group is removed through
+  // `removedGroups` in the report of its last coordinator.
   const ids = [...new Set([...after.brokers.keys(), ...(before?.brokers.keys() ?? [])])];
   const registrations = [...after.brokers.values()].map(({ id, fenced }) => ({
     brokerId: id,

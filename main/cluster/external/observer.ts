@@ -1,5 +1,5 @@
-// Polls an external cluster as an ordinary client. Only the first Metadata request must succeed. If a later request
-// fails, the poll still returns the rest of its data.
+// Polls an external cluster as an ordinary client. Each poll starts with a Metadata request, which must succeed. If any
+// other request fails, the poll still returns the rest of its data.
 
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { errorMessage } from '../../core/error-message.ts';

@@ -31,8 +31,8 @@ export type FaultControlOptions = {
  */
 const confirmTimeoutMs = 2000;
 /**
- * How long a `hold` fault waits for a request or response to pause. If none matches within this time, the fault is
- * cleared, because the page or command that added it may have exited.
+ * A `hold` fault pauses one request or response. If no matching message arrives within this time, the fault is cleared,
+ * because the page or command that added the fault may have exited.
  */
 const waitForMessageMs = 120_000;
 const usedUpFaultsMax = 1000;
@@ -74,8 +74,8 @@ export class FaultControl {
   }
 
   /**
-   * Resends the faults after a broker was added or removed. That changes which links are affected by a network fault
-   * that targets all other brokers.
+   * Resends the faults after a broker was added or removed, because a network fault between one broker and all the
+   * others now covers a different set of links.
    */
   async brokersChanged(): Promise<void> {
     await this.#apply(this.#active.all.map(({ fault }) => fault));
@@ -173,7 +173,7 @@ export class FaultControl {
     for (const each of this.#pendingConfirmations) if (each.brokerId === brokerId && each.number <= number) each.done();
   }
 
-  /** Handles the exit of a broker process, and stops waiting for its confirmations. */
+  /** Handles the exit of a broker process, and stops waiting for that broker to confirm fault updates. */
   onBrokerExit(brokerId: number): void {
     this.confirmed(brokerId, Infinity);
     // End any `hold` fault that was pausing a message on this broker, because the message was lost with the process.

@@ -69,7 +69,7 @@ test('disk and clock faults affect only their own broker', () => {
   expect(faultsToApplyOnBroker(2, faults, brokerIds)).toEqual(noBrokerFaults);
 });
 
-test('a hold fault is enforced only by the broker that handles the request, not by the sender', () => {
+test('a fault that pauses a request or response is enforced by the serving broker, not the requesting one', () => {
   const hold: Fault = {
     kind: 'hold',
     brokerId: 1,

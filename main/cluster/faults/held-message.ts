@@ -10,8 +10,8 @@ import { findApiByName } from './fault-plan.ts';
 export type HeldMessageReport = Extract<BrokerReport, { type: 'message-held' }>;
 
 /**
- * Returns the field tree of the paused message. Returns null if the broker withheld the bytes because they may contain
- * secrets.
+ * Decodes a request or response that a `hold` fault has paused. Returns null if the broker did not report the message's
+ * bytes because they may contain secrets.
  */
 export function decodeHeldMessage(
   { api: name, message }: MessageHold,

@@ -41,9 +41,10 @@ export function buildOffsetFetchRequest(
 export type OffsetFetchGroupResponse = OffsetFetchResponse | OffsetFetchResponse['groups'][number];
 
 /**
- * Extracts a group's committed offsets, omitting partitions without a commit and topics whose id is unknown. The
- * returned `errorCode` also reflects partition errors, so that a pending transactional commit is not mistaken for a
- * missing offset.
+ * Extracts a group's committed offsets, omitting partitions without a commit and topics whose id is unknown.
+ *
+ * The returned `errorCode` falls back to the first partition-level error. Kafka reports a pending transactional commit
+ * as such an error (UNSTABLE_OFFSET_COMMIT), and the partition would otherwise seem to have no offset.
  */
 export function extractCommittedOffsets(
   group: OffsetFetchGroupResponse,

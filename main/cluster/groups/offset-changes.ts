@@ -55,8 +55,8 @@ type UndoPlan = {
   /** The offsets to restore, excluding those that already have their old value. */
   readonly offsets: readonly ChangedOffset[];
   /**
-   * The first partition whose offset has changed again since the change being undone, or null if there is none. `now`
-   * is its current offset, or null if that offset was deleted.
+   * The first partition to restore whose offset is no longer the one that the reset or deletion left behind, or null if
+   * there is none. `now` is its current offset, or null if it has none.
    */
   readonly moved: { readonly offset: ChangedOffset; readonly now: number | null } | null;
 };

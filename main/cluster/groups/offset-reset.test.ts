@@ -33,6 +33,6 @@ it('records deleted by retention count as neither skipped nor consumed again', (
   expect(plan({ to: 'earliest' }, { committed: 4 })).toEqual([10, 0, 0]);
 });
 
-it('a reset of a partition without a committed offset counts no skipped or repeated records', () => {
+it('a reset plan reports zero skipped and zero reconsumed records for a partition without a committed offset', () => {
   expect(plan({ to: 'latest' }, { committed: null })).toEqual([80, 0, 0]);
 });

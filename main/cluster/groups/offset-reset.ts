@@ -36,8 +36,8 @@ export function planOffsetReset(
 function planRow(offsets: PartitionResetInput, target: OffsetTarget): OffsetResetRow {
   const { topic, partition, committed, logStartOffset, logEndOffset } = offsets;
   const after = Math.min(Math.max(targetOffset(offsets, target), logStartOffset), logEndOffset);
-  // Count from the committed offset, but not from below the log start offset, because deleted records are neither
-  // skipped nor consumed again.
+  // The offset at which the group would resume without the reset, used to count skipped and reconsumed records. It is
+  // at least the log start offset, because earlier records have been deleted.
   const from = Math.max(committed ?? after, logStartOffset);
   return {
     topic,

@@ -120,7 +120,7 @@ test('undo is rejected after the group has committed new offsets', async () => {
   expect(await last()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'GROUP_MOVED_ON', message: problem });
   expect(await committed()).toEqual(['0: 0 -1 ', '1: 7 0 ', '2: 0 -1 ']);
-  // After an hour, the UI no longer shows a change that cannot be undone.
+  // If the undo is blocked, the UI shows the offset change for only one hour.
   stored = stored.map((change) => ({ ...change, wallMs: change.wallMs - 3_700_000 }));
   open();
   expect(await last()).toBeNull();

@@ -25,9 +25,7 @@ type OffsetUndoOptions = {
   membersOf(groupId: string): Promise<number>;
 };
 
-/**
- * An offset change that cannot be undone is still shown in the UI, with the reason, for this long after it was made.
- */
+/** How long after an offset change the UI still shows that change if its undo is blocked. */
 const blockedChangeShownMs = 3_600_000;
 
 export class OffsetUndo {
@@ -42,7 +40,7 @@ export class OffsetUndo {
    * Saves an offset change for a later undo, and returns the number that identifies it. Call this before sending the
    * request, because the change may take effect even if the response is lost.
    *
-   * `committed` holds the old offsets and `rows` the new ones. By default, the change deletes all offsets in
+   * `committed` holds the old offsets and `rows` the new ones. Omit `rows` to record a deletion of all offsets in
    * `committed`.
    */
   recordChange(
@@ -91,8 +89,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Returns the group's newest offset change that can be undone. Otherwise it returns the newest change within
-   * `blockedChangeShownMs` whose undo is blocked, with the reason in `problem`. Returns null if there is neither.
+   * Returns the group's newest offset change that can be undone. If none can, it falls back to a recent change whose
+   * undo is blocked (`problem` gives the reason), and then to null.
    */
   async last(groupId: string): Promise<OffsetChangeView | null> {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;

@@ -77,9 +77,10 @@ function readBeginning(
 }
 
 /**
- * Returns a predicate that tests whether a batch belongs to an aborted transaction. `transactions` must come from the
- * indexes of all segments, because an abort is indexed in the segment of its marker, which may be later than that of
- * its batches.
+ * Returns a predicate that tests whether a batch belongs to an aborted transaction.
+ *
+ * `transactions` must come from the indexes of all segments. A transaction is indexed in the segment that holds the
+ * abort marker, and the marker may be in a later segment than the data.
  */
 function abortedBatches(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
   const byProducer = groupBy(transactions, ({ producerId }) => producerId);

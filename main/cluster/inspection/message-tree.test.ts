@@ -62,7 +62,7 @@ test.each([3, 9, 13])(
     expect(at(fields, 'topicData/0/partitionData/0/records/1')?.value).toBe('3 at 0–2');
     expect(at(fields, 'topicData/0/partitionData/1/index')?.value).toBe('4');
     if (version === 13) expect(at(fields, 'topicData/0/topicId')?.meaning).toBe('orders');
-    // Positions refer to the original frame, not to the captured bytes.
+    // The broker kept only part of the frame, but field positions are still relative to the complete frame.
     expect(fields.at(-1)?.to).toBe(frame.size - (version < 9 ? 0 : 1));
   },
 );
@@ -103,7 +103,7 @@ test('fields after a record set are decoded even if only the first 16 batch head
   expect(recordCount).toBe(16);
   expect(at(fields, 'responses/0/partitions/0/records')?.value).toBe('at least 16 records');
   expect(at(fields, 'responses/0/partitions/1/errorCode')?.meaning).toBe('NOT_LEADER_OR_FOLLOWER');
-  // Positions refer to the original frame, not to the captured bytes.
+  // The broker kept only part of the frame, but field positions are still relative to the complete frame.
   expect(fields.at(-1)?.to).toBe(frame.size - 1);
 });
 

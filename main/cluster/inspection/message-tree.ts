@@ -224,7 +224,9 @@ class TreeReader {
     return field;
   }
 
-  /** Returns the number of uncaptured bytes between two frame positions. */
+  /**
+   * Counts the bytes between `from` and `to` that the broker left out when it captured the frame, such as record data.
+   */
   #missingBetween(from: number, to: number): number {
     let missing = 0;
     for (let index = 0; index < this.#gaps.length; index += 2) {
@@ -236,8 +238,8 @@ class TreeReader {
   }
 
   /**
-   * Advances to a position in the original frame, skipping both captured and uncaptured bytes. The position may lie in
-   * an uncaptured range.
+   * Advances to a position in the original frame, including past any bytes that the broker left out when it captured
+   * the frame. The position may lie within such a gap.
    */
   #skipTo(position: number): void {
     const from = this.#at;

@@ -34,7 +34,7 @@ export class PartitionFiles {
   readonly exists: boolean;
   readonly #disk: Disk;
   readonly #logDir: string;
-  /** The start of this partition's line in a checkpoint file. */
+  /** The text, such as `orders 0 `, with which this partition's line begins in a checkpoint file. */
   readonly #checkpointPrefix: string;
 
   constructor(disk: Disk, logDir: string, topic: string, partition: number) {

@@ -45,7 +45,7 @@ function inspector(tail: Buffer = Buffer.alloc(0)): { inspector: SegmentInspecto
   return { inspector: new SegmentInspector(disk, (id) => [`/node-${id}`]), second: first.length };
 }
 
-test('segments, epochs and checkpoints are read from the files', () => {
+test("a replica's segments, leader epochs and checkpoints are read from its log directory", () => {
   const { inspector: inspect } = inspector();
   expect(inspect.replica(location)).toMatchObject({
     problem: null,

@@ -59,7 +59,7 @@ test('a group that commits every two minutes is not reported as stalled once the
   expect(statuses.slice(120)).not.toContain('stalled');
 });
 
-test('a group whose lag consists only of transaction markers has no status before the unread record check, and is caught up afterwards', () => {
+test('a lagging group is reported as caught up once its lag is known to be only transaction markers', () => {
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: false }).at(-1)).toBe('caught-up');
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();
 });

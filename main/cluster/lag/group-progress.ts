@@ -25,8 +25,7 @@ const intervalsKept = 5;
 const stoppedAfterMs = 10_000;
 const rewoundForMs = 60_000;
 /**
- * A group with lag can still count as caught up, if its latest commit has reached the end offsets of roughly this long
- * before that commit.
+ * A group with lag still counts as caught up if its commits trail the end of the log by no more than roughly this long.
  */
 const caughtUpWithinMs = 5000;
 const trendMs = 15_000;
@@ -47,8 +46,10 @@ type PartitionProgress = { readonly position: number; readonly waitingSinceMs: n
  */
 type UncommittedProgress = { readonly firstEndOffset: number; readonly waitingSinceMs: number | null };
 /**
- * The sum of a group's committed offsets and the sum of its lag, sampled right after a commit or while nothing is
- * unread. The lag trend uses only these samples, because between commits the lag grows even if the group keeps up.
+ * A sample of a group's progress: its committed offsets and its lag, each summed over the partitions.
+ *
+ * Samples are taken right after a commit, or while the group has read everything. Between commits the lag grows even if
+ * the group keeps up, which would distort the trend.
  */
 type CommitPoint = { readonly atMs: number; readonly position: number; readonly lag: number };
 type LaggingPartition = { readonly partition: GroupPartitionView; readonly waitedMs: number };
@@ -75,8 +76,9 @@ export class GroupStatusTracker {
   #lagging: readonly LaggingPartition[] = [];
 
   /**
-   * The partitions whose position has not advanced for `stoppedAfterMs` despite lag. The caller should look up whether
-   * they really have unread records, so that `UnreadRecordCheck` has a result before the stall timeout.
+   * The lagging partitions that have made no progress for a while. The caller should check whether they hold unread
+   * records or only transaction markers, because a group is reported as stalled only if an unread record is confirmed
+   * or the check fails.
    */
   get waitingPartitions(): readonly GroupPartitionView[] {
     return this.#lagging.filter(({ waitedMs }) => waitedMs >= stoppedAfterMs).map(({ partition }) => partition);
@@ -147,8 +149,9 @@ export class GroupStatusTracker {
     const before = (ms: number): CommitPoint => this.#points.findLast(({ atMs }) => last.atMs - atMs >= ms) ?? oldest;
     const recent = before(caughtUpWithinMs);
     if (last.position >= recent.position + recent.lag) return 'caught-up';
-    // The group is catching up if its lag is lower than it was `trendMs` ago, or more than 10% lower than it was
-    // `caughtUpWithinMs` ago. The second test detects the end of a burst sooner.
+    // The group is catching up if its lag has fallen over the longer window (`trendMs`), or by more than 10% over the
+    // shorter one. The short window helps after a burst of writes, when the lag is shrinking but is still higher than
+    // before the burst.
     return last.lag < before(trendMs).lag || last.lag < 0.9 * recent.lag ? 'catching-up' : 'falling-behind';
   }
 

@@ -6,8 +6,8 @@ import { lagHistoryIntervalMs, lagHistorySpanMs, type LagHistoryView } from '../
 
 export const lagHistoryBytesMax = 4 * 1024 * 1024;
 /**
- * The total number of history entries (see `Run`), shared equally among the groups. With up to 83 groups, each can have
- * a separate entry for every minute of the day.
+ * The maximum number of lag history entries, shared equally among the groups. An entry covers one or more minutes. A
+ * group that exceeds its share has adjacent entries merged.
  */
 const runsMax = 120_000;
 const groupsMax = 5000;
@@ -49,8 +49,8 @@ export class LagHistory {
     const last = runs.at(-1);
     if (last !== undefined && endOf(last) > minute) {
       if (sample.lag <= last[2]) return;
-      // The current minute has a new peak lag, so remove that minute from the last entry. It is added again below with
-      // the new value.
+      // An entry covers a run of minutes with the same peak lag. The current minute has a new peak, so shorten the last
+      // entry by that minute. It is added again below with the new value.
       last[1] -= 1;
       if (last[1] === 0) runs.pop();
     }
@@ -87,14 +87,15 @@ export class LagHistory {
   }
 
   /**
-   * Drops minutes that are older than 24 hours or lie in the future, and merges entries to stay within `runsMax`.
-   * Future minutes can exist if the system clock was set back.
+   * Drops lag history that is older than 24 hours or lies in the future, which happens if the system clock was set
+   * back. Then merges the entries of any group that has too many.
    */
   #advanceTo(minute: number): void {
     if (minute === this.#minute) return;
     this.#minute = minute;
     const oldest = minute - spanMinutes + 1;
-    // The number of entries that each group may keep. Subtract 1 to leave room for the current minute.
+    // The number of history entries that each group may keep. Subtract 1 because the next lag sample may start a new
+    // entry.
     const share = Math.floor(runsMax / Math.max(1, this.#groups.size)) - 1;
     for (const [groupId, stored] of this.#groups) {
       const runs = stored.filter((run) => endOf(run) > oldest && run[0] <= minute);

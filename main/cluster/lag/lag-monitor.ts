@@ -31,9 +31,9 @@ export type LagMonitorOptions = {
 
 const saveIntervalMs = 5 * 60_000;
 /**
- * For a group without members, the background check for unread records covers only partitions with at most this lag.
- * Such a small lag could consist of transaction markers alone. A larger lag is not checked, because an abandoned
- * group's records are usually old and expensive for the broker to read.
+ * The monitor fetches records to check whether a group's lag consists only of transaction markers. For a group without
+ * members, the background check skips partitions whose lag exceeds this, because an abandoned group's records are
+ * usually old and expensive for the broker to read.
  */
 const markerLagMax = 10;
 

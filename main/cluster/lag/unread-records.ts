@@ -24,8 +24,8 @@ export type UnreadRecordLookupResult =
   | { readonly kind: 'failed'; readonly problem: string; readonly isRefused: boolean };
 
 /**
- * After this time, `lookUp` fetches a cached result again, because compaction may have removed the record in the
- * meantime.
+ * How long a partition's oldest unread record is cached. It is then looked up on the broker again, because compaction
+ * may have removed it.
  */
 const resultLifetimeMs = 5 * 60_000;
 const failureLifetimeMs = 5000;
@@ -44,8 +44,8 @@ export class OldestUnreadRecordCache {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   /**
-   * The cached results by topic, partition and offset, oldest first. Groups with the same position in a partition share
-   * one result.
+   * Cached lookups of the oldest unread record, keyed by topic, partition and starting offset, in the order they were
+   * stored. Groups with the same position in a partition share one entry.
    */
   readonly #results = new Map<string, { readonly result: UnreadRecordLookupResult; readonly expiresMs: number }>();
 
@@ -55,8 +55,8 @@ export class OldestUnreadRecordCache {
   }
 
   /**
-   * Returns the cached result for the group's position in this partition, or null if nothing is cached. A result of the
-   * kind `none` is ignored once the log has grown.
+   * Returns the cached lookup of the group's oldest unread record in this partition, or null if there is no such
+   * lookup. A lookup that found no unread record is ignored once the log has grown.
    */
   get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
     const result = this.#results.get(this.#searchFor(partition).key)?.result ?? null;
@@ -132,8 +132,8 @@ export class OldestUnreadRecordCache {
   }
 
   #keep({ key }: Search, result: UnreadRecordLookupResult): void {
-    // Cache a permanent failure for as long as a success, to avoid useless retries. For example, each retry of a denied
-    // fetch would add a line to the cluster's authorizer log.
+    // A permanent failure gets the same cache lifetime as a successful lookup, to avoid useless retries. For example,
+    // each retry of a denied fetch would add a line to the cluster's authorizer log.
     const lifetimeMs = result.kind === 'failed' && !result.isRefused ? failureLifetimeMs : resultLifetimeMs;
     this.#results.delete(key);
     this.#results.set(key, { result, expiresMs: this.#clock.monotonicMs() + lifetimeMs });

@@ -38,8 +38,8 @@ export class FetchSizePlanner {
   /**
    * Plans the byte limits of one round of fetches. `wanted` is the number of records to fetch from each partition.
    *
-   * Brokers return whole batches, so a tight total limit would give a small read records from only a few partitions.
-   * The total is therefore raised to `spareBytes`, as far as the speed of the link allows.
+   * `spareBytes` is a lower bound for the total limit, unless the link is too slow for it. Brokers return whole
+   * batches, so without it the first few partitions could use up a small limit and leave nothing for the others.
    */
   plan(topic: string, wanted: ReadonlyMap<number, number>, spareBytes: number): FetchPlan {
     const { recordBytes, batchBytes } = this.#topics.get(topic) ?? initialSizes;

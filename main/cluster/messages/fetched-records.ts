@@ -49,8 +49,8 @@ export function offsetAfterLastBatch(records: Buffer): number {
 }
 
 /**
- * Returns the batches from `offset` on, for caching. Returns null if there are none, or if any fetched batch belongs to
- * an open transaction.
+ * Returns the batches from `offset` on, for caching. Returns null if there are none, or if a transactional batch is at
+ * or beyond the last stable offset, because its transaction may still be open.
  */
 function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | null {
   const { lastStableOffset } = fetched;

@@ -244,7 +244,7 @@ function remoteStorage(clock: Parameters<typeof pause>[0], readMs: number): Inte
   };
 }
 
-test('slow reads from remote storage get more time', async () => {
+test('records are read successfully from remote storage that takes three seconds per fetch', async () => {
   const { client, clock, handlers, settle, readMany } = await setUp({ partitions: 3, batches: 1 });
   client.intercept = remoteStorage(clock, 3000);
   expect(await settle(handlers['messages.one']({ topic, partition: 1, offset: 7 }))).toMatchObject({ offset: 7 });
@@ -260,7 +260,7 @@ test('a record that remote storage never returns is reported as timed out, not a
   expect(await read()).toMatchObject({ atEnd: false, problems: [{ message }] });
 });
 
-test('imports and copies fall back to no compression if the cluster rejects lz4', async () => {
+test('importing or copying records falls back to no compression if the cluster rejects lz4', async () => {
   const { client, handlers, settle } = await setUp({ batches: 1 });
   const codecs: string[] = [];
   client.intercept = (api, request, send) => {

@@ -63,8 +63,9 @@ export function compileFilter(text: string, timeZone?: TimeZone): RecordFilter {
 }
 
 /**
- * Compiles an expression such as `value.orderId` into a function that returns its value. Times, durations and numbers
- * that JavaScript cannot represent exactly are returned as strings. Throws FilterError if the expression is invalid.
+ * Compiles an expression such as `value.orderId` into a function that returns its value. Times and durations are
+ * returned as strings, and so is a number that JavaScript cannot represent exactly. Throws FilterError if the
+ * expression is invalid.
  */
 export function compileValueExpression(text: string): (scope: FilterScope) => unknown {
   const evaluate = parse(text, undefined);

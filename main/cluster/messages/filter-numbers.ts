@@ -31,8 +31,8 @@ class RepeatingDecimal extends JsonNumber {
 const digitsMax = 1000;
 const magnitudeMax = 10n ** BigInt(digitsMax);
 /**
- * The minimum number of significant digits that are kept of a repeating decimal whose numerator or denominator is too
- * large for a double.
+ * A quotient of very large integers, if it is a repeating decimal, is cut off after at least this many significant
+ * digits.
  */
 const roundedDigits = 20;
 
@@ -99,9 +99,9 @@ function numericOf(fraction: Fraction): Numeric {
     const double = Number(text);
     return compareDecimalStrings(String(double), text) === 0 ? double : new JsonNumber(text);
   }
-  // The quotient is a repeating decimal and must be rounded. Use floating-point division if both parts of the fraction
-  // are safe integers, so that the result equals what a producer would have calculated. Larger integers need more
-  // digits than a double has.
+  // The quotient is a repeating decimal and must be rounded. If both integers are safe, use floating-point division, so
+  // that the result equals a record field that an application computed with doubles. Otherwise divide as big integers,
+  // which keeps more digits.
   const [top, bottom] = [Number(numerator), Number(denominator)];
   const isSmall = Number.isSafeInteger(top) && Number.isSafeInteger(bottom);
   const text = isSmall ? String(top / bottom) : textAt(String(denominator).length + roundedDigits);

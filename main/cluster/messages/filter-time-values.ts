@@ -1,5 +1,6 @@
-// Compares the times and durations in filter expressions. Comparing a time with an invalid date, for example, throws an
-// error, so that the record is counted as failed instead of being silently left out. Pure.
+// Compares the times and durations in filter expressions. An invalid comparison, such as a time with text that is not a
+// date, throws an error. The user then sees that the filter failed on the record, instead of the record being silently
+// left out. Pure.
 
 import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
@@ -41,7 +42,10 @@ export function isTimeValue(value: unknown): value is TimeValue | EpochMilliseco
   return value instanceof TimeValue || value instanceof EpochMilliseconds;
 }
 
-/** Returns a number with the sign of `a - b`, or null if the values are not compared as times or durations. */
+/**
+ * Compares two values as times or durations, and returns a number with the sign of `a - b`. Returns null if that
+ * comparison does not apply, for example to two plain numbers.
+ */
 export function compareAsTimes(a: unknown, b: unknown): number | null {
   if (a instanceof DurationValue) return durationDifference(a, b);
   if (b instanceof DurationValue) return negated(durationDifference(b, a));

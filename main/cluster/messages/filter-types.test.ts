@@ -63,7 +63,7 @@ test.each([
   expect(() => compileFilter(text, 'UTC')(scope)).toThrow(reason);
 });
 
-test('a computed value keeps all its digits', () => {
+test('a value expression returns large integers, decimals and durations without losing precision', () => {
   const values = ['value.id + 2', 'value.amt * 100', 'value.d'].map((text) => compileValueExpression(text)(scope));
   expect(values).toEqual(['9007199254740995', 1999, '100s']);
 });

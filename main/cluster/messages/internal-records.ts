@@ -12,7 +12,10 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 
 type DecodedInternalRecord = { readonly key: string | null; readonly value: string | null };
 
-/** Returns null for a record of any other topic, and for a record that matches no known schema. */
+/**
+ * Decodes a record of `__consumer_offsets` or `__transaction_state` to JSON. Returns null for other topics, and for a
+ * record that matches no known schema.
+ */
 export function decodeInternalRecord(topic: string, record: StoredRecord): DecodedInternalRecord | null {
   const family =
     topic === '__consumer_offsets'

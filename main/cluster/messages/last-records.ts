@@ -40,10 +40,11 @@ export async function findRangeOfLastRecords(
       const start = starts.get(partition) ?? logStartOffset;
       if (start <= logStartOffset) return true;
       if (newest.length < count) return false;
-      // A partition must be scanned further back only if all three conditions hold:
-      // - its scanned range was `offsets` long
-      // - it had fewer than `count` matches
-      // - its oldest match, if it has one, is among the newest records overall
+      // There is no need to scan this partition further back if any of these holds:
+      // - its scan covered fewer than `offsets` offsets, so it began at the cutoff time and all earlier records are
+      //   older
+      // - it already has `count` matches
+      // - its oldest match is too old to be among the topic's newest records
       const own = found.get(partition) ?? [];
       return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
     });

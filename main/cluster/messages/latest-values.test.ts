@@ -109,8 +109,8 @@ test('a scan returns no superseded value, either while it is incomplete or after
   expect(scan.messages).toEqual([]);
   const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset: 2 }] }];
   await cluster.ask(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
-  // The result may or may not contain `a new`, because the reader may have cached the deleted batch. It must never
-  // contain `a old`.
+  // Both records of key "a" were deleted during the scan. The scan may still return the value "new" from a batch that
+  // it fetched earlier, but it must never return the superseded value "old".
   const lines = (await finish({}, scan)).messages.map(lineOf);
   expect(lines).toContain('0 b kept');
   expect(lines).not.toContain('0 a old');

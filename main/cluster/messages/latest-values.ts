@@ -35,7 +35,10 @@ export async function readLatestValues(
   const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
   const remainingKeys = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
 
-  /** For each partition, maps the offset of a key's last record in the range to the key id. Tombstones are omitted. */
+  /**
+   * The records to apply the filter to: the last record of each key, unless it is a tombstone. Maps partition, then
+   * offset, to the string that identifies the key.
+   */
   const candidates = new Map<number, Map<number, string>>();
   const starts = new Map<number, number>();
   for (const [keyId, { partition, offset, isTombstone }] of lastRecords) {
@@ -57,8 +60,8 @@ export async function readLatestValues(
   const gaps = [...firstPass.gaps, ...found.gaps];
   rejectTruncation(input.topic, gaps);
 
-  // The second pass may have stopped before the end of the range, and the next request then continues from there.
-  // However, if it stopped because it reached the key limit, the rest of the range is skipped.
+  // Whether more keys match than `keysMax` allows. If so, the remaining matches would be discarded anyway, so skip to
+  // the end of this request's offset range. Otherwise the next request continues where filtering stopped.
   const isLimited = found.messages.length > remainingKeys;
   const reached = new Map(
     [...firstPass.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
@@ -79,7 +82,8 @@ export async function readLatestValues(
     failed: found.failed,
     failedReason: found.failedReason,
     undecoded: found.undecoded,
-    // Omit gaps beyond the returned positions, because the next request will report them.
+    // Omit deleted offset ranges beyond the point where the next request continues, because that request will report
+    // them.
     gaps: mergeGaps(gaps).filter(({ partition, toOffset }) => toOffset <= (reached.get(partition) ?? 0)),
     throttledMs: Math.max(firstPass.throttledMs, found.throttledMs),
   };
@@ -124,7 +128,10 @@ function rejectTruncation(topic: string, gaps: readonly ReadGap[]): void {
   throw new ClusterError('LOG_TRUNCATED', `${topic}-${gap.partition} was truncated during the scan`, 'scan it again');
 }
 
-/** Merges overlapping gaps, so that deleted offsets are counted once even if both passes of the scan report them. */
+/**
+ * Merges overlapping ranges of deleted offsets. A range is read twice, once to find each key's last record and once to
+ * filter, so the same gap may be reported twice.
+ */
 function mergeGaps(gaps: readonly ReadGap[]): readonly ReadGap[] {
   const merged: ReadGap[] = [];
   for (const gap of gaps.toSorted((a, b) => a.partition - b.partition || a.fromOffset - b.fromOffset)) {

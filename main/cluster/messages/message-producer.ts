@@ -227,8 +227,8 @@ export class MessageProducer {
         throw new BatchRejectedError(rejectionError(code, result?.errorMessage ?? null, where), new Map(recordErrors));
       }
       await pause(clock, retryMs);
-      // The metadata refresh fails if no broker is reachable. If the batch may have been written, ignore that failure
-      // and keep retrying.
+      // The metadata refresh fails if no broker is reachable. If the batch may have been written, keep retrying anyway,
+      // because throwing that error would report the batch as not written.
       await this.#client.refresh([topic]).catch((error: unknown) => {
         if (!mayBeWritten) throw error;
       });

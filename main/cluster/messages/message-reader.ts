@@ -61,8 +61,8 @@ export type RecordSelector = {
   /** False if the selector accepts every record. */
   readonly isFiltering: boolean;
   /**
-   * Inspects the batches of one round of fetches in advance. The reader then calls `selects` for their records, and
-   * collects at most `wantedMax` records per partition.
+   * Evaluates the filter on the batches that were just fetched, before the reader goes through their records one by
+   * one. The reader takes at most `wantedMax` records per partition from these batches.
    */
   examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
   /**
@@ -236,8 +236,10 @@ export class MessageReader {
         readState.throttledMs = Math.max(readState.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
-    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. While
-    // `spareBytes` lasts, all requested partitions count. After that, only the partitions that returned records count.
+    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others.
+    //
+    // While the read may still fetch extra data (`spareBytes`), reserve a share for partitions that returned nothing,
+    // because a later fetch may reach them. After that, split the limit among the partitions that returned records.
     const sharing = run.spareBytes > 0 ? partitions : responses.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.

@@ -1,5 +1,5 @@
-// Reads, decodes and filters records for the page, exports and MCP. Given an offset range, a filter and decoder
-// choices, it looks up the schemas that the records refer to, and counts the records that it cannot decode.
+// Reads, decodes and filters records for the UI, file export and the MCP server. Given an offset range, a filter and
+// decoder choices, it looks up the schemas that the records refer to, and counts the records that it cannot decode.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
@@ -166,8 +166,8 @@ class Search implements RecordSelector {
   readonly #decoder: RecordDecoder;
   #verdicts: MatchVerdictsByPartition = new Map();
   /**
-   * Collected records that have not been decoded yet. They are decoded before each round is examined, because a record
-   * can keep its whole fetch response in memory.
+   * Selected records that have not been decoded yet. Each may keep its whole fetch response in memory, so they are
+   * decoded and released as soon as the next batches arrive.
    */
   readonly #pending = new Map<RawMessageView, StoredRecord>();
   readonly #decoded = new Map<RawMessageView, MessageView['decoded']>();
@@ -190,8 +190,8 @@ class Search implements RecordSelector {
       const { verdicts, missing, examined } = await this.#matcher.match(request);
       this.#verdicts = verdicts;
       if (missing !== null) await this.#cache.resolve(topic, this.#table, missing);
-      // Match again if a missing schema stopped the matcher at the very first record. The schema has now been looked
-      // up, and callers treat a read without progress as a failure.
+      // If the very first record needed a schema that was not cached, no record was filtered. The schema has now been
+      // looked up, so try again instead of returning without progress.
       if (missing === null || examined > 0) return;
     }
   }

@@ -67,7 +67,7 @@ export class MessageEndpointHandlers {
     };
   }
 
-  /** Loads the generator on first use, because most clusters never need it. */
+  /** Loads the module that generates test messages on first use, because it is rarely needed. */
   #generator(): Promise<GeneratedMessageProducer> {
     this.#generated ??= import('./generated-messages.ts').then(
       (module) => new module.GeneratedMessageProducer(this.#producer, this.#clock),
@@ -122,7 +122,8 @@ export class MessageEndpointHandlers {
       case 'time': {
         const partitions = bounds.map((bound) => bound.partition);
         const found = await this.#offsets(topic, partitions, from.wallMs, isolationLevel);
-        // Omit a partition whose timestamp lookup failed. Starting at its log end would silently skip its records.
+        // If no record is that recent, start at the log end. A partition whose lookup failed is omitted instead, so
+        // that it is reported as unresolved and does not look fully read.
         return at((bound) => {
           const offset = found.get(bound.partition) ?? -1;
           return offset < 0 ? bound.endOffset : offset;

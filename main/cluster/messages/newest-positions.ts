@@ -14,8 +14,8 @@ type Cutoff = { readonly wallMs: number; readonly positions: readonly PartitionO
 const firstSpanMs = 1000;
 const spanGrowth = 16;
 /**
- * Timestamps up to this far in the future are attributed to clock skew. By default, brokers reject timestamps that are
- * further ahead.
+ * Timestamps up to this far in the future are attributed to clock skew. Since Kafka 4.0, brokers by default reject
+ * timestamps that are further ahead.
  */
 const aheadMsMax = 3_600_000;
 
@@ -34,8 +34,8 @@ export async function findNewestRecordPositions(
     bounds.reduce((sum, { partition, endOffset }, index) => {
       return futureDated.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
     }, 0);
-  // No partition needs to start more than `count` offsets before its end. Without this bound, out-of-order timestamps
-  // could make the search by time select an entire log.
+  // Never read more than the last `count` offsets of a partition. Without this bound, a start offset that is looked up
+  // by timestamp could cover an entire log if its timestamps are out of order.
   const lowest = bounds.map(({ partition, logStartOffset, endOffset }) => ({
     partition,
     offset: Math.max(logStartOffset, endOffset - count),
@@ -57,8 +57,8 @@ export async function findNewestRecordPositions(
   }
   if (futureDated.size === bounds.length) return lowest;
 
-  // Search for the cutoff time: step back in growing intervals, then bisect. At least `count` offsets are newer than
-  // `early`, and fewer than `count` are newer than `late`.
+  // Search for a start time from which the topic has enough offsets: step back in growing intervals, then bisect.
+  // Reading from `early` covers at least `count` offsets, and reading from `late` covers fewer.
   let early: Cutoff = { wallMs: 0, positions: lowest };
   for (let span = 0; span < nowMs; span = Math.max(firstSpanMs, span * spanGrowth)) {
     const wallMs = nowMs - span;

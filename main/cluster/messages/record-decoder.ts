@@ -194,8 +194,8 @@ export class RecordDecoder {
   }
 
   /**
-   * Returns the result of the registry lookup for a schema, or else the fallback result in `others`. Returns null if
-   * the schema still needs a lookup.
+   * Returns the result of the registry lookup for a schema, or null if the schema still needs a lookup. A schema that
+   * was never looked up may get a default result, such as "this cluster has no registry".
    */
   lookup(part: RecordPart, reference: SchemaReference): SchemaLookupResult | null {
     const { known, others } = this.#schemas[part];

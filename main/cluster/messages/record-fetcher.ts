@@ -22,8 +22,8 @@ export type FetchState = {
   /** Exclusive end offsets by partition. A partition that is not listed is read to its end. */
   readonly until: ReadonlyMap<number, number>;
   /**
-   * A budget of extra bytes for this read. While it lasts, a round may fetch more than the wanted records need, so that
-   * a small read gets batches from many partitions. Every fetched byte is subtracted from it.
+   * The remaining budget for fetching more bytes than the requested number of records would take. It lets a request for
+   * a few records get batches from many partitions. Every fetched byte is subtracted from the budget.
    */
   spareBytes: number;
   /**
@@ -32,13 +32,16 @@ export type FetchState = {
    */
   readonly starved: Set<number>;
   /**
-   * The minimum `maxWaitMs` of a fetch that includes a partition in `starved`. It gives the broker time to read from
-   * remote storage, and is zero until the first partition is starved.
+   * The minimum `maxWaitMs` when refetching a partition that returned nothing although it has unread records. It gives
+   * the broker time to read from remote storage, and is zero until that first happens.
    */
   remoteWaitMs: number;
 };
 
-/** The time after which a read gives up on a throttled or slow broker. The page waits 30 s for a response. */
+/**
+ * The time after which a read gives up on a throttled or slow broker. It must stay below the UI's request timeout of 30
+ * s, so that the user sees the cause.
+ */
 export const stalledReadTimeoutMs = 18_000;
 const spareBytesPerRead = 1_048_576;
 const remoteWaitMs = { first: 1000, max: 8000 };
@@ -87,7 +90,7 @@ export class RecordFetcher {
     return [...kept, ...(await this.#fetchMissing(run, missing, share, waitMs))];
   }
 
-  /** Caches the batches that the read has not consumed yet, for the next fetch. */
+  /** Caches the batches that the caller has not consumed yet, for the next fetch. */
   keep(run: FetchState, fetched: FetchedRecords): void {
     const position = run.positions.get(fetched.partition) ?? 0;
     if (position >= (run.until.get(fetched.partition) ?? Infinity)) return;
@@ -110,9 +113,9 @@ export class RecordFetcher {
     waitMs: number,
   ): Promise<readonly FetchOutcome[]> {
     const { topic, isolation, positions, until, starved } = run;
-    // Put starved partitions (those with unread records that returned none) at the front of the request. Only the first
-    // partition is sure to get a batch that exceeds the byte limit. Before Kafka 4.2, it is also the only one that is
-    // read from remote storage.
+    // A partition is starved if it has unread records but its last fetch was empty. Request those partitions first,
+    // because only the first partition is sure to get a batch that exceeds the byte limit. Before Kafka 4.2, it is also
+    // the only one that is read from remote storage.
     const requested = new Set(missing);
     const ordered = new Set([...[...starved].filter((partition) => requested.has(partition)), ...missing]);
     const offsetsLeft = (partition: number): number =>

@@ -1,5 +1,5 @@
-// Formats records as lines for `messages.lines`. Plain text bypasses the decoders and stays in bytes, because building
-// a string and a view for each record would cost several times as much as fetching it.
+// Formats records as lines for `messages.lines`. Plain text bypasses the decoders, because decoding each record would
+// cost several times as much as fetching it.
 
 import { isUtf8 } from 'node:buffer';
 import { decodedKeyAndValueText } from '../../contract/decoded-parts.ts';

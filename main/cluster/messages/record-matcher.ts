@@ -17,8 +17,8 @@ const workerBudgetMs = 500;
 /** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
 /**
- * The worker thread is terminated if a request exceeds `workerBudgetMs` by this much. The filter is then assumed to be
- * stuck on one record.
+ * If the worker thread overruns its time budget by this much, it is terminated. The user's filter expression is then
+ * assumed to be stuck on one record.
  */
 const recordTimeoutMs = 5000;
 /** An idle worker is stopped after this time. It uses 15 MB and takes 50 ms to start. */

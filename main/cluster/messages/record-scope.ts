@@ -9,7 +9,10 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 import type { FilterScope } from './filter-expression.ts';
 import { RecordDecoder } from './record-decoder.ts';
 
-/** Returns the filter scope of a record, using automatic decoding without a registry. */
+/**
+ * Wraps a record so that a filter expression can be evaluated on it. Its key and value are decoded automatically,
+ * without a schema registry.
+ */
 export function createFilterScope(partition: number, record: StoredRecord): SearchableRecord {
   return new SearchableRecord(partition, record, new RecordDecoder(''));
 }

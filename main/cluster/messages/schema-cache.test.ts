@@ -30,7 +30,7 @@ function setUp(find: (id: number) => SchemaForReading | null) {
   return { state, cache, resolve };
 }
 
-test('the schema cache has a size limit, separates subjects, and evicts without affecting a read in progress', async () => {
+test('the schema cache evicts entries beyond its size limit without affecting a read in progress', async () => {
   const { cache, resolve } = setUp(schemaOf);
   expect((await resolve(cachedSchemasMax + 50)).known.size).toBe(cachedSchemasMax + 50);
   expect(cache.tableFor('a').value.known.size).toBe(cachedSchemasMax);

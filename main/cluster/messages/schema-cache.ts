@@ -77,8 +77,8 @@ export class SchemaCache {
   }
 
   /**
-   * Looks up the missing schemas and stores the results, including failures, in `table`. After many failed or unknown
-   * lookups, it sets a fallback result for the remaining schemas instead.
+   * Looks up the missing schemas and stores the results, including failures, in `table`. If the registry seems to be
+   * down or does not know many of the ids, the remaining schemas are marked as unavailable without a lookup.
    */
   async resolve(topic: string, table: SchemaLookupTable, missing: MissingSchemas): Promise<void> {
     await Promise.all(

@@ -35,7 +35,7 @@ test('an aborted transaction covers its producer’s batches up to the abort mar
   expect(states).toEqual(['committed', 'aborted', 'none', 'aborted', 'committed', 'committed', 'open']);
 });
 
-test('without a read_committed response, transactional batches are reported as open', () => {
+test('a transactional batch is reported as open if the aborted transactions and last stable offset are unknown', () => {
   expect(trackTransactions(undefined).stateOf(batch(3, 7), 3)).toBe('open');
 });
 

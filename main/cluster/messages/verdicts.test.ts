@@ -1,4 +1,4 @@
-// Checks that matching stops when its time budget runs out, and always makes progress.
+// Checks that filtering records stops when its time budget runs out, but still makes progress.
 
 import { expect, test } from 'vitest';
 import { buildBatch } from '../../wire/records/batch-builder.ts';

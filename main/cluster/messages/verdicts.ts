@@ -1,5 +1,5 @@
-// Matches records in order until a time budget runs out. Runs in the worker thread (judge-thread.ts) or on the main
-// thread.
+// Matches records against a search text and filter expression, in order, until a time budget runs out. Runs in the
+// worker thread (judge-thread.ts) or on the main thread.
 
 import type { DecoderChoices } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
@@ -39,7 +39,7 @@ type PartitionVerdicts = {
   readonly outcomes: Map<number, { readonly verdict: MatchVerdict; readonly failure: string | null }>;
 };
 
-/** Match results by partition. */
+/** The results of a message search, keyed by partition. */
 export type MatchVerdictsByPartition = ReadonlyMap<number, PartitionVerdicts>;
 
 export type MatchResult = {

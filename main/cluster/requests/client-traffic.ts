@@ -40,8 +40,8 @@ export class ClientTrafficTracker {
     const connectionKey = connectionKeyOf(brokerId, report.connection);
     const before = this.#connections.get(connectionKey);
     const client = this.#clientOf(report);
-    // A connection's client id or software name may become known only after its first report. The connection then
-    // belongs to a different client entry, so remove it from the previous one.
+    // Connections are grouped into clients by details such as the client id and software name, which a broker may learn
+    // only later. If that moves this connection to another client, remove it from the previous one.
     if (before !== undefined && before.client !== client) before.client.open.delete(connectionKey);
     // The counters are cumulative, so add only their growth since the last report. If the request count has decreased,
     // the broker has reset its counters, so add the full values.

@@ -160,7 +160,7 @@ test('a rejected batch that is resent to the new leader is linked as a retry', (
   expect(again).toMatchObject({ brokerId: 2, retryOf: first?.id, errors: [] });
 });
 
-test('a retry is linked even if its broker reports before the broker that rejected the batch', () => {
+test('a retry points to the original request even if the monitor learns of the retry first', () => {
   const { clock, monitor, requests } = monitored();
   const send = (brokerId: number, receivedMs: number, outcome: RequestOutcome): void =>
     monitor.report(brokerId, {
@@ -256,7 +256,7 @@ test('the request rate is null before two samples exist', () => {
   expect(rateAt(1_000)).toBe(0);
 });
 
-test('brokers keep reporting if an overloaded machine delays the renewal by half a minute', () => {
+test('brokers are asked to report requests for more than 30 s at a time, to tolerate an overloaded machine', () => {
   const { watches } = monitored();
   expect(watches[0]?.[0]).toBeGreaterThan(30_000);
 });

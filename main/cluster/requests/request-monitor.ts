@@ -27,8 +27,8 @@ export type RequestMonitorOptions = {
   readonly clock: Clock;
   readonly audience: () => RequestSubscriptions;
   /**
-   * Makes the brokers report the requests that they receive for the next `forMs` milliseconds. A value of 0 stops
-   * reporting. `brokers` selects whether inter-broker requests are included.
+   * Turns on the brokers' request reporting for `forMs` milliseconds, or turns it off if `forMs` is 0. Set the
+   * `brokers` flag to include inter-broker requests.
    */
   readonly watch: (forMs: number, brokers: boolean) => void;
   readonly topicNames: () => ReadonlyMap<string, string>;
@@ -39,8 +39,9 @@ const pushIntervalMs = 200;
 const pushesPerClientList = 5;
 const pushesPerRenewal = 5;
 /**
- * How long brokers report requests without a renewal. It must outlast a stall of this process on an overloaded machine,
- * because `highwater probe` would misjudge a user's program if it missed some of its requests.
+ * Brokers stop reporting requests after this long unless the monitor asks again. The time must outlast a stall of this
+ * process on an overloaded machine, because missing requests would make `highwater probe` misjudge the program under
+ * test.
  */
 const leaseMs = 60_000;
 /** Limit on the total size of the stored requests and responses, in Base64 characters. */
@@ -100,7 +101,7 @@ export class RequestMonitor {
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
-    // Discard the requests in flight, because brokers will no longer report their completion.
+    // Discard the requests in flight, because a stopped monitor would never learn of their completion.
     for (const stored of this.#inFlight.values()) this.#forget(stored);
     this.#inFlight.clear();
     this.#changed.clear();
@@ -155,9 +156,9 @@ export class RequestMonitor {
     const batches = apiKey === ApiKey.Produce ? extractBatchFingerprints(fields) : [];
     const fingerprints = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
     const id = ++this.#lastId;
-    // Read the monotonic clock before the wall clock. A pause between the two readings then makes the request look
-    // later than it was, never earlier. `highwater probe` relies on this when it checks whether a program committed an
-    // offset before writing its result.
+    // Read the monotonic clock first, so that a pause before the wall clock is read can only make the request's
+    // timestamp too late, never too early. Otherwise `highwater probe` could wrongly conclude that a program committed
+    // an offset before writing its output.
     const ageMs = clock.monotonicMs() - report.receivedMs;
     const wallMs = clock.wallMs() - ageMs;
     const view: RequestView = {

@@ -11,8 +11,9 @@ export class RequestRetryLinker {
   readonly #failed = new Map<string, Failed>();
 
   /**
-   * Returns the id of the failed request that a new request repeats, or null. A fingerprint identifies request content,
-   * such as one batch, and each fingerprint of a failed request is matched only once.
+   * Returns the id of the failed request that a new request repeats, or null. `fingerprints` identify the new request's
+   * content, such as its batches. A matched fingerprint is forgotten, so that later identical requests do not count as
+   * retries too.
    */
   retryOf(client: string, fingerprints: readonly string[], atMs: number): number | null {
     for (const each of fingerprints) {

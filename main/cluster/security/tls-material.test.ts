@@ -40,7 +40,7 @@ test('a CA certificate whose key is missing is not replaced, and signing fails w
   expect(disk.readFile(directory.authorityFile)).toEqual(trusted);
 });
 
-test('an existing ca.pem is reported as a conflicting file', () => {
+test('an existing ca.pem is listed among the files that generating certificates would overwrite', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = new TlsDirectory('/certs');
   disk.makeDirectory(directory.path);

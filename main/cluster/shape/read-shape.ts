@@ -18,17 +18,14 @@ import { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const metadataTimeoutMs = 30_000;
 /**
- * The parts of a ClusterShape that `resampleCluster` reads again. It discards the earlier `gaps` entries of these
- * parts.
+ * The kinds of data that `resampleCluster` reads again. Earlier failures to read them are not carried over to the new
+ * snapshot.
  */
 const sampledParts: ReadonlySet<ClusterDataKind> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
 
 export type ClusterSnapshot = {
   readonly shape: ClusterShape;
-  /**
-   * The size of every replica in each log directory, by broker id. `shape` does not include the sizes of individual
-   * replicas.
-   */
+  /** The size of every replica in each log directory, by broker id. */
   readonly logDirs: ReadonlyMap<number, readonly LogDirContents[]>;
 };
 

@@ -26,11 +26,12 @@ test('deletes a temporary cluster whose lock is stale', async () => {
   expect(existsSync(path)).toBe(false);
 });
 
-test('leaves a temporary cluster to its supervisor if that supervisor is just stopping', async () => {
+test('does not delete a temporary cluster whose supervisor releases the lock during the check', async () => {
   const runtime = nodeRuntime();
   const path = makeTemporaryDirectory('highwater-drill-');
   const lock = runtime.disk.lock(`${path}/highwater/lock`);
-  // The supervisor unlocks the directory right after the lock file was seen, and then starts to delete it.
+  // Simulate a stopping supervisor, which releases the lock right after `removeAbandonedClusters` finds the lock file.
+  // A real supervisor would then delete the cluster directory itself.
   const exists = (file: string): boolean => {
     const isPresent = runtime.disk.exists(file);
     if (file.endsWith('/lock')) lock.release();

@@ -17,8 +17,9 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
   for (const name of readdirSync(tmpdir()).filter((each) => temporaryName.test(each))) {
     const path = join(tmpdir(), name);
     try {
-      // Only a stale lock shows that a cluster was abandoned. Without a lock file, another process is about to use the
-      // directory or is deleting it. Check the holder first, because it may release the lock between the two checks.
+      // A cluster is abandoned only if its lock file exists and no process holds the lock. Without a lock file, another
+      // process is about to use the directory or is deleting it. Call `lockHolder` before `exists`: in the other order,
+      // a lock that is released normally between the two calls would look stale.
       const lock = `${path}/highwater/lock`;
       const isStale = processes.lockHolder(lock) === null && disk.exists(lock);
       if (!isStale || readEphemeralMarker(disk, path)?.isDirectoryOwn !== true) continue;

@@ -94,7 +94,7 @@ test('abandon() removes a newly created directory but keeps one that holds a clu
   }
 });
 
-test('releasing an ephemeral cluster keeps the certificates that were already in its directory', async () => {
+test('deleting an ephemeral cluster keeps the certificates that were in its directory before it started', async () => {
   const home = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   try {
     const { disk, clock } = nodeRuntime();

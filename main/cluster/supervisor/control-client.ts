@@ -1,4 +1,5 @@
-// Connects to the control port of a running cluster, on which its supervisor serves the command line.
+// Connects to the control port of a running cluster, the TCP port on which its supervisor accepts requests from CLI
+// commands.
 
 import { ContractClient } from '../../contract/client.ts';
 import type { Bridge, HostMessage } from '../../contract/contract.ts';

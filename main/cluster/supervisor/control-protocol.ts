@@ -1,6 +1,6 @@
-// The framing of the control port, on which a supervisor serves the command line: one JSON value per line. The client
-// first sends a ControlHandshakeRequest, and the server replies with a ControlHandshakeResponse. Every later line is a
-// message of the app's endpoint contract (main/contract).
+// The protocol that CLI commands use to send requests to a running supervisor. Each message is one line of JSON. The
+// client first sends a ControlHandshakeRequest, and the server replies with a ControlHandshakeResponse. All later
+// messages have the types defined in main/contract.
 
 import type { ErrorResponse } from '../../contract/contract.ts';
 import type { Connection } from '../../runtime/runtime.ts';

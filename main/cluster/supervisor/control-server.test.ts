@@ -41,7 +41,7 @@ async function served() {
   return { world, runtime, listener, pushes, killed, connect, connectRaw };
 }
 
-test('the control server validates request inputs, and rejects requests for other workspaces or for the app', async () => {
+test('the control server rejects invalid inputs, and requests that are not for its own cluster', async () => {
   const { world, killed, connect } = await served();
   const { request } = await connect();
   const expression = 'é\n'.repeat(100_000);

@@ -44,7 +44,10 @@ export function makeTemporaryDirectory(prefix: string): string {
   return path;
 }
 
-/** Reads the ephemeral marker. Returns null if it is missing or invalid, in which case nothing is deleted. */
+/**
+ * Reads `highwater/ephemeral.json`, the file that marks a cluster for deletion when it stops. Returns null if the file
+ * is missing or invalid, in which case the cluster is kept.
+ */
 export function readEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
   if (!disk.exists(markerPath(path))) return null;
   try {
@@ -57,8 +60,9 @@ export function readEphemeralMarker(disk: Disk, path: string): EphemeralMarker |
 }
 
 /**
- * Returns the ephemeral marker to write: the existing one, or a new one that lists the directory's current files.
- * Returns null if the directory holds a persistent Highwater or Kafka cluster, which must not be deleted.
+ * Returns the contents of `ephemeral.json`, the file that marks a cluster for deletion when it stops. An existing
+ * marker is reused. A new one lists the files that are already in the directory, so that they are kept. Returns null if
+ * the directory holds a persistent Highwater or Kafka cluster, which must not be deleted.
  */
 export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
   const marker = readEphemeralMarker(disk, path);
@@ -82,8 +86,8 @@ export function removeEphemeralMarker(disk: Disk, path: string): void {
 }
 
 /**
- * Deletes an ephemeral cluster's log directories and Highwater's own files. The files that the marker lists as already
- * existing are kept.
+ * Deletes an ephemeral cluster's log directories and Highwater's own files. Files that were there before the cluster
+ * was created are kept.
  */
 export function removeEphemeralCluster(
   disk: Disk,

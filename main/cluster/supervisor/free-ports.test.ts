@@ -79,7 +79,7 @@ test('all listeners of a cluster get distinct ports from one port group', async 
   expect(listening.size).toBe(0);
 });
 
-test('a port group is skipped if another program uses one of its ports', async () => {
+test('a block of consecutive ports is skipped if another program uses one of them', async () => {
   const { open, listening } = machine();
   const [used = 0] = await open().take(1);
   const fresh = machine(new Set([used + 3]));

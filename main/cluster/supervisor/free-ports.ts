@@ -6,7 +6,10 @@ import { NetworkError, type Listener, type Network, type Runtime } from '../../r
 
 /** Stay below the ephemeral range, from which the OS assigns ports to outgoing connections. */
 const [portMin, portMax] = [20_000, 32_000];
-/** The size of a port group: three ports for each of five brokers, plus the last port, which reserves the group. */
+/**
+ * Ports are allocated in groups of this size: three ports for each of five brokers, plus one on which the supervisor
+ * listens to mark the group as taken.
+ */
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
@@ -15,8 +18,8 @@ const groupCount = (portMax - portMin) / groupSize;
  */
 const rotationIntervalMs = 1000;
 /**
- * The number of port groups to skip ahead when a group is taken. It is coprime with `groupCount`, so no group is tried
- * twice.
+ * If a block of ports is in use, the search skips ahead by this many blocks. The value is coprime with `groupCount`, so
+ * no block is tried twice.
  */
 const stride = 287;
 const attemptsMax = 100;
@@ -24,7 +27,7 @@ const attemptsMax = 100;
 export class FreePortAllocator {
   readonly #runtime: Pick<Runtime, 'network' | 'clock'>;
   readonly #listeners: Listener[] = [];
-  /** The first port of each port group that this cluster used in an earlier run. */
+  /** The first port of each block of consecutive ports that this cluster used in an earlier run. */
   readonly #kept = new Set<number>();
   #ports: number[] = [];
 
@@ -41,7 +44,10 @@ export class FreePortAllocator {
     return this.#ports.splice(0, count);
   }
 
-  /** Reserves the port groups that contain `ports`. Call it with the ports that this cluster used in an earlier run. */
+  /**
+   * Reserves the blocks of consecutive ports that contain `ports`. Call it with the ports that this cluster used in an
+   * earlier run.
+   */
   async keep(ports: readonly number[]): Promise<void> {
     for (const port of ports.filter((each) => each >= portMin && each < portMax)) {
       const first = port - ((port - portMin) % groupSize);
@@ -55,7 +61,7 @@ export class FreePortAllocator {
     await Promise.all(this.#listeners.splice(0).map((listener) => listener.close()));
   }
 
-  /** Returns null if no free group was found. */
+  /** Reserves a free block of consecutive ports and returns its usable ports, or null if none was found. */
   async #takeGroup(): Promise<number[] | null> {
     const rotation = Math.floor(this.#runtime.clock.wallMs() / rotationIntervalMs);
     for (let attempt = 0; attempt < attemptsMax; attempt++) {

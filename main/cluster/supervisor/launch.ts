@@ -48,8 +48,8 @@ export type LaunchOptions = {
   /** Whether to run a schema registry. Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
   /**
-   * The schema registry's port. It is ignored if `port` is 0. By default the stored port is kept, or a port is derived
-   * from the first broker's client port.
+   * The schema registry's port. If the `port` option is 0, a free port is picked instead. Defaults to the stored
+   * registry port, unless there is none or `port` is given: it is then derived from the first broker's client port.
    */
   readonly schemaRegistryPort?: number;
   /** Additional host names for generated certificates. */
@@ -184,7 +184,7 @@ function decideAccess(
 ): SecuredAccess | undefined {
   const secured = mergeSecuredAccess(stored?.secured, requested);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
-  // If `isOnlyWay: false` (`--plaintext open`) is the only security option, the cluster needs no secured listener.
+  // `--plaintext open` needs no secured listener unless another security option is set too.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
   if (secured.users === undefined && secured.tls === undefined) {

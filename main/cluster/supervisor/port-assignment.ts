@@ -98,18 +98,18 @@ export async function assignAddedBrokerPorts(
   };
 }
 
-/** Removes a broker's stored ports, so that the ports of all its listeners are derived from the new first port. */
+/** Removes a broker's stored ports, so that they can all be reassigned. */
 function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rack' | 'isObserver'>) {
   return { id, rack, ...(isObserver === undefined ? {} : { isObserver }) };
 }
 
 /**
- * Returns a broker's client port minus the cluster's first port. The initial voters get consecutive ports, whatever
- * their ids. Any other broker's port follows from its id, so that removing one broker does not change the ports of the
- * others.
+ * Returns a broker's client port minus the cluster's first port. The initial voters get offsets 0, 1, 2 and so on.
+ * Later brokers are offset by id, so that removing one does not change the ports of the others. For example, with
+ * voters 1 to 3, broker 5 gets offset 4 even if broker 4 was removed.
  *
- * A clone copies its broker ids from another cluster, so they may not fit this scheme. All ports then follow from the
- * brokers' positions in the list.
+ * If the ids do not fit this scheme, as may happen in a clone of another cluster, each broker's offset is its index in
+ * `brokers`.
  */
 function portOffsetOf(id: number, brokers: readonly Pick<TopologyBroker, 'id' | 'isObserver'>[]): number {
   const initialIds = brokers.filter((each) => each.isObserver !== true).map((each) => each.id);
@@ -162,8 +162,8 @@ export async function assignSecuredPorts(
 }
 
 /**
- * Returns one port for the schema registry. `known` is the requested or stored port, if any. To get the registry's
- * secured port, pass its plaintext port as `plain`.
+ * Returns one port for the schema registry. `known` is the requested or stored port, if any. The default for the
+ * registry's secured port is derived from its plaintext port, which the caller passes as `plain`.
  */
 export async function assignRegistryPort(
   { network, free }: PortSources,

@@ -11,11 +11,11 @@ const laptop: Readonly<Record<string, string>> = {
   'controller.quorum.election.backoff.max.ms': '200',
   'controller.quorum.request.timeout.ms': '1000',
   // An idle cluster appends a no-op record to the metadata log at this interval. It is longer than Kafka's default,
-  // because each append costs three fsyncs.
+  // because each append costs an fsync on every voter.
   'metadata.max.idle.interval.ms': '5000',
   'replica.lag.time.max.ms': '2000',
-  // 600 ms is a multiple of the 300 ms interval of heartbeats and quorum fetches. These timers then fire together, so
-  // an idle broker wakes up three times per second instead of eight.
+  // 600 ms is a multiple of the 300 ms interval of heartbeats and quorum fetches. These timers can then fire together,
+  // so an idle broker wakes up less often.
   'replica.fetch.wait.max.ms': '600',
   'group.initial.rebalance.delay.ms': '200',
   // Shorten the heartbeat intervals of consumer (KIP-848), share and streams groups, because each step of their

@@ -127,7 +127,7 @@ test('a broker that does not stop in time is killed, and the forced stop is repo
   expect(failures).toEqual([]);
 });
 
-test('a broker that keeps closing logs on a slow disk is never killed', async () => {
+test('a stopping broker is not killed while it reports progress in closing its logs', async () => {
   const child = start();
   const stopped = broker.stop(null);
   for (let round = 0; round < 10; round++) {

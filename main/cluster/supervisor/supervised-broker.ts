@@ -17,7 +17,7 @@ export type ForwardedBrokerReport = Exclude<BrokerReport, { type: LifecycleRepor
 export type BrokerFailure = { readonly message: string; readonly advice: string };
 
 export type SupervisorCallbacks = {
-  /** Adds an event to the journal (the cluster's event log). The broker's status may have changed too. */
+  /** Adds an event to the journal (the cluster's event log). */
   note(entry: JournalEntry, cause: string | null): void;
   /** Called when the broker's status has changed without a journal event. Changes with an event call `note` instead. */
   changed(): void;
@@ -206,8 +206,8 @@ export class SupervisedBroker {
     this.#powerLost = { torn, lostFiles: null, lostBytes: null };
     process.losePower(torn);
     this.#options.supervisor.changed();
-    // If the broker is stuck in a slow disk call, it is killed after the timeout, and its unsynced writes are not
-    // discarded.
+    // The broker simulates the power loss by discarding its unsynced writes and exiting. If it is stuck in a slow disk
+    // call, it is killed after the timeout, and those writes survive.
     await this.#waitForExit(process, powerLossTimeoutMs);
   }
 
@@ -261,7 +261,10 @@ export class SupervisedBroker {
     for (const wake of waiters) wake();
   }
 
-  /** Waits for the process to exit, and kills it after `timeoutMs` without progress. Returns true if it was killed. */
+  /**
+   * Waits for the process to exit, and kills it after `timeoutMs`. Each `closing-logs` report from the broker restarts
+   * the timeout. Returns true if the process was killed.
+   */
   async #waitForExit(process: BrokerProcess, timeoutMs: number): Promise<boolean> {
     const { clock } = this.#options;
     let isForced = false;

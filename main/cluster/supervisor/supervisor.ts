@@ -153,7 +153,8 @@ export class Supervisor implements ClusterControl {
 
   /**
    * Elects the preferred leaders, unless `auto.leader.rebalance.enable` is false, and resolves when the election ends.
-   * Any process, fault or drill event cancels the election, so that it does not interfere with a failure test.
+   * To avoid disturbing a failure test, the election is cancelled by any `process.*`, `fault.*` or `drill.*` event,
+   * such as a killed broker.
    */
   async restorePreferredLeaders(): Promise<void> {
     const { host, brokers, configs } = this.#topology;

@@ -37,7 +37,9 @@ export type Topology = {
   readonly brokers: readonly TopologyBroker[];
   /** Number of log directories per broker. Defaults to 1. */
   readonly logDirs?: number | undefined;
-  /** The user's broker properties, for example from --config. They override the profile. */
+  /**
+   * The user's broker properties, for example from --config. They override the timing defaults that `profile` selects.
+   */
   readonly configs: Readonly<Record<string, string>>;
   /** Absent if there is no secured listener. */
   readonly secured?: SecuredAccess | undefined;
@@ -67,8 +69,8 @@ export const brokersMax = 32;
 export const logDirsMax = 16;
 
 /**
- * Returns one broker's Kafka properties, as in server.properties. The user's configs override the defaults and the
- * profile, but not the settings that Highwater manages.
+ * Returns one broker's Kafka properties, as in server.properties. The user's configs override the defaults, but not the
+ * settings that Highwater manages, such as `listeners`.
  */
 export function buildBrokerProperties(
   topology: Topology,
@@ -78,8 +80,8 @@ export function buildBrokerProperties(
 ): Record<string, string> {
   const quorumVoters = initialVoters(topology);
   const count = quorumVoters.length;
-  // With fewer than three voters, lower the default replication factor to their number. `highwater status` and the UI
-  // report the lowered value.
+  // The default replication factor is 3, but at most the number of initial voters, because any other broker can be
+  // removed.
   const replicationFactor = String(Math.min(3, count));
   const minInSync = String(Math.min(2, count));
   const voters = quorumVoters.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
@@ -98,7 +100,8 @@ export function buildBrokerProperties(
     'share.coordinator.state.topic.min.isr': minInSync,
     ...brokerConfigProfiles[topology.profile],
     // With an authorizer, Highwater's own client and the nodes must be super users. If --config overrides
-    // `super.users`, main/broker/listeners/access-startup.ts checks that they are still included.
+    // `super.users`, a broker refuses to start unless the list includes the principal that the nodes use to connect to
+    // controllers.
     ...('authorizer.class.name' in topology.configs ? { 'super.users': defaultSuperUsers(topology.secured) } : {}),
     ...securedListenerDefaults(topology.secured, tlsFiles, topology.configs, external === null ? [] : [external.name]),
     ...topology.configs,

@@ -44,7 +44,8 @@ export async function estimateUncleanElectionLosses(
         timestamp: listOffsetsSpecialTimestamps.latest,
       }));
       const request = { replicaId: debuggingReplicaId, topics: [{ name: topic, partitions }] };
-      // If the request fails, the data loss is reported as unknown. Some clusters reject the debugging replica id.
+      // If the request fails, the data loss is reported as unknown. Some clusters reject ListOffsets requests that use
+      // Kafka's debugging replica id (-2).
       const response = await client.send(brokerId, listOffsetsApi, request, { timeoutMs }).catch(() => null);
       for (const { partitionIndex, errorCode, offset } of response?.topics[0]?.partitions ?? []) {
         if (errorCode === ErrorCode.NONE) ends.set(partitionIndex, offset);

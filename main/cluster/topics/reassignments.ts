@@ -1,5 +1,4 @@
-// Starts, cancels and lists partition reassignments (KIP-455). Used for manual moves and for adding or removing
-// brokers.
+// Starts, cancels and lists partition reassignments (KIP-455).
 
 import { groupBy } from '../../core/group-by.ts';
 import { alterPartitionReassignmentsApi } from '../../wire/protocol/messages/alter-partition-reassignments.ts';

@@ -1,5 +1,5 @@
-// Handlers of the partition pages. They read segment files through the segment inspector, and request the active
-// producers from the partition's leader.
+// Handles the endpoints that inspect a partition's replicas. Segment data is read from the log files, and the active
+// producers are requested from the partition's leader.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ProducerView, SegmentOutputs } from '../../contract/endpoints/segments.ts';

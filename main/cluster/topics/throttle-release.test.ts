@@ -50,7 +50,7 @@ it('a throttle is released after 30 s if its reassignment is never requested', a
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('a throttle from an earlier run is released once the cluster responds', async () => {
+it('a throttle set before the app restarted is removed once the cluster responds', async () => {
   const { world, state } = start(['orders']);
   state.isReachable = false;
   await world.runFor(5000);
@@ -60,7 +60,7 @@ it('a throttle from an earlier run is released once the cluster responds', async
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('a new throttle that is set while the topic’s old throttle is being removed is also released later', async () => {
+it('a topic that is throttled again during throttle removal has its new throttle removed too', async () => {
   const { world, state, release } = start();
   const move = (): void => {
     release.throttled('orders');
@@ -75,7 +75,7 @@ it('a new throttle that is set while the topic’s old throttle is being removed
   expect(state.released).toEqual(['orders beside 0', 'orders beside 0']);
 });
 
-it('no throttle is released after close()', async () => {
+it('a closed ThrottleRemover removes no throttles', async () => {
   const { world, state, release } = start(['orders']);
   release.close();
   await world.runFor(5000);

@@ -15,8 +15,8 @@ export type ThrottleRemoverOptions = {
 
 const pollIntervalMs = 1000;
 /**
- * A throttle is set before its reassignment is requested. If no reassignment is in progress after this time, the
- * throttle is removed even though `moved()` was never called.
+ * How long to wait for a reassignment to be requested after its throttle was set. After that, the throttle is removed
+ * unless the topic has a reassignment in progress.
  */
 const moveWithinMs = 30_000;
 

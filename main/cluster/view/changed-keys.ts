@@ -12,7 +12,7 @@ export class ChangedKeys<Key> {
     return this.#gone;
   }
 
-  /** Marks a key as changed, without undoing a removal. */
+  /** Marks a key as changed. Unlike `put`, this leaves the key in `removed` if it is there. */
   touch(key: Key): void {
     this.#changed.add(key);
   }

@@ -41,7 +41,7 @@ it('time to drain is the lag divided by the net consumption rate, or null if the
   expect(add(losing, 3, group(150, 800))?.timeToDrainMs).toBeNull();
 });
 
-it('commits every 5 s give a steady rate, which falls to zero when they stop', () => {
+it('a group that commits every 5 s has a steady consumption rate, which drops to zero without commits', () => {
   const samples = new ClusterSampler();
   const seen = Array.from({ length: 40 }, (_, second) =>
     add(samples, second, group(Math.floor(second / 5) * 500, second * 100)),

@@ -1,4 +1,4 @@
-// Samples brokers and groups once per second and keeps the last few minutes. Pure: the caller passes the time. The
+// Keeps a short history of broker and group metrics. The caller adds a sample once per second and passes the time. The
 // numbers of groups, partitions and samples are bounded.
 
 import type { ClusterView, GroupView } from '../../contract/views.ts';

@@ -192,7 +192,7 @@ test('lag is the leader’s high watermark minus the committed offset', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: null, partitions: [{ committedOffset: null, lag: null }] });
 });
 
-test('a commit beyond the known log end first counts as zero lag, and later sets isBeyondEnd if the log has not grown', () => {
+test('a committed offset beyond the log end is flagged only after a grace period', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 12, metadata: '' }];
   const members = [{ memberId: 'm', clientId: 'c', host: 'h', partitions: [] }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Stable', generation: 2, members, offsets };
@@ -343,7 +343,7 @@ test('an in-sync follower’s log end offset is raised to the high watermark if 
 });
 
 test.each(['before', 'after'])(
-  'a killed leader’s log end offset is raised to that of a follower that reported %s the kill',
+  'a killed leader is never shown behind an in-sync follower, if the follower’s report arrives %s the kill',
   (when) => {
     if (when === 'after') setProcess(1, 'killed');
     state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);

@@ -43,8 +43,8 @@ type ClusterFacts = Omit<
 >;
 
 /**
- * A commit can be reported before the leader reports the records that it covers. For this long after a consumer's
- * commit on a local cluster, an offset beyond the known log end is therefore shown as zero lag.
+ * The grace period after a commit during which a committed offset beyond the known log end counts as zero lag. In a
+ * local cluster, the coordinator's telemetry can show a commit before the leader's telemetry shows the records.
  */
 const leaderReportMsMax = 1500;
 
@@ -77,8 +77,8 @@ export class ClusterViewState {
   readonly #partitions = new Map<string, KnownPartition>();
   readonly #groups = new Map<string, KnownGroup>();
   /**
-   * The time of the last report of each recently changed group. After `leaderReportMsMax`, the group is published
-   * again, because an offset beyond the log end then no longer counts as zero lag.
+   * When each recently changed group was last reported. A group's lag may be computed from outdated log end offsets at
+   * first, so the group is published again after `leaderReportMsMax`.
    */
   readonly #recentGroups = new Map<string, number>();
   readonly #events = new EventBuffer();

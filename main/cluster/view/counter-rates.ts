@@ -34,8 +34,8 @@ export class CounterRates {
   }
 
   /**
-   * Returns a counter's growth per second, or 0 if there are no samples. Returns null unless the latest sample and at
-   * least one earlier sample contain the counter.
+   * Returns a counter's growth per second. Returns 0 before the first sample is added. After that, returns null unless
+   * both the latest sample and an earlier one contain the counter.
    */
   perSecond(name: string): number | null {
     // Start at the first sample that has the counter, instead of treating missing values as 0.

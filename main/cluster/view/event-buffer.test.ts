@@ -12,7 +12,7 @@ const ready = (sequence: number): JournalEvent => ({
   entry: { kind: 'cluster.ready', readyMs: 1 },
 });
 
-test('an election event is retained after it drops out of the recent events', () => {
+test('an election event stays in the quorum history after it is evicted from the recent events', () => {
   const events = new EventBuffer();
   const election: JournalEvent = {
     ...ready(1),

@@ -36,7 +36,9 @@ export class EventBuffer {
     keepLast(this.#rare.group, rareEventsMax.group);
   }
 
-  /** Returns the events added since the last call, up to the newest `pendingEventsMax`. */
+  /**
+   * Returns the events added since the last call. If there are more than `pendingEventsMax`, the oldest are dropped.
+   */
   takePending(): readonly JournalEvent[] {
     const pending = this.#pending;
     this.#pending = [];

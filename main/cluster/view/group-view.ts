@@ -10,10 +10,11 @@ export type PartitionLogRange = {
   /** The high watermark. */
   readonly end: number | null;
   /**
-   * Whether `end` is up to date relative to the group's committed offset, which is reported separately.
-   * - `current`: `end` is at least as recent as the commit.
-   * - `pending`: a consumer has just committed, and the leader may not have reported the consumed records yet.
-   * - `stale`: any other case, such as a leader that is down.
+   * Whether the high watermark (`end`) can be compared with the group's committed offset. The two come from different
+   * reports.
+   * - `current`: the high watermark is at least as recent as the commit.
+   * - `pending`: a consumer has just committed, so the high watermark may be older than the commit.
+   * - `stale`: any other case, for example when the leader is down.
    */
   readonly freshness: 'current' | 'pending' | 'stale';
 };

@@ -1,6 +1,7 @@
-// Builds a partition's view. The assignment comes from metadata, and each replica's offsets come from its own broker.
-// Brokers report at different times, so an in-sync follower's log end offset is clamped between the leader's high
-// watermark and log end offset. Pure.
+// Builds a partition's view from its metadata and from the offsets that each replica's broker reports.
+//
+// Brokers report at different times. To keep the offsets consistent, an in-sync follower's log end offset is clamped
+// between the leader's high watermark and the leader's log end offset.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import { capInSyncFollowerOffsets } from '../../contract/partition-metrics.ts';
@@ -51,8 +52,8 @@ export function buildPartitionView({ key, topic, report, rate }: KnownPartition,
 }
 
 /**
- * Returns a replica's log end offset. An in-sync replica must have all records below the leader's high watermark, so
- * its offset is raised to that value if its own report is older.
+ * Returns a replica's log end offset. For an in-sync replica, the result is at least the leader's high watermark: the
+ * replica must have those records, even if it has not reported them yet.
  */
 function logEndOf(
   id: number,

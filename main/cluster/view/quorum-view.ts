@@ -1,4 +1,4 @@
-// Assembles the metadata quorum's view from the reports of its nodes. Pure.
+// Builds the state that the screens show for the metadata quorum, from the reports of its nodes.
 
 import type { QuorumReport } from '../../broker/contract.ts';
 import type { QuorumView } from '../../contract/views.ts';

@@ -3,23 +3,25 @@
 // at every increase. Pure.
 
 /**
- * The rate is computed from the increases within this time window. Older increases are used too if the window has fewer
- * than `stepsKept`.
+ * The rate is computed from the steps (increases of the counter) within this time window. The last `stepsKept` steps
+ * are used even if they are older.
  */
 const windowMs = 5000;
 const stepsKept = 3;
 /**
- * The rate falls to zero when there has been no increase for this many average intervals, and for at least `idleMsMin`.
+ * The rate falls to zero once the counter has not grown for this many times its average interval between increases, and
+ * for at least `idleMsMin`.
  */
 const idleIntervals = 3;
 const idleMsMin = 3000;
 /**
- * How long to wait for the first increase before reporting 0. It is just above the default `auto.commit.interval.ms`.
+ * How long to wait for the counter's first increase before reporting a rate of 0. It is just above the default
+ * `auto.commit.interval.ms`.
  */
 const firstStepMs = 6000;
 /**
- * After the first increase, the usual interval between increases is not known yet. The rate falls to zero if no second
- * increase follows within this time.
+ * After the counter's first increase, the usual interval between increases is not known yet. The rate falls to zero if
+ * the counter does not grow again within this time.
  */
 const secondStepMs = 15_000;
 

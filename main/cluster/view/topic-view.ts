@@ -1,4 +1,4 @@
-// Builds a topic's view. Pure.
+// Builds the summary of a topic that the screens show.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type { TopicView } from '../../contract/views.ts';

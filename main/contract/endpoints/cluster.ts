@@ -61,7 +61,7 @@ export const clusterInputs = {
     messagesPerSecond: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
   }),
   'workload.stop': nothing,
-  /** Records in the cluster's event journal that an AI assistant has called an MCP tool. */
+  /** Logs an AI assistant's MCP tool call in the cluster's event journal. */
   'assistant.record': v.object({ tool: v.string(), subject: v.pipe(v.string(), v.maxLength(65_536)) }),
 } as const;
 

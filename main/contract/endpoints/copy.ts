@@ -34,8 +34,9 @@ export const copyInputs = {
   /** Reads the records at the given offsets. */
   'copy.readSelected': v.object({ topic, places, masking: maskingSchema }),
   /**
-   * Previews masking on sample records, using a temporary secret, and suggests fields to mask. `places` lists the
-   * offsets of the sample. If it is null, the topic's newest records are used.
+   * Shows how the masking rules would change sample records, and suggests fields to mask. `places` gives the partition
+   * and offset of each sample record, or is null to use the topic's newest records. The preview uses a throwaway
+   * masking secret.
    */
   'copy.previewMask': v.object({ topic, places: v.nullable(places), rules: v.nullable(maskRulesSchema) }),
 } as const;

@@ -18,7 +18,7 @@ export const drillInputs = {
   'drill.run': v.object({
     source,
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
-    /** The user's answer to each of the drill's prediction questions. */
+    /** The user's guesses about the outcome of the run, one for each quiz question in the drill file. */
     predictions: v.optional(v.array(v.nullable(v.string()))),
     /** Confirms that the user has reviewed the commands that the drill runs. */
     mayRunPrograms: v.optional(v.boolean()),

@@ -55,7 +55,7 @@ export const faultInputs = {
    * instead.
    */
   'fault.drop': v.object({ faultId: v.string() }),
-  /** Returns the held message, decoded field by field. */
+  /** Returns the Kafka request or response that a `hold` fault is delaying, decoded field by field. */
   'fault.message': v.object({ faultId: v.string() }),
   /** Clears and adds faults in one step, for example to change many network links at once. */
   'fault.replace': v.object({ clear: v.array(v.string()), add: v.array(faultSchema) }),

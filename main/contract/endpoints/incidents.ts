@@ -9,7 +9,8 @@ const place = v.pipe(v.string(), v.maxLength(249));
 
 export const incidentInputs = {
   /**
-   * Starts an incident from the library without revealing which one. The same seed and level select the same incident.
+   * Starts one of the built-in failure scenarios for the user to diagnose, without revealing which one. The same seed
+   * and difficulty (`level`) select the same scenario.
    */
   'incident.start': v.object({
     level: v.optional(v.picklist(['first', 'basic', 'advanced'])),

@@ -117,8 +117,8 @@ export const messageInputs = {
       v.object({ kind: v.literal('oldest') }),
       v.object({ kind: v.literal('newest') }),
       /**
-       * Starts far enough back to include the newest `count` offsets across all partitions. The result may include
-       * older offsets too. A compacted topic may yield fewer than `count` records.
+       * Starts far enough back to include the topic's newest `count` offsets, in total and not per partition. The
+       * result may include older offsets too. A compacted topic may yield fewer than `count` records.
        */
       v.object({ kind: v.literal('last'), count: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
       v.object({ kind: v.literal('offset'), offset }),
@@ -141,15 +141,15 @@ export const messageInputs = {
     /** A filter expression. See docs/REFERENCE.md, "Filter expressions". */
     expression: v.string(),
     /**
-     * The time zone for dates in the filter expression that do not specify one. Defaults to the zone of the engine's
-     * machine.
+     * The time zone for dates in the filter expression that do not specify one. Defaults to the zone of the machine
+     * that serves the request.
      */
     timeZone: v.optional(timeZone),
     /** The key and value decoders. Both default to `auto`. */
     decoders: v.optional(decoderChoices),
     /**
-     * Omits a decoded key or value that is just its raw bytes as text, hex or Base64. This more than halves the size of
-     * an export's responses.
+     * Omits a decoded key or value that is just its raw bytes as text, hex or Base64. This makes an export's responses
+     * much smaller.
      */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
@@ -233,7 +233,9 @@ export const messageInputs = {
     /** The number of leading records for which the response includes an individual result. */
     firstTold: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(produceRecordsMax)),
   }),
-  /** Produces `count` generated messages, starting at index `from`. A given plan always yields the same messages. */
+  /**
+   * Produces `count` generated messages, starting at index `from`. The plan's seed makes the random values repeatable.
+   */
   'messages.generate': v.object({
     topic,
     plan: messagePlan,
@@ -314,8 +316,8 @@ export type DecodedView = {
 export type MessageView = RawMessageView & {
   readonly decoded: {
     /**
-     * The decoded key and value. Each is null if it is null in the record, if `omitVerbatim` left it out, or if this is
-     * a control record.
+     * The decoded key and value. Each is null if it is null in the record, or if this is a control record. If the
+     * request sets `omitVerbatim`, a key or value that would only repeat its raw bytes is null too.
      */
     readonly key: DecodedView | null;
     readonly value: DecodedView | null;
@@ -363,7 +365,10 @@ export type RawMessageView = {
    * The outcome of the record's transaction: `none` if it is not transactional, `open` if the outcome is not known yet.
    */
   readonly transaction: 'none' | 'open' | 'committed' | 'aborted';
-  /** Key and value decoded to JSON for Kafka's internal coordinator topics. Null for other topics. */
+  /**
+   * Key and value decoded to JSON for Kafka's internal coordinator topics. Null for other topics and for control
+   * records.
+   */
   readonly internal: { readonly key: string | null; readonly value: string | null } | null;
 };
 
@@ -428,8 +433,8 @@ export type MessageOutputs = {
   };
   'messages.lines': Omit<MessageOutputs['messages.read'], 'messages'> & {
     /**
-     * The bytes of the lines, one character per byte. Each line ends with a line feed. Records of one partition are in
-     * offset order, and partitions are interleaved by timestamp.
+     * The formatted records, one per line, as a string with one character per byte. Each line ends with a line feed.
+     * Records of one partition are in offset order, and partitions are interleaved by timestamp.
      */
     readonly lines: string;
     readonly count: number;
@@ -443,8 +448,8 @@ export type MessageOutputs = {
     'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'failedReason' | 'undecoded' | 'gaps' | 'throttledMs'
   > & {
     /**
-     * The keys from the request's `heldKeyIds` for which this step found a newer record. The client drops their old
-     * values before it adds `values`.
+     * The ids of keys that the client collected earlier in the scan (`heldKeyIds`) and for which a newer record was
+     * found. The client drops their old values before it adds `values`.
      */
     readonly superseded: readonly string[];
     readonly values: readonly { readonly keyId: string; readonly message: MessageView }[];
@@ -463,7 +468,10 @@ export type MessageOutputs = {
     readonly refused: number;
     /** The number of records whose outcome is unknown, for example after a timeout. */
     readonly unconfirmed: number;
-    /** The results of the request's first `firstTold` records, and of the first few records that failed. */
+    /**
+     * Individual results for the first few records that failed, and for as many leading records as the request asked
+     * for in `firstTold`.
+     */
     readonly told: readonly IndexedProduceResult[];
     /** Set if all records failed with the same error, unless that error is caused by an individual record. */
     readonly refusal: { readonly code: string; readonly message: string } | null;

@@ -48,8 +48,9 @@ export const probeInputs = {
   'probe.list': nothing,
   'probe.get': v.object({ probeId }),
   /**
-   * Exports a probe's report. The `drill` format is a drill file that reproduces one injected fault. `index` selects
-   * that fault, and defaults to the clearest example of the first finding.
+   * Exports the report of a fault-injection test of the user's program. The `drill` format is a scenario file that
+   * reproduces one injected fault. `index` selects that fault, and defaults to the clearest example of the first
+   * problem found.
    */
   'probe.report': v.object({
     probeId,

@@ -7,7 +7,10 @@ import type { RehearsalView } from '../rehearsal-views.ts';
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(1024));
 
 export const rehearsalInputs = {
-  /** Starts a rehearsal and responds immediately. Progress is pushed on the `rehearsal.progress` channel. */
+  /**
+   * Starts testing an outage on a temporary clone of the cluster, and responds immediately. Progress is pushed on the
+   * `rehearsal.progress` channel.
+   */
   'rehearsal.start': v.object({
     subject: v.union([
       v.strictObject({ findingId: name }),
@@ -24,7 +27,7 @@ export const rehearsalInputs = {
 export type RehearsalOutputs = {
   'rehearsal.start': null;
   'rehearsal.cancel': null;
-  /** Null if no rehearsal has been started. */
+  /** The state of the latest outage test on a clone of the cluster, or null if none has been started. */
   'rehearsal.get': RehearsalView | null;
   'rehearsal.report': { readonly fileName: string; readonly text: string };
 };

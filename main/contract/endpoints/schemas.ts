@@ -78,8 +78,8 @@ export type SubjectView = {
    */
   readonly level?: string | null;
   /**
-   * The registry's built-in default level, which overrides the global level for this subject. Set only if the subject
-   * has its own settings but no compatibility level.
+   * Set only if the subject has its own config, but that config has no compatibility level. The registry then ignores
+   * the global level and enforces its built-in default, which this field holds.
    */
   readonly builtInLevel?: string;
 };
@@ -88,7 +88,7 @@ export type LatestVersionView = {
   readonly kind: SchemaKind;
   readonly id: number;
   readonly version: number;
-  /** Null if the registry does not report it. */
+  /** When this version was registered, or null if the registry does not report the time. */
   readonly registeredMs: number | null;
 };
 
@@ -105,7 +105,7 @@ export type SchemaVersionView = {
   readonly kind: SchemaKind;
   readonly text: string;
   readonly references: readonly SchemaReferenceView[];
-  /** Null if the registry does not report it. */
+  /** When this version was registered, or null if the registry does not report the time. */
   readonly registeredMs: number | null;
   /** Differences from the previous version. */
   readonly changes: readonly SchemaChangeView[];
@@ -159,8 +159,10 @@ export type SchemaOutputs = {
   /** Subjects that no longer exist are omitted. */
   'schemas.rows': readonly SubjectView[];
   /**
-   * `numbers` lists all version numbers. `versions` has their details, newest first, and may omit older versions.
-   * `level` is the effective compatibility level, or null if the registry does not report it.
+   *
+   * - `level`: the effective compatibility level, or null if the registry does not report it.
+   * - `numbers`: the number of every version of the subject.
+   * - `versions`: the schemas themselves, newest first. Older ones may be omitted.
    */
   'schemas.subject': {
     readonly level: string | null;

@@ -145,7 +145,7 @@ export type SegmentOutputs = {
   };
   'partition.segments': { readonly directory: string; readonly segments: readonly SegmentView[] };
   'partition.compaction': {
-    /** The offset in `cleaner-offset-checkpoint`, or null if the log has never been cleaned. */
+    /** The partition's offset in `cleaner-offset-checkpoint`, or null if that file has no entry for it. */
     readonly cleanedTo: number | null;
     /** Base offset of the active segment, which is never compacted. */
     readonly activeBaseOffset: number;
@@ -196,7 +196,10 @@ export type SegmentOutputs = {
     readonly entryIndex: number;
     readonly batchesScanned: number;
     readonly bytesScanned: number;
-    /** Null if no batch in this replica contains the offset. */
+    /**
+     * File position of the first batch that ends at or after the requested offset, or null if the scan finds none in
+     * the segment.
+     */
     readonly position: number | null;
   };
   'segment.batch': {
@@ -204,7 +207,9 @@ export type SegmentOutputs = {
     /** Base64 of at most `batchBytesShownMax` bytes of the batch. */
     readonly bytes: string;
     readonly fields: readonly BinaryFieldView[];
-    /** Base64 of the decompressed records, or null if the batch is not compressed. */
+    /**
+     * Base64 of at most `batchBytesShownMax` bytes of the decompressed records, or null if the batch is not compressed.
+     */
     readonly records: string | null;
     readonly uncompressedBytes: number;
     readonly list: readonly StoredRecordView[];

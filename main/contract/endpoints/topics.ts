@@ -15,7 +15,7 @@ export const topicInputs = {
     configs,
   }),
   'topic.configs': v.object({ topic }),
-  /** Returns the default value and type of each config for a new topic. */
+  /** Returns the default value of each config for a new topic. */
   'topic.configDefaults': v.object({}),
   /** Sends IncrementalAlterConfigs. `set` adds overrides and `unset` removes them. */
   'topic.alterConfigs': v.object({ topic, set: configs, unset: v.array(v.string()), validateOnly: v.boolean() }),
@@ -64,7 +64,7 @@ export type UncleanElectionPrediction = {
   readonly brokerId: number | null;
   /** The log end offset of the broker that would become leader, or null if it did not report one. */
   readonly logEndOffset: number | null;
-  /** The high watermark when the partition last had a leader, or null if Highwater never observed it. */
+  /** The partition's last observed high watermark, or null if none was observed. */
   readonly lastEndOffset: number | null;
 };
 

@@ -94,7 +94,7 @@ export const secretsSchema = v.object({
   registryPassword: v.optional(v.nullable(v.pipe(v.string(), v.maxLength(64 * 1024)))),
   registryKey: v.optional(v.nullable(pem)),
 });
-/** Omitted secrets keep their saved values. */
+/** An omitted secret keeps its saved value, provided that it was saved for the same brokers or registry. */
 const changedSecrets = v.optional(v.partial(secretsSchema));
 /** Confirms that the user agreed to turn off TLS for a connection that previously used it. */
 const withoutTls = v.optional(v.boolean());
@@ -126,15 +126,15 @@ export const workspaceInputs = {
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
   /** Checks the text of a project file (highwater.yaml), and lists the other files that it needs. */
   'workspaces.checkProject': v.object(projectTextSchemaFields),
-  /** Creates a stopped cluster from a project file. Its first start adds the topics, schemas, seeds and ACLs. */
+  /** Creates a stopped cluster from a project file. Its first start adds the topics, schemas, seed records and ACLs. */
   'workspaces.createFromProject': v.object({ name, upload: projectUploadSchema }),
   /** Returns the disk space that a reset or deletion would free. */
   'workspaces.dataSize': v.object({ id }),
   /** Validates broker configs as Kafka would. */
   'workspaces.checkConfigs': v.object({ configs }),
   /**
-   * Starts a test of unsaved connection settings. Secrets that the request omits are taken from the saved workspace
-   * with this `id`.
+   * Starts a test of unsaved connection settings. `id` names the workspace being edited, whose saved secrets are reused
+   * if they are for the same brokers or registry.
    */
   'workspaces.testConnection': v.object({
     id: v.nullable(id),
@@ -177,7 +177,7 @@ export type WorkspaceOutputs = {
   'workspaces.dataSize': { readonly bytes: number };
   'workspaces.testConnection': { readonly testId: string };
   'workspaces.openKeyStore': {
-    /** The trusted certificates as PEM text. Each field of this response is null if the file has no such entry. */
+    /** The key store's trusted certificates as PEM text, or null if it has none. */
     readonly trusted: string | null;
     readonly chain: string | null;
     readonly privateKey: string | null;

@@ -9,10 +9,7 @@ const shareStateTopic = '__share_group_state';
 
 export type TopicOutcome = {
   readonly topic: TopicBeforeOutage;
-  /**
-   * The outcomes of the partitions that are not predicted to be available, by partition number. This includes unknown
-   * outcomes.
-   */
+  /** The predicted state of each partition whose availability is reduced or unknown, by partition number. */
   readonly impaired: ReadonlyMap<number, PartitionOutcome>;
 };
 
@@ -26,7 +23,7 @@ export type StoppedGroup = {
    * - `offline-partitions`: partitions that the group reads are offline. The group still reads its other partitions.
    */
   readonly cause: 'coordinator' | 'share-state' | 'offline-partitions';
-  /** The partitions that stop the group, as `topic-partition`. */
+  /** The offline or unwritable partitions that cause the group to stop, as `topic-partition`. */
   readonly partitions: readonly string[];
 };
 
@@ -75,8 +72,8 @@ function findCoordinator(
 }
 
 /**
- * Checks whether a share group can store its delivery state for a partition. Returns true if it can, and null if this
- * is unknown. Otherwise, `blockedBy` names the unwritable state partition.
+ * Checks whether a share group can store its delivery state for a partition. Returns true if it can, null if that is
+ * unknown, or an object that names the unwritable `__share_group_state` partition.
  */
 function storesShareState(
   shareState: TopicOutcome | undefined,

@@ -23,7 +23,7 @@ export type PartitionBeforeOutage = {
   /** In assignment order, including the replicas that a reassignment is adding. */
   readonly replicas: readonly number[];
   readonly inSyncReplicas: readonly number[];
-  /** The eligible leader replicas (ELR, KIP-966). The list is empty if the feature is off. */
+  /** The eligible leader replicas (ELR, KIP-966). Empty if the feature is off, and null if they are unknown. */
   readonly eligibleLeaderReplicas: readonly number[] | null;
   /** The replicas that a reassignment is adding. */
   readonly addingReplicas?: readonly number[];

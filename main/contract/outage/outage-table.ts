@@ -1,4 +1,5 @@
-// Predicts the outage of each broker and each rack in turn, to determine which of them are safe to restart now.
+// Predicts the effect of stopping each broker and each rack in turn, to determine which of them are safe to restart
+// now.
 
 import type { ClusterBeforeOutage } from './outage-cluster.ts';
 import { listOutageTargets, type OutageTarget } from './outage-targets.ts';
@@ -12,18 +13,15 @@ import { isOffsetsTopicHidden, predictEffects, resolveOutage, type OutageEffects
 export type OutageTableRow = {
   readonly target: OutageTarget;
   /**
-   * Whether it is safe to stop the target. `down` means that its brokers are already down, while the quorum is not
-   * known to be lost.
+   * Whether it is safe to stop the target. `down` means that its brokers are already down. A lost controller quorum
+   * always gives `unsafe`.
    */
   readonly verdict: 'safe' | 'unsafe' | 'unknown' | 'down';
   readonly quorumLost: boolean | null;
   readonly offline: number;
   readonly writesRefused: number;
   readonly uncleanElections: number;
-  /**
-   * The number of groups that would stop. Null if none is known to stop, but some groups could not be read or
-   * predicted.
-   */
+  /** The number of groups that would stop. Null replaces 0 if some groups could not be read or predicted. */
   readonly groupsStopped: number | null;
   /**
    * The number of already unwritable partitions that have a replica on this broker or rack. Stopping that replica could

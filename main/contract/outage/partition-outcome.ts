@@ -11,7 +11,9 @@ export type OutageConditions = {
   readonly canReplicate?: (follower: number, leader: number) => boolean;
 };
 
-/** A setting or piece of metadata that could not be read, without which a partition's outcome cannot be predicted. */
+/**
+ * A setting or piece of metadata that is needed to predict a partition's state during an outage, but could not be read.
+ */
 export type MissingPredictionInput =
   'min.insync.replicas' | 'unclean.leader.election.enable' | 'eligible leader replicas';
 
@@ -35,7 +37,10 @@ type Leadership = {
   readonly leader: number;
   /** The in-sync replicas that still replicate, including the leader. */
   readonly inSyncReplicas: readonly number[];
-  /** True if the leader was not in sync, so that acknowledged records may be lost. */
+  /**
+   * True if the leader was elected from outside both the ISR and the eligible leader replicas, so acknowledged records
+   * may be lost.
+   */
   readonly isUnclean: boolean;
 };
 
@@ -47,7 +52,6 @@ export function predictPartition(
   conditions: OutageConditions,
 ): PartitionOutcome {
   const { lostBrokers, hasController, canReplicate } = conditions;
-  // A partition that is already offline stays offline.
   if (partition.leader < 0) return { state: 'offline' };
   const survivors = partition.inSyncReplicas.filter((id) => !lostBrokers.has(id));
   let leader = partition.leader;
@@ -61,7 +65,7 @@ export function predictPartition(
     canReplicate === undefined ? survivors : survivors.filter((id) => id === leader || canReplicate(id, leader));
   if (hasController) return withLeader(topic, partition, { leader, inSyncReplicas, isUnclean: false });
   // Without a controller, the ISR cannot shrink. The leader checks `min.insync.replicas` against the old ISR, and then
-  // waits for all of its replicas, including the lost ones.
+  // waits for every member of that ISR, including the lost ones.
   const frozen = withLeader(topic, partition, { leader, inSyncReplicas: partition.inSyncReplicas, isUnclean: false });
   if (inSyncReplicas.length === partition.inSyncReplicas.length) return frozen;
   return {

@@ -54,7 +54,7 @@ describe('partitions', () => {
     });
   });
 
-  it('stops every broker of a rack', () => {
+  it('treats a rack outage as an outage of every broker in the rack', () => {
     const prediction = predictOutage(cluster([topic('t', 2, { replicas: [1, 4] }, { replicas: [1, 4, 2] })]), rackA);
     expect(prediction).toMatchObject({ stoppedBrokers: [1, 4], offline: ['t-0'], writesRefused: ['t-1'] });
   });
@@ -192,7 +192,7 @@ describe('predictEachOutage', () => {
     });
   });
 
-  it('marks a broker as unsafe to stop if it has an existing replica of a partition below min.insync.replicas', () => {
+  it('marks a replica of a partition below min.insync.replicas as unsafe to stop, unless a reassignment is adding it', () => {
     const rows = predictEachOutage(
       cluster([topic('t', 2, { replicas: [1, 2, 4], inSyncReplicas: [1], addingReplicas: [4] })]),
     );

@@ -31,8 +31,9 @@ export type OutageEffects = {
   /** The ids of the groups that keep running, but get no new records from a partition because writes to it fail. */
   readonly groupsStarved: readonly string[];
   /**
-   * The number of partitions of `__transaction_state` that accept no writes. Producers whose transactional id belongs
-   * to one of them cannot begin or end a transaction. `total` is 0 if the cluster does not list that topic.
+   * `stopped` counts the partitions of `__transaction_state` that accept no writes. Producers whose transactional id
+   * maps to one of them cannot begin or end a transaction. `total` is the topic's partition count, or 0 if the cluster
+   * does not list it.
    */
   readonly transactionCoordinators: { readonly stopped: number; readonly total: number };
   /** The number of partitions that get another leader. */
@@ -93,7 +94,8 @@ export function resolveOutage(
   readonly quorum: QuorumOutcome;
   readonly conditions: OutageConditions;
 } {
-  // Use a broker target's id without looking it up, because it may be the id of a dedicated controller.
+  // Do not look up a `broker` target in `cluster.brokers`, because its id may belong to a dedicated controller, which
+  // is not listed there.
   const stopped = new Set(
     targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : brokersOfTarget(cluster.brokers, target))),
   );

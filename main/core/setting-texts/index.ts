@@ -1,5 +1,5 @@
-// Descriptions of the settings by resource type, for DescribeConfigs (KIP-569) and the screens. This folder has no
-// imports from outside, so that a broker can load it on demand.
+// Descriptions of the settings by resource type, for DescribeConfigs (KIP-569) and the screens. This folder imports
+// nothing from other folders, so that a broker can load it on demand.
 
 import { brokerSettingDescriptions, ignoredSettingsPattern } from './brokers.ts';
 import { securitySettingDescriptions } from './security.ts';

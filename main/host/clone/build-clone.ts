@@ -32,7 +32,10 @@ import {
 import { checkpointStoreOf, clearUnfinishedClone } from './unfinished-clone.ts';
 
 export type CloneRecordOptions = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
-  /** True if Highwater generated the masking secret, so the user cannot supply it again. */
+  /**
+   * True if Highwater generated the masking secret. A generated secret is not saved, so it is not available for
+   * resuming the build.
+   */
   readonly isSecretTemporary: boolean;
 };
 

@@ -37,7 +37,7 @@ test('reports missing topics and differences in partition count, replication fac
   ]);
 });
 
-test('topics count as equal despite different inherited defaults, list order, replica placement or an explicitly set default', () => {
+test('ignores inherited defaults, list order, replica placement, and whether a default value is set explicitly', () => {
   const first = topicShape('a', [[1, 2]], { 'retention.ms': '604800000', 'cleanup.policy': 'compact,delete' });
   const second = topicShape('a', [[3, 1]], { 'cleanup.policy': 'delete, compact' });
   const otherDefaults = { ...second, effectiveSettings: { ...second.effectiveSettings, 'min.insync.replicas': '1' } };

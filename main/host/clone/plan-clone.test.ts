@@ -21,7 +21,7 @@ test('a small cluster is cloned unchanged, with its internal topics and groups',
   expect(plan).toMatchObject({ isReduced: false, notes: [] });
 });
 
-test('cloned topics get the same default configs as in the source, even if the source’s broker configs cannot be read', () => {
+test('infers a clone’s default configs from the source’s topics when the broker configs cannot be read', () => {
   const defaults = { 'min.insync.replicas': '1', 'retention.ms': '5000' };
   const topics = ['__consumer_offsets', 'a', 'b'].map((name) => inheriting(topicShape(name), defaults));
   const odd = inheriting(topicShape('odd'), { ...defaults, 'min.insync.replicas': '3' });
@@ -49,7 +49,7 @@ test('a partition that is being reassigned is cloned with its target replicas', 
   expect(topicOf(planClone(clusterShape({ topics: [moving] })), 'orders')?.replicaAssignment).toEqual([[3, 2]]);
 });
 
-test('the plan’s notes list the unselected topics and groups, and the data that could not be read', () => {
+test('reports unselected topics and groups, and unreadable data, in the notes of the clone plan', () => {
   const [orders, other] = [topicShape('orders'), topicShape('other')];
   const groups = [groupShape('reader', [other]), groupShape('denied', [orders], { offsets: null })];
   const gaps = [{ part: 'topic-settings', reason: 'not authorized', subjects: ['orders'] }] as const;
@@ -62,7 +62,7 @@ test('the plan’s notes list the unselected topics and groups, and the data tha
   expect(noted(plan, /not authorized/)).toEqual(['orders']);
 });
 
-test('by default, brokers in different racks become the voters, and addsControllers keeps the dedicated controllers instead', () => {
+test('a clone replaces dedicated controllers with voting brokers in different racks, unless addsControllers is set', () => {
   const brokers = ['a', 'a', 'b', 'b', 'c'].map((rack, index) => brokerShape(index + 1, rack));
   const quorum = { leaderId: 100, voters: [100, 101, 102].map((id) => ({ id, isCaughtUp: true })) };
   const voters = (plan: ClonePlan) => plan.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id);
@@ -70,7 +70,7 @@ test('by default, brokers in different racks become the voters, and addsControll
   expect(voters(planClone(clusterShape({ brokers, quorum }), { addsControllers: true }))).toEqual([100, 101, 102]);
 });
 
-test('a cluster with too many replicas is reduced to topics that represent every way in which its partitions can fail', () => {
+test('a clone over the replica limit omits topics and partitions that fail under the same outages as others', () => {
   const healthy = Array.from({ length: 20 }, (_, index) => topicShape(`healthy-${index}`));
   const single = [topicShape('on-1', [[1]]), topicShape('also-on-1', [[1]]), topicShape('on-2', [[2]])];
   const wide = topicShape('wide', [[1], [3], ...Array.from({ length: 100 }, () => [1])]);
@@ -83,7 +83,7 @@ test('a cluster with too many replicas is reduced to topics that represent every
   expect(noted(plan, /^Partitions/)).toEqual(['wide (2 of 102 kept)']);
 });
 
-test('when a cluster with too many brokers is reduced, each partition’s replicas stay in the same racks', () => {
+test('a clone that drops brokers to fit the broker limit keeps each partition’s replicas in the same racks', () => {
   const rackOf = (id: number) => `rack-${id % 3}`;
   const brokers = Array.from({ length: 60 }, (_, index) => brokerShape(index + 1, rackOf(index + 1)));
   const placements = Array.from({ length: 50 }, (_, index) => [index + 1, index + 4, index + 5]);

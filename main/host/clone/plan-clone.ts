@@ -9,7 +9,7 @@ import { chooseCloneDefaultConfigs, planTopicSettings } from './plan-settings.ts
 import { countReplicas, reduceTopics, type TopicWithAssignment } from './reduce-topics.ts';
 
 export type ClonePlanOptions = {
-  /** Selects the topics to clone. It does not apply to internal topics. */
+  /** Selects the topics to clone. Internal topics are cloned regardless of this filter. */
   readonly includesTopic?: (name: string) => boolean;
   /**
    * A soft limit on the number of brokers. If the source has more, some are left out, and their replicas move to the
@@ -24,8 +24,8 @@ export type ClonePlanOptions = {
   /** The brokers that the clone must include, each with exactly the replicas that it has in the source. */
   readonly keptBrokerIds?: readonly number[];
   /**
-   * Adds the source's dedicated controllers as brokers without replicas, so that stopping a broker does not affect the
-   * quorum. By default, some of the source's brokers become the voters instead.
+   * Runs each of the source's dedicated controllers as an extra node without replicas, so that stopping a data broker
+   * does not affect the quorum. By default, some of the data brokers become the voters instead.
    */
   readonly addsControllers?: boolean;
 };

@@ -33,9 +33,10 @@ function risksOf(topic: ClusterShapeTopic, replicas: readonly number[], racks: R
 }
 
 /**
- * Returns enough topics to show every way in which the source's partitions can fail, even if that exceeds
- * `replicasMax`. To save replicas, a topic may lose its last partitions. Earlier ones are never dropped, so partition
- * numbers stay the same.
+ * Selects a sample of topics for a clone. For each combination of topic settings and broker or rack outage that harms
+ * some partition, one such partition is kept, even if the total then exceeds `replicasMax`.
+ *
+ * A kept topic that does not fit in full loses only its last partitions, so partition numbers stay the same.
  */
 export function reduceTopics(
   topics: readonly TopicWithAssignment[],

@@ -45,8 +45,8 @@ export async function createProjectWorkspace(
   workspaces: ProjectWorkspaces,
 ): Promise<{ id: string; warnings: readonly string[] }> {
   const project = loadUpload(upload);
-  // Validate the seed files before creating the workspace, because the user cannot correct them once they are stored.
-  // The schemas are not registered yet, so use a dummy id.
+  // Validate the seed files now, because the user cannot edit them once the upload is saved. Validation needs a schema
+  // id, and no schema is registered yet, so a dummy id is used.
   const unregistered = (schema: ProjectSchema | null) => schema && { ...schema, id: 1 };
   for (const topic of project.topics) {
     await openSeedRecords(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });

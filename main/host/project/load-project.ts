@@ -180,8 +180,8 @@ export function loadSchema(
 }
 
 /**
- * Loads a topic's seed definition and checks that its file is readable. The records are validated only just before they
- * are written, because an already seeded topic may have moved on to a schema that they do not match.
+ * Loads a topic's seed definition and checks that its file is readable. The records are not validated until they are
+ * about to be written: a topic that is already seeded is skipped, so its old records need not match its current schema.
  */
 function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context: LoadContext): ProjectTopic['seed'] {
   if (seed === undefined) return generate === undefined ? null : { kind: 'generate', ...generate };

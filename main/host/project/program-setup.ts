@@ -1,5 +1,5 @@
-// Prepares a running cluster for a user's program: the schema registry, the schema of the input records, and the
-// topics and seeds of a project file.
+// Prepares a running cluster for testing a user's program: the schema registry, the schema of the input records, and
+// the topics and seed records of a project file.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -21,8 +21,8 @@ export type ProgramSetupContext = {
 type ProgramFiles = { readonly project: Project | null; readonly schema: ProjectSchema | null };
 
 /**
- * Reads and validates the project file and the schema file that a probe's plan refers to. Throws ClusterError or
- * ProjectFileError.
+ * Reads and validates the project file and the schema file that are configured for the program under test. Throws
+ * ClusterError or ProjectFileError.
  */
 export function readProgramFiles(disk: Disk, { file, schema, message, directory }: ProgramPlan): ProgramFiles {
   return {

@@ -16,7 +16,7 @@ import { keySkews } from '../../serde/generator/key-skews.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../../serde/yaml/yaml-file.ts';
 import { checkProjectShape } from './project-shape.ts';
 
-/** An optional setting with a description for editors. */
+/** An optional setting, with the description that code editors show through the generated JSON Schema. */
 const setting = <Schema extends v.GenericSchema>(schema: Schema, description: string) =>
   v.optional(v.pipe(schema, v.description<v.InferOutput<Schema>, string>(description)));
 

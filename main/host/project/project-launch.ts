@@ -15,12 +15,15 @@ import type { Project } from './project.ts';
 
 type ClusterOptions = Omit<LaunchOptions, 'brokerScript' | 'socketDirectory' | 'onChange'>;
 
-/** A project to apply once the brokers are running. */
+/** Options for applying a project file (highwater.yaml) once the brokers are running. */
 export type ProjectStartOptions = {
   readonly project: Project;
   /** The changes and warnings for the project's `cluster` section, which was applied before the brokers started. */
   readonly launch?: ProjectReport;
-  /** Called when everything has been applied, including the records that are generated in the background. */
+  /**
+   * Called once the whole project file has been applied, including the seed records that are generated in the
+   * background.
+   */
   readonly onComplete?: () => void;
 };
 

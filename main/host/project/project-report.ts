@@ -4,6 +4,9 @@
 export type ProjectReport = {
   /** The additions and changes that were made. */
   readonly changes: readonly string[];
-  /** The differences between the file and the cluster that remain, and likely mistakes in the file. */
+  /**
+   * Warnings about settings in the project file that were not applied, other differences between the file and the
+   * cluster, and likely mistakes in the file.
+   */
   readonly warnings: readonly string[];
 };

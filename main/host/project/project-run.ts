@@ -41,7 +41,10 @@ export class ProjectRun {
     this.#report = { changes: [...(launch?.changes ?? [])], warnings: [...(launch?.warnings ?? [])] };
   }
 
-  /** Applies the project. Rate-limited seeding continues in the background after this resolves. Throws ClusterError. */
+  /**
+   * Applies the ACLs, topics, schemas and seed records of the project file. Seed records with a rate limit are still
+   * being written after this resolves. Throws ClusterError.
+   */
   async apply(): Promise<ProjectReport> {
     const { runtime, project, directory, onComplete } = this.#options;
     const store = openSeedProgress(directory);

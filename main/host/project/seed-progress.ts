@@ -21,7 +21,10 @@ const progressSchema = v.variant('state', [
      * change.
      */
     schemaIds: v.string(),
-    /** The end offset of each partition before the batch was first sent. */
+    /**
+     * The end offset of each partition when this checkpoint was saved. Recovery reads from these offsets to find the
+     * records that were already written.
+     */
     endOffsets: v.array(count),
   }),
   /** Seeding is complete. `source` is a fingerprint of the seed, used to warn if the seed changes later. */
@@ -36,7 +39,10 @@ export type SeedProgressStore = {
   set(topicId: string, progress: SeedProgress): void;
 };
 
-/** Opens the cluster's seeding progress file. Throws ClusterError if it is damaged. */
+/**
+ * Opens the file that tracks how much initial data has been written to each topic. Throws ClusterError if the file is
+ * damaged.
+ */
 export function openSeedProgress(directory: ClusterDirectory): SeedProgressStore {
   const entries = directory.readDocument('seeds.json', v.record(v.string(), progressSchema)) ?? {};
   return {

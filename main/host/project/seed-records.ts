@@ -1,5 +1,5 @@
-// Yields the seed records of a topic, read from a file or generated, and encoded with the topic's schemas. The same
-// seed always yields the same records in the same order, which makes it possible to resume interrupted seeding.
+// Yields a topic's initial records (seed records), read from a file or generated, and encoded with the topic's schemas.
+// The same input always yields the same records in the same order, so an interrupted write can be resumed.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { decodeUtf8 } from '../../core/bytes.ts';
@@ -151,9 +151,11 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
 }
 
 /**
- * Encodes the text of a key or value with a schema. The text is tried as JSON first. Invalid JSON, or a scalar that the
- * schema rejects, is encoded as a string, because the file reader has stripped any quotes. For a table row,
- * `fieldNames` lists the fields of the record schema.
+ * Encodes the text of a key or value with a schema. Strings arrive without their quotes, so `42` may be a number or a
+ * string. The text is therefore tried as JSON first, and as a plain string if it is invalid JSON or a scalar that the
+ * schema rejects.
+ *
+ * `fieldNames` lists the schema's fields if the text is a row of a CSV or similar file.
  */
 function writeText(writer: ValueWriter, text: string | null, fieldNames: readonly string[] | null): Uint8Array {
   // Reject binary data. A leading zero byte suggests that it is already in a schema registry's wire format.

@@ -7,7 +7,8 @@ import type { StoredRecord } from './seed-target.ts';
 import { writeSeed } from './write-seed.ts';
 
 /**
- * The seed deliberately has duplicate records, to test that resuming counts each copy. Every third record has no key.
+ * These records deliberately include duplicates, to test that a resumed write does not skip a record just because an
+ * identical one is already in the topic. Every third record has no key.
  */
 const seed = Array.from({ length: 40 }, (_, index): SeedRecord => {
   const key = index % 3 === 0 ? null : encodeUtf8(String(index % 5));

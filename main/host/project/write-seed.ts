@@ -16,7 +16,10 @@ export type WriteSeedOptions = {
   readonly store: SeedProgressStore;
   readonly records: SeedRecordSource;
   readonly schemaIds: string;
-  /** Identifies the seed's content. It is saved on completion, so that a later change to the seed can be detected. */
+  /**
+   * A fingerprint of the file or generator settings that the records come from. It is saved once all records are
+   * written, so that a later run can detect a change.
+   */
   readonly source: string;
   readonly batchRecordsMax: number;
   /** Called before each batch. It can delay the batch, or return false to stop. */
@@ -55,8 +58,8 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
     const missing = isInDoubt ? batch.filter((record) => !present.take(record)) : batch;
     if (!(await write.beforeBatch(missing.length))) return { kind: 'stopped' };
     if (missing.length > 0) {
-      // Save a new checkpoint, unless this batch is being resent after a crash. In that case, keep the old checkpoint,
-      // so that recovery from a second crash reads the records of both attempts.
+      // Save a checkpoint, unless this batch is being resent after a crash. Recovery reads from the checkpoint's
+      // offsets, so newer offsets would hide the records that the first attempt wrote.
       if (!isInDoubt) {
         const before = await target.endOffsets();
         store.set(target.topicId, { state: 'writing', ...start, sent: total, schemaIds, endOffsets: before });

@@ -1,5 +1,5 @@
-// Applies the fixes that the health check suggests to a copy of a ClusterShape (a cluster's brokers, topics and
-// settings), without changing any real cluster. Pure.
+// Computes a cluster's brokers, topics and settings (a ClusterShape) as they would be after the health check's
+// suggested fixes. No real cluster is changed. Pure.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
 import type {
@@ -11,8 +11,8 @@ import type {
 import type { Finding, HealthFindingFixAction } from '../../contract/findings.ts';
 
 /**
- * Whether a finding's fix can be applied to a clone. The fix must have actions, and they may only move replicas or
- * change topic settings.
+ * Whether the fix for a health check finding can be tried on a local copy of the cluster. Only fixes that move replicas
+ * or change topic settings can.
  */
 export function isFixApplicable({ fix }: Finding): boolean {
   return fix.actions.length > 0 && fix.actions.every(({ kind }) => kind !== 'abort-transaction');

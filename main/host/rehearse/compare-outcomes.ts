@@ -1,4 +1,5 @@
-// Builds an outage rehearsal's result by comparing the predicted outcome with the outcome observed on the clone. Pure.
+// Compares the predicted effects of an outage with the effects observed when the outage was rehearsed on a local clone
+// of the cluster. Pure.
 
 import type {
   OutageOutcome,
@@ -62,7 +63,7 @@ export function compareOutcomes(plan: RehearsalPlan, observation: OutageObservat
   };
 }
 
-/** A group is stopped if its commit failed, or if a partition that it reads could not be read. */
+/** Returns the groups that failed to commit or that consume an unreadable partition, each with the reason. */
 function findStoppedGroups(groups: RehearsalPlan['groups'], observation: OutageObservation): [string, string][] {
   return groups.flatMap(({ groupId, partitions }): [string, string][] => {
     const response = observation.cannotCommit.get(groupId);

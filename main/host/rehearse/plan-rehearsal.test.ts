@@ -54,7 +54,7 @@ describe('planRehearsal', () => {
     expect(plan.appliedFixes).toEqual(['Add replicas.']);
   });
 
-  it('throws for an unknown finding or rack, a finding without an outage, or a fix that does not exist', () => {
+  it('throws for an unknown finding or rack, a finding that cannot be rehearsed, or a missing fix', () => {
     const report = reportOf(weakShape, { ...singleReplica, id: 'disk', outage: null });
     expect(() => planRehearsal(report, { findingId: 'disk' }, false)).toThrow('cannot be rehearsed');
     expect(() => planRehearsal(report, { findingId: 'other' }, false)).toThrow('no finding "other"');
@@ -72,12 +72,12 @@ describe('planRehearsal', () => {
     expect(plan).toMatchObject({ downIds: [4, 6], stoppedIds: [3] });
   });
 
-  it('adds a controller that stays up if the source’s quorum is unknown', () => {
+  it('gives the clone an extra controller when the original cluster’s quorum is unknown', () => {
     const plan = planRehearsal(reportOf({ ...weakShape, quorum: null }), { without: ['broker:1', 'broker:2'] }, false);
     expect(plan.clone.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id)).toEqual([4]);
   });
 
-  it('limits the prediction for a large cluster to the tested partitions and groups', () => {
+  it('limits the prediction to the cloned topics and their groups when a cluster is too large to clone fully', () => {
     const topics = Array.from({ length: 1000 }, (_, index) => topicShape(`topic-${index}`, [[2]]));
     const groups = topics.map((topic) => groupShape(`reads-${topic.name}`, [topic]));
     const plan = planRehearsal(reportOf(clusterShape({ topics, groups })), withoutBroker2, false);
@@ -91,7 +91,7 @@ describe('planRehearsal', () => {
 describe('compareOutcomes', () => {
   const plan = planRehearsal(reportOf(weakShape), withoutBroker2, false);
 
-  it('counts a group as stopped when a partition that it reads could not be read', () => {
+  it('counts a group as stopped when it consumes an offline partition', () => {
     const unreadable = new Map([['orders-0', 'LEADER_NOT_AVAILABLE']]);
     const result = compareOutcomes(plan, { ...nothingFails, unreadable });
     expect(result.observed).toEqual(result.predicted);

@@ -29,21 +29,27 @@ export type RehearsalPlan = {
   readonly groups: readonly GroupBeforeOutage[];
   /** The predicted effect of the outage on the source cluster, limited to the cloned partitions and to `groups`. */
   readonly prediction: OutagePrediction;
-  /** The topics that the outage affects. They are preferred when choosing the topics that get continuous traffic. */
+  /**
+   * The topics that the outage or the rehearsed health check finding affects. They are preferred when choosing the
+   * topics that get continuous traffic.
+   */
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];
   readonly availableFixes: readonly string[];
   readonly notes: readonly CloneNote[];
 };
 
-/** Limits on the size of the clone, which keep a rehearsal to about a minute on a laptop. */
+/** Size limits for the local copy of the cluster on which an outage is tested. They keep the test short on a laptop. */
 const replicasMax = 600;
 const groupsMax = 64;
 const nodesMax = 24;
 
 /**
- * Plans the rehearsal of a finding or an outage. Throws ClusterError if it cannot be rehearsed, for example because the
- * finding, broker or rack does not exist, or because `appliesFix` is set and there is no fix.
+ * Plans a test of an outage on a local clone of the cluster. `subject` names either the brokers and racks to stop, or a
+ * problem from the health check report whose outage is used.
+ *
+ * Throws ClusterError if the outage cannot be tested, for example because a broker does not exist, or if `appliesFix`
+ * is set and the report suggests no applicable fix.
  */
 export function planRehearsal(
   report: HealthCheckReport,
@@ -139,8 +145,7 @@ function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[],
   const wanted = new Set(affected);
   const includesAll =
     replicas <= replicasMax || !shape.topics.some((each) => !each.isInternal && wanted.has(each.name));
-  // Plan the clone without the source's consumer groups. The rehearsal runs its own consumers, so it needs no committed
-  // offsets.
+  // Do not copy the consumer groups. The outage test runs its own consumers, so it needs no committed offsets.
   const clone = planClone(
     { ...shape, groups: [] },
     { includesTopic: (name) => includesAll || wanted.has(name), replicasMax, keptBrokerIds, addsControllers: true },
@@ -164,7 +169,7 @@ function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
 
 /**
  * Chooses up to `groupsMax` groups to test, including one for each predicted reason why a group stops. Share groups are
- * left out, because they depend on `__share_group_state`, which clients cannot write to directly.
+ * left out: testing one would need a test write to `__share_group_state`, which only brokers can write to.
  */
 function chooseGroups(shape: ClusterShape, targets: readonly OutageTarget[]): ClusterShapeGroup[] {
   if (!shape.topics.some(({ name }) => name === '__consumer_offsets')) return [];

@@ -1,5 +1,5 @@
-// Builds the drill (a scripted scenario) that runs an outage rehearsal. It has producers and consumer groups on a few
-// topics, and steps that kill the brokers. Pure.
+// Builds the scripted scenario (a DrillPlan) that tests an outage on a clone of a cluster. The scenario runs producers
+// and consumer groups on a few topics, and then kills the brokers. Pure.
 
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { present } from '../../core/assert.ts';
@@ -10,7 +10,10 @@ import { describeStep } from '../../rehearsal/drills/step-text.ts';
 import { describeTargets } from '../../rehearsal/timeline/rehearsal-words.ts';
 import type { RehearsalPlan } from './plan-rehearsal.ts';
 
-/** The rehearsal steps that measure the running clone. Each resolves with a description of its result. */
+/**
+ * Callbacks that check the cloned cluster before and during a simulated outage. Each resolves with a description of its
+ * result.
+ */
 export type RehearsalMeasurements = {
   checkBaseline(): Promise<string>;
   waitForReaction(downIds: readonly number[]): Promise<string>;
@@ -35,8 +38,8 @@ export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }:
     clone.topics.filter(({ name }) => !isInternalOrSchemasTopic(name)).map((each) => [each.name, each]),
   );
   const topicsOf = ({ partitions }: (typeof groups)[number]) => (partitions ?? []).map(({ topic }) => topic);
-  // Leave one of the `topicsMax` slots for a topic that a group reads. The outage may stop a group through its
-  // coordinator without affecting any of its topics.
+  // Keep room for one topic that a group consumes, so that the group can run. An outage can stop a group by taking down
+  // its coordinator, even if none of the group's topics is affected.
   const affected = affectedTopics.filter((name) => ordinary.has(name)).slice(0, topicsMax - 1);
   const preferred = [...affected, ...ordered.flatMap(topicsOf), ...affectedTopics, ...ordinary.keys()];
   const shown = [...new Set(preferred)].flatMap((name) => ordinary.get(name) ?? []).slice(0, topicsMax);

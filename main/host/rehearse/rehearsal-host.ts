@@ -15,7 +15,10 @@ import type { CloneStarter } from './run-rehearsal.ts';
 
 export type RehearsalServices = {
   readonly startClone: CloneStarter;
-  /** The directory of the built-in drills. It also holds the replay script that HTML reports embed. */
+  /**
+   * The directory of the built-in failure scenarios. It also holds the script that animates a recorded run in HTML
+   * reports.
+   */
   readonly catalogDirectory: string;
 };
 
@@ -100,8 +103,8 @@ export class RehearsalHost {
   }
 
   /**
-   * Runs the health check on the source cluster. If the rehearsal is cancelled, throws immediately instead of waiting
-   * for the check, which can be slow.
+   * Runs the cluster health check, which can be slow. Throws as soon as `signal` is aborted, without waiting for the
+   * check to finish.
    */
   async #check(signal: AbortSignal): Promise<HealthCheckReport> {
     const cancelled = new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null)));

@@ -1,9 +1,9 @@
-// Adjusts a ClusterShape so that its clone can be put into the source cluster's current state. Pure.
+// Adjusts a ClusterShape so that a clone built from it can be put into the original cluster's current state. Pure.
 //
-// In a new clone, all brokers are up, all replicas are in sync and the preferred replicas lead. The source may differ
-// in each respect, which changes the outcome of an outage. A rehearsal therefore first stops the nodes that are down in
-// the source. An out-of-sync replica on a live broker is reproduced by placing it on an extra broker, which is stopped
-// too.
+// In a new clone, all brokers are up, all replicas are in sync and the preferred replicas lead. The original may differ
+// in each respect, which changes the outcome of an outage. So the nodes that are down in the original are stopped in
+// the clone first. An out-of-sync replica on a live broker is placed on an extra broker. Stopping that broker removes
+// the replica from the ISR without affecting the live broker's other replicas.
 
 import type { CloneNote } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker, ClusterShapePartition } from '../../contract/cluster-shape.ts';
@@ -26,8 +26,8 @@ export function planSourceStateReproduction(source: ClusterShape): SourceStateRe
   const placeReplicas = (topic: string, partition: ClusterShapePartition): ClusterShapePartition => {
     const { leader, inSyncReplicas } = partition;
     let nextId = controllerId + 1;
-    // List the source's current leader first, so that it also leads in the clone. If the outage takes down the quorum,
-    // no other leader can be elected, so it matters which broker leads.
+    // List the partition's current leader first, so that the same broker leads in the cloned cluster. This matters when
+    // a simulated outage takes down the controller quorum, because no other leader can then be elected.
     const ordered = partition.replicas.toSorted((a, b) => Number(b === leader) - Number(a === leader));
     const replicas = ordered.map((id) => {
       if (fenced.includes(id) || (leader >= 0 && inSyncReplicas.includes(id))) return id;
@@ -47,8 +47,8 @@ export function planSourceStateReproduction(source: ClusterShape): SourceStateRe
       return { id, rack: null, isRackKnown: true, isFenced: false, settings: null, logDirs: null };
     }),
   ];
-  // If the source's quorum is unknown, the prediction assumes that it survives the outage. To match, give the clone a
-  // dedicated controller that is never stopped.
+  // An unknown controller quorum is predicted to survive any outage. To match that prediction, give the cloned cluster
+  // a dedicated controller that is never stopped.
   const quorum = source.quorum ?? { leaderId: controllerId, voters: [{ id: controllerId, isCaughtUp: true }] };
   const notes: CloneNote[] = [];
   if (source.quorum === null) {

@@ -1,5 +1,5 @@
-// Runs a rehearsal: starts a temporary clone, runs the outage on it as a drill, and removes the clone. This code never
-// connects to the source cluster.
+// Tests an outage on a temporary local clone of a cluster: starts the clone, stops the chosen brokers, observes the
+// effects, and removes the clone. This code never connects to the original cluster.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -25,14 +25,17 @@ export type RehearsalOptions = {
   readonly runtime: Runtime;
   readonly startClone: CloneStarter;
   readonly signal: AbortSignal;
-  /** Receives a progress message for each preparation phase, such as starting the clone or creating its topics. */
+  /**
+   * Receives a progress message for each preparation phase, such as starting the temporary cluster or creating its
+   * topics.
+   */
   readonly onActivity: (text: string) => void;
   readonly onProgress: (progress: DrillProgress) => void;
 };
 
 /**
- * A rehearsal uses longer timeouts than the laptop profile, which fences a broker after one second. On a busy machine,
- * that would fence brokers that are meant to stay up.
+ * These timeouts are longer than the app's defaults for a local cluster, which fence a broker after one second. On a
+ * busy machine, those defaults would fence brokers that are meant to stay up.
  */
 const timeouts = {
   'broker.session.timeout.ms': '4000',
@@ -43,8 +46,9 @@ const timeouts = {
 };
 
 /**
- * Runs the rehearsal, removes the clone, and resolves with the run's record. Throws ClusterError if the clone cannot be
- * built or the rehearsal is cancelled. A failure during the drill is reported in the verdict.
+ * Runs the planned outage on a temporary cluster, removes that cluster, and resolves with the record of the run. Throws
+ * ClusterError if the cluster cannot be set up or the run is cancelled. A failed step is reported in the record
+ * instead.
  */
 export async function runRehearsal(plan: RehearsalPlan, options: RehearsalOptions): Promise<DrillRunRecord> {
   const { runtime, signal, onActivity } = options;
@@ -120,8 +124,8 @@ function summarize({ observed }: RehearsalResult): string {
 }
 
 /**
- * Adds the rehearsal's result to the drill's record. The rehearsal passes if the drill passed and the observed outcome
- * matches the prediction.
+ * Adds the comparison of predicted and observed outage effects to a run's record. A run that passed is marked as failed
+ * if the effects differ or were not measured.
  */
 function withResult(record: DrillRunRecord, rehearsal: RehearsalResult): DrillRunRecord {
   if (record.verdict === null) return record;

@@ -86,7 +86,7 @@ const missingDataImpact: Readonly<
   },
 };
 
-/** The ids of the kinds of data that a report can list in `notChecked`. */
+/** The possible `id` values in a health check report's `notChecked` list, such as "topics" or "disk-sizes". */
 export const notCheckedIds: readonly string[] = Object.keys(missingDataImpact);
 
 export function buildCheckReport(evidence: HealthCheckInput): HealthCheckReport {

@@ -63,7 +63,7 @@ test('an outage of a broker or rack that does not exist is an error', () => {
   expect(() => summarizeOutage(clusterShape(), [{ kind: 'rack', name: 'A' }])).toThrow('this cluster has no rack:A');
 });
 
-test('the reports escape names that come from the cluster', () => {
+test('HTML reports contain group names only in escaped form', () => {
   const single = topicShape('audit', [[2]]);
   const shape = clusterShape({ topics: [single], groups: [groupShape('<img src=x>', [single])] });
   for (const html of [

@@ -25,8 +25,8 @@ export type CheckSummary = ClusterFacts &
 export type OutageSummary = ClusterFacts & OutagePrediction & { readonly without: readonly string[] };
 
 /**
- * The result of `--fail-on`. `incomplete` means that nothing was found that fails the check, but some data that it
- * needs is missing.
+ * The verdict of `highwater check --fail-on`. `incomplete` means that no failure was found, but missing data could be
+ * hiding one.
  */
 export type CheckThresholdResult = 'passed' | 'failed' | 'incomplete';
 
@@ -75,8 +75,8 @@ export function computeCheckVerdict(
 }
 
 /**
- * Computes the `--fail-on` verdict for a predicted outage. Any unavailability or unclean election fails, whichever
- * severity the user chose.
+ * Computes the `--fail-on` verdict for a predicted outage. The verdict is `failed` if the outage causes any
+ * unavailability or an unclean election, regardless of the severity that the user chose.
  */
 export function computeOutageVerdict(prediction: OutagePrediction): CheckThresholdResult {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, unknown } = prediction;

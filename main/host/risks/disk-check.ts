@@ -97,7 +97,10 @@ function isUnbounded(topic: ClusterShapeTopic): boolean {
 const isTiered = ({ effectiveSettings }: ClusterShapeTopic): boolean =>
   isTrueSetting(effectiveSettings?.['remote.storage.enable']);
 
-/** Returns the time and size limits of a replica on the broker's own disk. Infinity means no limit. */
+/**
+ * Returns the topic's local retention by time and by size. Without tiered storage, these equal its total retention.
+ * Infinity means no limit.
+ */
 function localLimits(topic: ClusterShapeTopic): readonly [ms: number, bytes: number] {
   const retention = retentionOf(topic);
   if (retention?.deletes !== true) return [Infinity, Infinity];

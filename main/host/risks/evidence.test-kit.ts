@@ -11,8 +11,8 @@ export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<HealthChe
 }
 
 /**
- * Runs the health checks on a ClusterShape. By default, the cluster is unchanged between the two samples and has no old
- * records.
+ * Runs the health checks on a ClusterShape. Unless `overrides` says otherwise, the checks see a cluster that has not
+ * changed for six seconds and has no records close to expiry.
  */
 export function reportOf(shape: ClusterShape, overrides: Partial<HealthCheckInput> = {}): HealthCheckReport {
   return buildCheckReport({

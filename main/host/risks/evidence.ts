@@ -48,14 +48,14 @@ export type HealthCheckInput = ClusterSnapshot & {
   /** For partitions with lag, the offset below which all records are older than `stallThresholdMs`. */
   readonly waitingBelow: ReadonlyMap<string, number>;
   /**
-   * The offset of the next record that a group would receive, keyed by {@link positionKey}. It is Infinity if only
-   * transaction markers and aborted records remain. It is looked up only for a limited number of groups with a small
-   * lag.
+   * The offset of the next record that a group would receive, or Infinity if only transaction markers and aborted
+   * records remain. Keyed by {@link positionKey}. Each entry costs a fetch, so only a few positions with a small lag
+   * have one.
    */
   readonly nextRecords: ReadonlyMap<string, number>;
   /**
-   * For the sampled partitions, the number of producer ids in the first sample and in the second (`now`). `now` is null
-   * if the partition was counted only once.
+   * The number of producer ids in selected partitions, counted at the start (`first`) and at the end (`now`) of the
+   * health check. `now` is null if the partition was counted only once.
    */
   readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
   readonly hangingTransactions: readonly HangingTransaction[];
@@ -103,8 +103,8 @@ export function listPositions(shape: ClusterShape): GroupPosition[] {
 }
 
 /**
- * Whether the group has an unread record below `offset`. If `nextRecords` has no entry for this position, a single
- * unread offset is ignored, because it may be a transaction marker.
+ * Whether the group has an unread record below `offset`. A single unread offset may be only a transaction marker, so it
+ * counts only if a fetch has confirmed that it is a record.
  */
 export function hasUnreadRecordsBeforeOffset(
   { nextRecords }: HealthCheckInput,

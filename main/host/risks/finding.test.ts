@@ -14,8 +14,8 @@ const completed = (partition: number): string => `echo 'Reassignment of partitio
 const bothCompleted = `${completed(0)}; ${completed(1)}`;
 
 /**
- * Runs the fix's commands in a shell, with stubs for Kafka's tools. The working directory has a reassignment.json that
- * must not be overwritten.
+ * Runs the shell commands that `buildFix` generated, with stubs for Kafka's tools. The working directory has a
+ * reassignment.json that must not be overwritten.
  */
 function runFix(execute: string, verify: string) {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-fix-'));
@@ -31,7 +31,7 @@ function runFix(execute: string, verify: string) {
 }
 
 describe.skipIf(process.platform === 'win32')('the commands of a fix with a reassignment', () => {
-  test('the commands pass the plan to kafka-reassign-partitions without overwriting reassignment.json', () => {
+  test('the generated commands pass the plan to kafka-reassign-partitions without overwriting the user’s own reassignment.json', () => {
     expect(runFix('cat "$4"', bothCompleted)).toEqual({
       status: 0,
       stdout: `${JSON.stringify({ version: 1, partitions: moves })}\nconfigs changed\n`,
@@ -43,7 +43,7 @@ describe.skipIf(process.platform === 'win32')('the commands of a fix with a reas
     ['is rejected', 'exit 1', bothCompleted],
     ['cannot be verified', 'exit 0', 'exit 1'],
     ['completes for only some partitions', 'exit 0', completed(0)],
-  ])('the commands fail without changing configs if the reassignment %s', (_, execute, verify) => {
+  ])('the generated shell commands fail without changing configs if the reassignment %s', (_, execute, verify) => {
     expect(runFix(execute, verify)).toMatchObject({ status: 1, stdout: '' });
   });
 });

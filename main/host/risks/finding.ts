@@ -67,10 +67,7 @@ export function counted(count: number, one: string, many: string): string {
 export const topicsOf = (located: readonly PartitionWithTopic[]): ClusterShapeTopic[] =>
   distinct(located.map(({ topic }) => topic));
 
-/**
- * Returns what a problem with these partitions affects: the partitions, their topics, and the groups that depend on
- * them.
- */
+/** Returns the names of these partitions, of their topics, and of the groups that depend on them. */
 export function findAffectedResources(
   shape: ClusterShape,
   located: readonly PartitionWithTopic[],
@@ -123,9 +120,10 @@ export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigO
 });
 
 /**
- * Builds a fix from its actions, with the equivalent commands for Kafka's command-line tools. If there is a
- * reassignment, the commands are joined with `&&`, because raising `min.insync.replicas` after a failed reassignment
- * can stop writes.
+ * Builds a fix from its actions, with the equivalent commands for Kafka's command-line tools.
+ *
+ * If there is a reassignment, the commands are joined with `&&`. A later command may raise `min.insync.replicas`, which
+ * could stop writes if the reassignment had failed.
  */
 export function buildFix(text: string, actions: readonly ConfigOrMoveAction[]): HealthFindingFix {
   const commands = actions.flatMap(commandsOf);

@@ -155,8 +155,8 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
   const unreadBytes = ((partition.sizeBytes ?? 0) * (highWatermark - next)) / (highWatermark - logStartOffset);
   if (unreadBytes >= limit * retentionWarningFraction) return true;
   if (before === undefined || topic.name.endsWith('-repartition')) return false;
-  // `margin` is the distance from the log start offset to the group's position. Warn if it has lost at least half of
-  // its size between the two samples.
+  // `margin` is how far the group is ahead of the log start offset. Warn if the margin has shrunk by half or more since
+  // the previous measurement.
   const margin = next - logStartOffset;
   const gain = before.next - before.logStartOffset - margin;
   return gain > 0 && gain >= margin;
@@ -170,7 +170,7 @@ function resetFix(advice: string, positions: readonly GroupPosition[]): Finding[
   const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, own]) => {
     const topics = [...groupBy(own, ({ topic }) => topic.name)].flatMap(([name, same]) => [
       '--topic',
-      // The tool for share groups resets only whole topics.
+      // kafka-share-groups.sh resets only whole topics.
       type === 'share'
         ? name
         : `${name}:${same
@@ -249,8 +249,8 @@ function checkUnassigned({ shape, earlier }: HealthCheckInput): Finding[] {
   };
   const earlierGroups = new Map(earlier?.shape.groups.map((group) => [group.groupId, group]));
   const unassigned = shape.groups.flatMap((group) => {
-    // Report only partitions that are unassigned in both samples. `unassignedIn` always returns partition objects of
-    // the latest sample, so they can be compared by identity.
+    // Report only partitions that were also unassigned in the earlier snapshot of the cluster. Comparing by identity
+    // works because `unassignedIn` takes its partition objects from the latest snapshot, even for an earlier group.
     const before = new Set(unassignedIn(earlierGroups.get(group.groupId)).map(({ partition }) => partition));
     return unassignedIn(group).filter(({ partition }) => before.has(partition));
   });

@@ -155,7 +155,7 @@ test('finds a hanging transaction, stalled groups, expiring records and future t
   ]);
 });
 
-test('data that the user may not read is reported as not checked, and the dependent checks do not pass', async () => {
+test('data that the user has no permission to read is reported as not checked', async () => {
   const { cluster, create, commit, check, access, settle } = await startCluster({
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',

@@ -29,7 +29,10 @@ import {
   type GroupPosition,
 } from './evidence.ts';
 
-/** The default time between the two samples. It is slightly longer than the consumers' default auto-commit interval. */
+/**
+ * The health check reads the cluster twice to see what changes. The default time between the reads is slightly longer
+ * than the consumers' default auto-commit interval.
+ */
 const observeMsDefault = 5500;
 const transactionTimeoutMsDefault = 15 * 60_000;
 const readCommitted = 1;
@@ -41,8 +44,8 @@ const openTransactionPartitionsMax = 2000;
 const producerPartitionsPerRequest = 20;
 const producerPartitionsMax = 200;
 /**
- * The largest lag for which the next record is fetched, to rule out that the lag consists only of transaction markers
- * and aborted records.
+ * A small lag may consist only of transaction markers and aborted records. For a lag up to this size, a fetch checks
+ * whether a real record is waiting.
  */
 const markerLagMax = 10;
 const recordLookupsMax = 20;
@@ -54,7 +57,7 @@ export type EvidenceOptions = {
    * something to observe, such as lag or recent writes.
    */
   readonly observeMs?: number | undefined;
-  /** Waits for the given time. It may reject in order to cancel the check. */
+  /** Waits for the given time. Rejecting the promise cancels the health check. */
   pause(ms: number): Promise<void>;
 };
 
@@ -93,8 +96,8 @@ export async function readEvidence(client: ClusterClient, options: EvidenceOptio
   else if (isActive) gaps.add('progress', 'only one sample was taken');
   const second = observeMs > 0 ? await resampleCluster(client, clock, first.shape) : null;
   const secondCounts = second === null ? null : await countProducers(reading, crowded);
-  // Measuring progress needs both samples. If some data is missing only from the first sample, report that its progress
-  // could not be checked.
+  // Changes over time are found by comparing two reads of the cluster. If some data is missing only from the first
+  // read, report that the comparison was not possible.
   for (const { part, reason, subjects } of second === null ? [] : first.shape.gaps) {
     const isRepeated = second?.shape.gaps.some((gap) => gap.part === part && gap.reason === reason) === true;
     if (!isRepeated) gaps.add('progress', reason, subjects);
@@ -145,8 +148,9 @@ async function readMaxTimestamps({ client, shape, gaps }: Reading): Promise<Read
 }
 
 /**
- * Returns, for each partition, the offset below which all records are older than the age that `ageMsOf` returns. It
- * uses ListOffsets by timestamp, which serves all groups of a partition at once and needs no Read permission.
+ * Returns, for each partition, the offset below which all records are older than a cutoff age, which `ageMsOf`
+ * provides. It uses ListOffsets by timestamp instead of Fetch, so it needs only one lookup per partition and no Read
+ * permission.
  */
 async function readOffsetsByAge(
   { client, shape, gaps }: Reading,
@@ -166,7 +170,7 @@ async function readOffsetsByAge(
 
 /**
  * Fetches the offset of the next unread record for groups with a small lag. A failed fetch is ignored, because
- * `hasUnreadBelow` can fall back to comparing offsets.
+ * `hasUnreadRecordsBeforeOffset` can fall back to comparing offsets.
  */
 async function readNextRecords(
   unread: OldestUnreadRecordCache,
@@ -217,8 +221,9 @@ async function readHangingTransactions({ client, shape, gaps }: Reading): Promis
 }
 
 /**
- * Chooses the partitions in which to count producer ids. It takes the most recently written topics, and from each the
- * partition with the most records written. Partitions with too few records to reach the producer id limit are skipped.
+ * Chooses the partitions in which to count producer ids: the partition with the highest high watermark in each of the
+ * most recently written topics. A partition with fewer than `producersPerPartitionMax` records cannot have that many
+ * producers, so it is skipped.
  */
 function chooseProducerSample(
   { shape, gaps }: Reading,

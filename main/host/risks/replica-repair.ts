@@ -22,7 +22,7 @@ export function replicasExcludingAdding({ replicas, move }: ClusterShapePartitio
 
 export class ReplicationFixPlanner {
   readonly #brokers: ReadonlyMap<number, ClusterShapeBroker>;
-  /** Racks are taken into account only if every broker has one and there are at least two. */
+  /** Racks are taken into account only if every broker has a rack and the cluster spans at least two racks. */
   readonly #usesRacks: boolean;
   readonly #loads: BrokerReplicaCounts;
   readonly #repairs = new Map<string, TopicRepair>();
@@ -44,9 +44,9 @@ export class ReplicationFixPlanner {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
     const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
-    // Suggest no changes until the stopped brokers are back, if the plan depends on them. With too few live brokers,
-    // the plan would settle for fewer replicas and a lower `min.insync.replicas`. A reassignment of an offline
-    // partition would never finish.
+    // If stopped brokers prevent a good reassignment, advise starting them and suggest no changes yet. That happens in
+    // two cases: too few brokers are live to hold three replicas, or a partition to move is offline, so its
+    // reassignment would never finish.
     const isPlanLimited = this.#brokers.size >= 3 && moves.some(({ replicas }) => replicas.length < 3);
     const movesOfflinePartition = topics.some((topic) =>
       this.#repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
@@ -97,8 +97,9 @@ export class ReplicationFixPlanner {
     const moves = placed
       .filter(({ isMoved }) => isMoved)
       .map(({ partition, replicas }) => ({ topic: name, partition, replicas }));
-    // Use the wanted `min.insync.replicas` only if every partition would have a spare replica. Otherwise any broker
-    // restart would stop writes. A single-replica topic that gains replicas but no spare gets the value 1.
+    // Set `min.insync.replicas` to `wanted` only if every partition would have more replicas than that. Otherwise
+    // restarting a broker would stop writes. In that case keep the current value, or use 1 if the topic is growing from
+    // a single replica.
     const hasSpare = placed.every(({ replicas }) => replicas.length > wanted);
     const minimum = hasSpare ? wanted : factor === 1 && moves.length > 0 ? 1 : minInSyncReplicas;
     const settings: Record<string, string> = {};
@@ -113,7 +114,8 @@ export class ReplicationFixPlanner {
    */
   #chooseAssignment(current: readonly number[], minimum: number): readonly number[] {
     const sizeMin = Math.max(current.length, minimum + 1);
-    // Try at most `2 * minimum` replicas. The worst case is two racks, each of which must hold `minimum` replicas.
+    // To keep `minimum` replicas after losing a rack, `2 * minimum` replicas are needed in the worst case: two racks
+    // with `minimum` replicas each.
     const sizeMax = this.#usesRacks ? Math.max(sizeMin, 2 * minimum) : 0;
     let replicas: readonly number[] | null = null;
     for (let size = sizeMin; size <= sizeMax && replicas === null; size++) {

@@ -110,7 +110,7 @@ describe('brokers that are not safe to stop', () => {
     expect(reportOf(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
   });
 
-  test('a broker is not reported as unsafe to stop for a replica that a reassignment is still adding', () => {
+  test('a broker that is still receiving its replica in a reassignment counts as safe to stop', () => {
     const moving = (inSyncReplicas: number[]) => {
       const partition = { replicas: [1, 2, 3, 4], inSyncReplicas, move: { adding: [4], removing: [3] } };
       return clusterShape({ brokers: inRacks('abcc'), topics: [topicShape('orders', [partition])] });
@@ -128,7 +128,7 @@ describe('racks', () => {
     [[1, 4, 5], ['rack-loss:offline:a']],
     [[1, 4, 2], ['rack-loss:writes:a']],
     [[1, 4, 2, 6], []],
-  ])('replicas on the brokers %j give the rack findings %j', (replicas, ids) => {
+  ])('a partition with replicas on brokers %j is reported with these rack problems: %j', (replicas, ids) => {
     expect(findingIds(onRacks(replicas))).toEqual(ids);
   });
 
@@ -151,11 +151,11 @@ describe('the quorum', () => {
     ['a voter that is behind', behind, ['fragile-quorum:node']],
     ['half of the voters in one rack', voters(1, 2, 3, 4), ['fragile-quorum:rack:a']],
     ['two of five voters in one rack', voters(1, 2, 3, 4, 5), []],
-  ])('gives the expected findings for a quorum with %s', (_, quorum, ids) => {
+  ])('checks whether a quorum with %s survives the loss of one node or rack', (_, quorum, ids) => {
     expect(findingIds(clusterShape({ brokers: inRacks('abcab'), quorum }))).toEqual(ids);
   });
 
-  test('the quorum check does not pass with dedicated controllers, because their racks are unknown', () => {
+  test('dedicated controllers have unknown racks, so the quorum health check is inconclusive', () => {
     const { findings, notChecked, passed } = reportOf(clusterShape({ quorum: voters(101, 102, 103) }));
     expect(findings).toEqual([]);
     expect(notChecked).toMatchObject([{ id: 'controller-racks' }]);

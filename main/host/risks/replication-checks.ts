@@ -76,7 +76,7 @@ function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): Finding
   return worst === undefined ? null : { brokers: [worst[0]], rack: null };
 }
 
-/** Returns the fields shared by all findings about partitions that cannot tolerate the loss of one replica. */
+/** Returns the `affected`, `details` and `outage` fields of a finding about partitions that have too few replicas. */
 function replicaFields(shape: ClusterShape, placed: readonly PartitionWithReplicas[]) {
   const brokers = placed.flatMap(({ replicas }) => replicas);
   return {

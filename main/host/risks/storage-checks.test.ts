@@ -1,4 +1,4 @@
-// Tests the checks of disks and of log contents.
+// Tests the health checks that cover disk usage and log contents.
 
 import { describe, expect, test } from 'vitest';
 import { brokerShape, clusterShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
@@ -20,7 +20,7 @@ describe('disks', () => {
     [{ usableBytes: 19e9 }, [{ id: 'disk-filling:full', level: 'warning' }]],
     [{ usableBytes: 4e9 }, [{ id: 'disk-filling:full', level: 'critical' }]],
     [{ error: 'KAFKA_STORAGE_ERROR', totalBytes: null }, [{ id: 'disk-filling:failed' }]],
-  ])('gives the expected findings for a log directory with %j', (overrides, findings) => {
+  ])('reports a log directory only if it is nearly full or has failed: %j', (overrides, findings) => {
     expect(reportOf(withDir(overrides)).findings).toMatchObject(findings);
   });
 
@@ -51,9 +51,12 @@ describe('disks', () => {
     ['events', { 'retention.ms': '-1', 'remote.storage.enable': 'true', 'local.retention.ms': '1000' }, false],
     ['app-join-repartition', { 'retention.ms': '-1' }, false],
     ['__share_group_state', { 'retention.ms': '-1' }, false],
-  ])('the topic %s with %j is reported as growing without limit: %s', (name, settings, isUnbounded) => {
-    expect(findingIds(withTopic(name, settings))).toEqual(isUnbounded ? ['disk-filling:unbounded'] : []);
-  });
+  ])(
+    'reports unlimited growth only if nothing ever removes records (topic %s, configs %j, reported: %s)',
+    (name, settings, isUnbounded) => {
+      expect(findingIds(withTopic(name, settings))).toEqual(isUnbounded ? ['disk-filling:unbounded'] : []);
+    },
+  );
 });
 
 test('the fix aborts a transaction only if the transaction is confirmed to be hanging', () => {
@@ -120,7 +123,7 @@ describe('timestamps', () => {
     expect(findingIds(withTopic('orders', { 'cleanup.policy': 'compact' }), largest(timestamp))).toEqual([]);
   });
 
-  test('the fix sets a timestamp limit only if the cluster supports that topic config', () => {
+  test('the fix for future timestamps sets message.timestamp.after.max.ms only if the cluster supports that config', () => {
     const setting = 'message.timestamp.after.max.ms';
     const actions = (settings: ConfigValues) =>
       findingOf(withTopic('orders', settings), 'timestamps-defeat-retention:future', largest(2 * nowMs)).fix.actions;

@@ -19,7 +19,7 @@ export type CloneJobsOptions = {
   readonly runtime: Runtime;
   readonly store: WorkspaceStore;
   readonly brokerScript: string;
-  /** Throws ClusterError if the workspace is not running. */
+  /** Returns the API of a workspace's cluster. Throws ClusterError if the workspace is not running. */
   readonly clusterOf: (id: string) => EngineApi;
   readonly onChange: () => void;
 };
@@ -29,8 +29,8 @@ type Build = Pick<CloneBuildOptions, 'source' | 'prepared' | 'records'>;
 type Job = {
   view: CloneJobView;
   /**
-   * The inputs of the build, kept so that it can be resumed. They include the masking secret, so they are dropped as
-   * soon as resuming is no longer possible.
+   * The inputs for cloning the cluster, kept so that the job can be resumed. They include the secret that masks record
+   * data, so they are dropped once the job ends and cannot be resumed.
    */
   build: Build | null;
   readonly cancellation: AbortController;
@@ -121,7 +121,7 @@ export class CloneJobs {
     const [{ prepareClone }, source] = await Promise.all([loadReader(), this.#readerOf(sourceId), loadBuilder()]);
     const prepared = await prepareClone(source, { topics, withSchemas, withRecords: records !== null });
     if (this.#isClosed) throw new ClusterError('WORKSPACE_BUSY', 'the app is shutting down');
-    // Create the workspace with placeholder settings. The build replaces them with the settings from the clone plan.
+    // Create the workspace with placeholder settings. `buildClone` later replaces them with the clone's real settings.
     const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} } as const;
     const id = await this.#options.store.create({ name, settings });
     this.#run(id, { source, prepared, records: records && toRecordsRequest(records) }, false);

@@ -10,6 +10,6 @@ export type HostedCluster = {
   stop(): Promise<void>;
   api(): EngineApi;
   figures(): WorkspaceMetrics;
-  /** Publishes the URL of the web UI, which `highwater status` prints. */
+  /** Publishes the URL of the web UI, which `highwater status` prints. Does nothing for an external cluster. */
   setUiUrl(url: string): void;
 };

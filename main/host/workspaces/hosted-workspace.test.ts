@@ -46,7 +46,7 @@ test('a subscription is reconnected when the workspace’s cluster restarts', as
   ]);
 });
 
-test('a failure to open the cluster is shown with advice for the UI instead of command-line advice', async () => {
+test('a port conflict at startup suggests changing the workspace’s port instead of passing --port', async () => {
   const { workspace } = host();
   const taken = new ClusterError('PORT_TAKEN', 'port 9092 is taken', 'give another one with --port');
   await expect(workspace.start(() => Promise.reject(taken))).rejects.toMatchObject({ code: 'PORT_TAKEN' });

@@ -62,7 +62,7 @@ export class HostedWorkspace {
   }
 
   /**
-   * Opens a cluster and begins to start it, without waiting until it is ready. Throws if opening fails, unless the
+   * Creates the cluster by calling `open`, and starts it in the background. Throws if `open` fails, unless the
    * workspace was stopped in the meantime.
    */
   async start(open: () => Promise<HostedCluster>): Promise<void> {
@@ -113,7 +113,8 @@ export class HostedWorkspace {
       if (isStarting()) this.#setState('running');
       return ready;
     } catch (error) {
-      // Keep the failed cluster attached, so that its logs and running brokers can be inspected until it is stopped.
+      // Do not stop a cluster that failed to start, so that the user can still inspect its logs and any running
+      // brokers.
       if (isStarting()) this.#setState('failed', problemText(error));
       throw error;
     }
@@ -123,7 +124,7 @@ export class HostedWorkspace {
   async stop(): Promise<void> {
     if (this.#state === 'stopping') return this.#lastStop;
     if (this.#cluster === null) {
-      // Clearing `#opening` makes a cluster that is still being opened stop as soon as it has opened.
+      // Cancel a pending `start`, which checks `#opening` before it starts the cluster.
       this.#opening = null;
       if (this.#state === 'failed' || this.#state === 'starting') this.#setState('stopped');
       return;
@@ -144,7 +145,7 @@ export class HostedWorkspace {
     }
   }
 
-  /** Stops permanently. A cluster that is still being opened is not started. */
+  /** Stops the workspace's cluster, and prevents any pending or later `start` call from starting one. */
   close(): Promise<void> {
     this.#isClosed = true;
     return this.stop();

@@ -19,11 +19,12 @@ export class SharedRegistries {
   }
 
   /**
-   * Returns the saved registry settings and secrets for a connection, or null if there are none. `id` is null for a new
-   * connection.
+   * Returns the saved schema registry settings and secrets for a connection, or null if there are none. `id` is null
+   * for a new connection.
    *
-   * A connection that is joining a shared registry gets the settings and secrets from a connection that already uses
-   * that registry. Throws ClusterError if the two connections have different settings for it.
+   * Connections share a registry by giving it the same name. If the name is new to this connection but another one
+   * already uses it, returns the other one's settings and secrets. Throws ClusterError if those settings differ from
+   * `registry`.
    */
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistrySettings | null {
     const own = id === null ? null : this.#savedRegistryOf(id);
@@ -54,9 +55,9 @@ export class SharedRegistries {
   }
 
   /**
-   * Prepares an imported connection whose registry may have the same name as an existing one. If the two differ in
-   * settings or secrets, the imported registry loses its name and is not shared. This prevents an import from reading
-   * or overwriting the secrets of other connections.
+   * Prepares a connection for import. Connections that give their schema registry the same name share its settings and
+   * secrets. So if the imported name is already in use with other settings or secrets, it is removed. This prevents an
+   * import from reading or overwriting the secrets of other connections.
    */
   prepareImport(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;

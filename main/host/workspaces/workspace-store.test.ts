@@ -37,7 +37,7 @@ test('created workspaces are read back with their own saved port ranges', async 
   ]);
 });
 
-test('the startup workspace is shown under homeName until the user renames the workspace', async () => {
+test('the data directory that the app started with is listed under a default name until the user renames it', async () => {
   const { runtime, processes } = open();
   runtime.disk.makeDirectory('/tmp/highwater-EtcXmz/highwater');
   const home = '/tmp/highwater-EtcXmz';
@@ -76,7 +76,7 @@ test('concurrently created workspaces get distinct names and ports', async () =>
   expect(store.list().workspaces).toMatchObject([{ settings: { port: 19092 } }, { settings: { port: 19292 } }]);
 });
 
-test('a duplicate gets its own ports; a reset deletes the data but keeps the settings', async () => {
+test('a duplicated workspace gets its own ports, and resetting a workspace deletes its data but keeps its settings', async () => {
   const { store, runtime, write } = open();
   const id = await store.create({ name: 'one', settings: local() });
   runtime.disk.makeDirectory(`${root}/${id}/node-1/orders-0`);
@@ -151,7 +151,7 @@ test('a connection stores its secrets in a separate file', async () => {
   expect(runtime.disk.exists(`${root}/${copy}`)).toBe(false);
 });
 
-test('a workspace file contains secrets only if they are passed in', () => {
+test('serializeWorkspaceFile writes secrets only if it is given them', () => {
   const secrets = { password: 'pa,ss', privateKey: null };
   const plain = serializeWorkspaceFile({ name: 'Shop', settings: elsewhere });
   expect(parseWorkspaceFile(plain, 'the file')).toEqual({ name: 'Shop', settings: elsewhere });
@@ -195,7 +195,7 @@ test('deriveUniqueWorkspaceId derives a unique directory name', () => {
   expect(deriveUniqueWorkspaceId('AUX', new Set())).toBe('aux-1');
 });
 
-test('every log directory is copied by duplicate and removed by reset, while unrelated user files are never deleted', async () => {
+test('duplicating a workspace copies all log directories, and resetting it deletes them but keeps unrelated files', async () => {
   const { world, store, runtime, write } = open();
   const { disk } = runtime;
   const id = await store.create({ name: 'one', settings: local() });

@@ -1,9 +1,10 @@
-// Stores workspaces on disk, one directory each under the root.
+// Stores workspaces on disk. Each workspace is a directory DIR, normally inside a common root directory, and has its
+// name in `DIR/highwater/workspace.json`.
 //
-// `DIR/highwater/workspace.json` holds the name. A local cluster's settings are in its own `cluster.json`, so
-// `highwater up --data DIR` runs the same cluster. A directory created by `up` has no workspace file and is listed
-// under its directory name. An external connection keeps its settings in `workspace.json` and its secrets in a separate
-// file.
+// A local cluster keeps its settings in `cluster.json`, so `highwater up --data DIR` runs the same cluster. A directory
+// that `highwater up` created has no `workspace.json`, and is listed under its directory name.
+//
+// An external connection keeps its settings in `workspace.json` and its secrets in a separate file.
 
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
 import type {
@@ -66,8 +67,8 @@ export class WorkspaceStore {
   readonly #adopted: { readonly id: string; readonly path: string } | null;
 
   /**
-   * The workspace duplications in progress. `ids` lists the source and target workspaces, whose data must not change
-   * during the copy.
+   * The workspace duplications in progress. If data is being copied, `ids` lists the source and target workspaces,
+   * whose data must not change until the copy ends.
    */
   readonly #copies = new Set<{ readonly ids: string[]; readonly made: Promise<string> }>();
   #isClosed = false;
@@ -236,8 +237,9 @@ export class WorkspaceStore {
         this.#rewriteClusterId(`${this.pathOf(copy)}/${node}/meta.properties`, clusterId);
       }
     } catch (error) {
-      // Delete the partial copy, which would otherwise start as a damaged cluster. Delete its log directories first,
-      // because `remove` skips those that were only partly copied.
+      // Delete the partial copy, which would otherwise start as a damaged cluster. Delete the log directories
+      // explicitly, because `ClusterDirectory.remove` does not recognize one whose meta.properties has not been copied
+      // yet.
       for (const node of nodes) disk.removeTree(`${this.pathOf(copy)}/${node}`);
       this.#directory(copy).remove();
       throw error;

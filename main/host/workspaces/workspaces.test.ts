@@ -109,7 +109,7 @@ test('a saved password is reused only for the addresses it was saved for', async
   expect(password()).toBe('theirs');
 });
 
-test('a saved password is discarded when one update changes the address and switches to a protocol without SASL', async () => {
+test('a saved password is discarded when a connection is changed to another address without SASL', async () => {
   const { change, password } = await connection();
   await change({ ...elsewhere, protocol: 'SSL' });
   expect(password()).toBeNull();
@@ -161,7 +161,7 @@ test('registry secrets are absent from lists and exports, and reused only for th
   expect(store.secretsOf(id)).toMatchObject({ password: 'saved', registryPassword: null, registryKey: null });
 });
 
-test('a shared registry is entered once and updated in all of its connections', async () => {
+test('connections that use the same schema registry name share its password and receive its updates', async () => {
   const { handlers, store } = open();
   const registry = {
     name: 'payments',
@@ -189,12 +189,13 @@ test('a shared registry is entered once and updated in all of its connections', 
   expect(store.get(shop).settings).toMatchObject({ registry: moved, bootstrap: secured.bootstrap });
   expect(store.secretsOf(shop)).toMatchObject({ password: 'saved', registryPassword: 'new' });
   expect(store.get(alone).settings).toMatchObject({ registry: { url: 'https://one.example' } });
-  // A connection that stops sharing keeps its settings and no longer affects the others.
+  // Once a connection removes its schema registry's name, its changes no longer affect the connections that still use
+  // that name.
   await update(stage, 'stage', { ...moved, name: undefined });
   await update(stage, 'stage', { ...moved, name: undefined, login: 'none' });
   expect(store.secretsOf(shop).registryPassword).toBe('new');
 
-  // An imported file that names the registry can neither obtain its secrets nor change it.
+  // An import cannot obtain the saved secrets of a schema registry just by using that registry's name.
   const { text } = await handlers['workspaces.export']({ id: shop });
   const { id } = await handlers['workspaces.import']({ text, name: 'from a colleague' });
   expect(store.secretsOf(id).registryPassword ?? null).toBeNull();
@@ -336,7 +337,7 @@ test('the next launch resumes the clusters that were running at exit, but not th
   expect(await resumedBy({ onlyExternal: false })).toEqual(['kept', 'theirs']);
 });
 
-test('a resumed connection that points to a local cluster is retried after that cluster has started', async () => {
+test('at launch, a failed connection to one of the app’s own clusters is retried once that cluster has started', async () => {
   let isListening = true;
   const { app, launch, handlers, cluster } = open((id) =>
     id === 'mine' && !isListening ? Promise.reject(new ClusterError('CLUSTER_UNREACHABLE', 'no broker answers')) : null,

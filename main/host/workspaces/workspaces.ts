@@ -1,5 +1,5 @@
-// Implements the endpoints that list, change, start and stop workspaces, and routes other requests to a workspace's
-// cluster.
+// Implements the endpoints that list, change, start and stop workspaces. A workspace is a saved local cluster or a
+// saved connection to an external one. Other requests are routed to the workspace's cluster.
 
 import type { PushChannel, ClusterChannel, PushPayloads } from '../../contract/contract.ts';
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
@@ -34,7 +34,7 @@ export type WorkspacesOptions = {
   readonly processes: Processes;
   /** The directory that contains the workspaces. */
   readonly root: string;
-  /** If true, the root is deleted when the app exits. */
+  /** If true, the `root` directory and all workspaces in it are deleted when the app exits. */
   readonly isRootEphemeral: boolean;
   /** The path of the broker bundle, which is used to run brokers while a clone is built. */
   readonly brokerScript: string;
@@ -106,7 +106,7 @@ export class Workspaces implements AppApi {
     this.#tick();
   }
 
-  /** Starts the cluster that the app was started with. */
+  /** Starts the home cluster, which is the one whose data directory was chosen when the app was launched. */
   async startHome(): Promise<{ readyMs: number }> {
     const home = this.#workspace(this.homeId);
     const cluster = home.cluster ?? (await this.#options.home.reopen());
@@ -115,9 +115,9 @@ export class Workspaces implements AppApi {
   }
 
   /**
-   * Starts the workspaces that were running when the app last exited, except for the home cluster and those that
-   * another process is running. A failure to start one does not make this method reject. Pass `api` to start the
-   * workspaces through a wrapper of this class.
+   * Starts the workspaces that were running when the app last exited. Skips the one that the launch command itself
+   * starts (`homeId`), and any that another process is running. A failure to start one does not make this method
+   * reject. Pass `api` to start the workspaces through a wrapper of this class.
    */
   async resume({ api = this, onlyExternal = false }: { api?: AppApi; onlyExternal?: boolean } = {}): Promise<void> {
     const resumed = this.#store.list().workspaces.filter(({ id, settings, runBy }) => {
@@ -141,7 +141,8 @@ export class Workspaces implements AppApi {
   }
 
   #rememberRunning(id: string, isRunning: boolean): void {
-    // The cluster that the app was started with needs no "running" mark, because the launch command starts it anyway.
+    // This preference tells the next launch which workspaces to restart. It is not needed for the one that the launch
+    // command itself starts.
     if (id === this.homeId && isRunning) return;
     const location = this.#preferenceLocation('app');
     ignorePreferenceErrors(() =>
@@ -242,8 +243,8 @@ export class Workspaces implements AppApi {
       'workspaces.duplicate': async ({ id, name, withData }) => {
         if (withData) this.#requireStopped(id, 'copy it with its data');
         this.#requireFinishedClone(id);
-        // Copy the Kafka Connect settings only for an external connection. The duplicate of a local cluster is a
-        // different Kafka cluster, to which the original's Connect workers are not connected.
+        // A duplicated external connection points to the same Kafka cluster, so it gets the Kafka Connect settings too.
+        // A duplicated local cluster does not, because the Connect workers still use the original.
         const connect = store.get(id).settings.kind === 'external' ? this.#connect.export(id, true) : undefined;
         const copy = await store.duplicate(id, name, withData);
         if (connect !== undefined) this.#connect.write(copy, connect);
@@ -496,8 +497,8 @@ function isUnreachable(result: PromiseSettledResult<unknown> | undefined): boole
 }
 
 /**
- * Runs `access`, and returns null if the preferences file is damaged, full or inaccessible. The UI reports that problem
- * separately, and it must not prevent a cluster from starting or stopping.
+ * Runs `access`, and returns null if the preferences file is damaged, inaccessible or at its size limit. Such an error
+ * must not prevent a cluster from starting or stopping.
  */
 function ignorePreferenceErrors<Result>(access: () => Result): Result | null {
   try {

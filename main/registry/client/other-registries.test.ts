@@ -67,7 +67,7 @@ test('Apicurio: shows a Base64 descriptor registered by Python’s serializer as
   expect(versions[0]?.text).toContain('message Order {\n  int64 id = 1;');
 });
 
-test('Karapace: checks compatibility against one version at a time, and shows Highwater’s more detailed reasons', async () => {
+test('Karapace: checks compatibility one version at a time, and replaces its terse rejection message with a full explanation', async () => {
   const version = (number: number, schema: string) =>
     [200, { subject: 'orders', id: number, version: number, schema }] as const;
   const handlers = await startMockRegistry(

@@ -42,7 +42,7 @@ const proxyUnavailableStatuses = [502, 503, 504];
 export class RegistryClient {
   readonly #endpoint: RegistryEndpoint;
   readonly #http: PacedHttpClient;
-  /** The index of the address that responded last, which is tried first. */
+  /** Each request starts with the URL at this index, which is the most recent one to have responded. */
   #preferredIndex = 0;
 
   constructor(endpoint: RegistryEndpoint, rateLimit?: RateLimit) {

@@ -33,7 +33,7 @@ export type RegistryConnectionOptions = {
   /** The TLS settings of the cluster connection, or null if it does not use TLS. */
   readonly clusterTls: HttpTlsCertificates | null;
   readonly clock: Clock;
-  /** The service that error messages name. Defaults to the schema registry. */
+  /** How error messages refer to the server. Defaults to "schema registry". */
   readonly service?: HttpServiceName;
 };
 

@@ -127,14 +127,14 @@ test('removing a compatibility level keeps the subject’s other settings', asyn
   await handlers['schemas.setLevel']({ subject: 'orders-value', level: null });
   const left = { compatibilityLevel: 'BACKWARD', normalize: true, defaultMetadata: { properties: { owner: 'shop' } } };
   expect(await requestConfig('GET')).toEqual(left);
-  // A subject that has other settings does not inherit the global compatibility level.
+  // A subject that has its own config, even one without a compatibility level, does not inherit the global level.
   await handlers['schemas.setLevel']({ subject: null, level: 'FULL' });
   const [row] = await handlers['schemas.rows']({ subjects: ['orders-value'] });
   expect(row).toMatchObject({ level: null, builtInLevel: 'BACKWARD' });
   expect((await handlers['schemas.subject']({ subject: 'orders-value' })).level).toBe('BACKWARD');
 });
 
-test('reports a compatibility level that the credentials cannot read as unknown, not as the default', async () => {
+test('reports the compatibility level as unknown when access to the registry’s config is denied', async () => {
   const { url } = await startTestRegistry({ secret: /^\/config/ });
   const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));

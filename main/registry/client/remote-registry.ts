@@ -1,5 +1,5 @@
-// Implements the `schemas.*` endpoints on an external registry: Confluent, Karapace, Redpanda or Apicurio. If a
-// registry lacks an endpoint, this client falls back to older endpoints or omits the data.
+// Implements the app's `schemas.*` handlers for an external registry: Confluent, Karapace, Redpanda or Apicurio. If a
+// registry lacks part of the REST API, this client falls back to older requests or omits the data.
 
 import type {
   LatestVersionView,
@@ -24,7 +24,7 @@ import { exportRemoteSubjects } from './remote-export.ts';
 import { schemaRequestBody, findRemoteCompatibilityConflict, type SubmittedSchema } from './remote-verdict.ts';
 import { arrayOrEmpty, parseRemoteSchema, type RemoteSchema } from './remote-schema.ts';
 
-/** The number of schemas to request per page. Confluent's registry returns no more than this. */
+/** The number of schemas to request per page. By default, Confluent's registry returns no more than this. */
 const pageSize = 1000;
 const pagesMax = 100;
 /** Opening a subject loads this many of its newest versions. An older version is loaded when it is selected. */
@@ -289,8 +289,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Returns the compatibility level that is set on the subject itself. `level` is null if none is set. It is omitted if
-   * it is unknown, for example because the credentials may not read settings.
+   * Returns the compatibility level that is set on the subject itself, or `{ level: null }` if none is set. Returns
+   * `{}` if the level cannot be determined, for example because access is denied.
    */
   async #ownLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;
@@ -301,8 +301,9 @@ export class RemoteRegistry {
       // Treat its NONE as unknown.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
       if (!hasSettingsBesidesLevel(config)) return { level };
-      // The reported level may be wrong. If a subject has settings but no compatibility level, Confluent's registry
-      // reports the global level, yet enforces its built-in default. `defaultToGlobal=true` returns the enforced level.
+      // If a subject has a config without a compatibility level, Confluent's registry reports the global level but
+      // enforces its built-in default. Despite its name, `defaultToGlobal=true` returns the level that is really
+      // enforced.
       const effectiveLevel = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
       return effectiveLevel === null || effectiveLevel === level
         ? { level }

@@ -7,7 +7,7 @@ test.each([
   ['https://KEY:se/cr+et@localhost', 'https://…@localhost'],
   ['ann:secret@localhost:8081', '…@localhost:8081'],
   ['localhost:8081', 'localhost:8081'],
-])('the report for the invalid address %s contains no login', async (address, shown) => {
+])('the connection test omits any credentials when it reports the invalid address %s', async (address, shown) => {
   const steps: ConnectionStep[] = [];
   await testRegistryConnection(createTestRegistryAccess(address), (step) => steps.push(step));
   expect(steps).toMatchObject([{ target: shown, message: `"${shown}" is not the address of a schema registry` }]);

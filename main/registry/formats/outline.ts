@@ -6,7 +6,7 @@ export type OutlineEntry = {
   /** Identifies the entry across versions. For a Protobuf field it uses the field number, which survives a rename. */
   readonly key: string;
   readonly name: string;
-  /** Describes the type and its constraints. */
+  /** A human-readable description of this entry's data type and constraints, such as "string, maxLength 10". */
   readonly text: string;
   /** The time unit or decimal scale of an Avro logical type, or null. */
   readonly unit: string | null;
@@ -37,8 +37,8 @@ export class OutlineExpansionLimiter<Type> {
 }
 
 /**
- * Merges outline entries that have the same key. Duplicate keys occur when several alternatives have a field of the
- * same name.
+ * Merges the entries of a flattened schema that have the same key. Keys repeat when, for example, several branches of a
+ * union have a field of the same name.
  */
 export function mergeOutlineEntries(parts: readonly OutlineEntry[]): readonly OutlineEntry[] {
   const byKey = new Map<string, { readonly first: OutlineEntry; readonly texts: Set<string> }>();
@@ -50,7 +50,7 @@ export function mergeOutlineEntries(parts: readonly OutlineEntry[]): readonly Ou
   return Array.from(byKey.values(), ({ first, texts }) => ({ ...first, text: [...texts].join('; or ') }));
 }
 
-/** Lists a schema's fields for display in the produce form. */
+/** Lists a schema's fields, each with a human-readable description of its type. */
 export function listSchemaFields(schema: {
   outline(): readonly OutlineEntry[];
 }): readonly { readonly name: string; readonly text: string }[] {

@@ -1,4 +1,4 @@
-// The format-independent interface of a parsed schema. Pure.
+// Defines the interface that parsed Avro, Protobuf and JSON schemas share.
 
 import type { OutlineEntry } from './outline.ts';
 
@@ -38,16 +38,19 @@ export type ParsedSchema = {
   /** Returns the normalized text, which is the same for schemas that differ only in details such as property order. */
   normalized(): string;
   /**
-   * Returns the text in the format that a request's `format` parameter names. An unknown format returns the canonical
-   * text.
+   * Returns the schema's text for a value of the REST API's `format` parameter, such as "resolved" or "serialized".
+   * Falls back to the canonical text if the value is not supported.
    */
   formatted(format: string): string;
   /**
-   * Returns a comparison key. Two schemas have the same key if Confluent's registry treats them as the same, even if
-   * their canonical texts differ.
+   * Returns a key that decides whether two schemas count as the same. For Avro, the keys can be equal even if the
+   * canonical texts differ.
    */
   comparisonKey(): string;
-  /** Returns a text that includes all references, for decoding and encoding messages. */
+  /**
+   * Returns the schema's text with all referenced schemas embedded, so that it can be used on its own to decode and
+   * encode messages.
+   */
   standalone(): string;
   /** Returns a flat list of the schema's fields. */
   outline(): readonly OutlineEntry[];

@@ -27,7 +27,7 @@ export class ResponseValidatingSocket extends Socket {
     return true;
   }
 
-  /** Returns the responses that `chunk` completes, each with its length prefix. */
+  /** Adds `chunk` to the buffered data and returns the responses that are now complete, each with its length prefix. */
   #completeResponses(chunk: Buffer): readonly Buffer[] {
     if (this.destroyed) return [];
     const responses: Buffer[] = [];

@@ -40,7 +40,7 @@ export type GroupPlan = {
   readonly worksInBackground: boolean;
   /** max.poll.interval.ms, or null for no limit. */
   readonly maxPollIntervalMs: number | null;
-  /** The dead letter topic for records that the consumers cannot process. */
+  /** The dead letter topic for records that the consumers cannot process, or null if the group has none. */
   readonly deadLetters: string | null;
 };
 

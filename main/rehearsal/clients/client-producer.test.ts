@@ -60,7 +60,7 @@ describe('batches', () => {
     expect(log.length).toBeGreaterThanOrEqual(4);
   });
 
-  it("partitions keyed records with Kafka's murmur2 partitioner", async () => {
+  it("chooses the partition of a keyed record with Kafka's murmur2 partitioner", async () => {
     const { world, producer, log } = await start({});
     for (const key of ['alpha', 'beta', 'gamma', 'delta']) {
       producer.send({ topic: 'orders', key: Buffer.from(key), value: Buffer.from(key) });

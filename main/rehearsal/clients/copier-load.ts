@@ -84,8 +84,8 @@ export class CopierWorkload {
   }
 
   /**
-   * Replaces the running processes with a new one. In exactly-once mode, the new process fences the old ones. In the
-   * other modes nothing would, so they are stopped first. A frozen process stays frozen.
+   * Starts a new process to replace the running ones. In exactly-once mode, the new process fences them. The other
+   * modes have no fencing, so stop them first. Frozen processes are skipped, so that they can resume later as zombies.
    */
   async restart(): Promise<void> {
     if (this.plan.mode !== 'exactly-once') {
@@ -103,7 +103,10 @@ export class CopierWorkload {
     return this.#processes.find((each) => each.isFrozen) ?? null;
   }
 
-  /** Ensures that a process is running to copy the remaining records before the final count. */
+  /**
+   * Resumes frozen processes, and starts a process if none is active, so that the remaining input is copied before
+   * `countCopies` runs.
+   */
   beginDrain(): void {
     for (const process of this.#processes) process.thaw();
     if (this.activeProcess === null) this.startProcess();

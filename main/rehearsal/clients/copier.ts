@@ -34,8 +34,8 @@ export type CopierOptions = {
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   copied(count: number): void;
   /**
-   * Called with the processed input records. Processing simulates an external side effect, such as charging a card or
-   * inserting a database row.
+   * Reports the input records that were processed. The call represents an external side effect, such as charging a
+   * card.
    */
   worked(partition: number, offsets: readonly number[]): void;
   fenced(): void;
@@ -128,15 +128,18 @@ export class Copier {
     this.#done = this.#run();
   }
 
-  /** Crashes the process the next time it is between writing its output and committing. Resolves when it has ended. */
+  /**
+   * Crashes the process the next time it has done only one of its two writes: the output records and the offset commit.
+   * Resolves when the process has ended.
+   */
   async crash(): Promise<void> {
     this.#isCrashRequested = true;
     await this.#done;
   }
 
   /**
-   * Freezes the process the next time it is between writing its output and committing. This simulates a long garbage
-   * collection pause.
+   * Freezes the process at the point where `crash` would end it: between the output write and the commit, in either
+   * order. This simulates a long garbage collection pause.
    */
   async freeze(): Promise<void> {
     this.#isFreezeRequested = true;
@@ -157,7 +160,7 @@ export class Copier {
     await this.#done;
   }
 
-  /** Resets `isDrained`, so that only partitions found empty from now on count. */
+  /** Resets `isDrained`. It becomes true again once the process has reached the end of every input partition. */
   beginDrain(): void {
     this.#drainedPartitions = new Set();
   }
@@ -288,8 +291,8 @@ export class Copier {
   }
 
   /**
-   * Performs a requested crash or freeze. Called between writing the output and committing, in whichever order the mode
-   * does them.
+   * Performs a requested crash or freeze. Called between the output write and the commit, whichever of the two comes
+   * first.
    */
   async #betweenWrites(): Promise<void> {
     if (this.#isCrashRequested) {
@@ -357,10 +360,10 @@ export class Copier {
   }
 
   /**
-   * Repeats `attempt` until it succeeds. Throws Fenced if the process is fenced, and Ended if the process is stopping
-   * and its retry time has run out.
+   * Repeats `attempt` until it succeeds. Throws Fenced on a fencing error code, and Ended if `attempt` still fails
+   * `stopRetryMs` after `stop` was called.
    *
-   * In at-most-once mode, only retriable error codes are retried, and any other failure is thrown.
+   * In at-most-once mode, only retriable error codes are retried.
    */
   async #withRetries(what: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#options.runtime.clock.monotonicMs() < this.#retryUntilMs) {
@@ -391,8 +394,8 @@ export class Copier {
 }
 
 /**
- * Returns the value of an output record, which names the topic, partition and offset of its input record. No drill
- * producer writes values of this form.
+ * Returns an output value that identifies its input record, such as `copy of orders 0 42`. Drill producers never use
+ * this format, so their records cannot be mistaken for copies.
  */
 function outputValue(topic: string, partition: number, offset: number): Buffer {
   return Buffer.from(`copy of ${topic} ${partition} ${offset}`);

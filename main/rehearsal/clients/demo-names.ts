@@ -58,7 +58,7 @@ async function isFreeOrOwn(client: ClusterClient, clock: Clock): Promise<boolean
   const { topic } = defaultDemoNames;
   await client.refresh([topic]);
   if (client.topic(topic) === null) return true;
-  // If the topic cannot be read, assume that it belongs to the user.
+  // Treat an unreadable topic as empty. Only a topic that contains demo records is reused.
   const messages = await readFirstMessages(client, clock, topic).catch(() => []);
   return messages.length > 0 && messages.every(({ value }) => isDemoValue(value));
 }

@@ -38,7 +38,8 @@ const disconnectMsMax = 2000;
  * makes kafkajs refresh its metadata. It then finds the new leader only when the metadata expires, so this value is
  * short.
  *
- * Connections to a broker that timed out are refused for the same duration, so that the refresh goes to another broker.
+ * After a producer request times out, the demo also avoids that broker for this long, so that the refresh goes to
+ * another broker.
  */
 const metadataMaxAgeMs = 2000;
 
@@ -216,7 +217,7 @@ export class DemoWorkload {
         if (!this.#running || !isOutOfOrder(error)) throw error;
         this.#fail('producer', error);
         await this.#connectProducer(client);
-        // Do not wait for the replaced producer to disconnect. The new one resends its messages.
+        // Do not wait for the old producer to disconnect, because the new producer resends the unacknowledged messages.
         producer?.disconnect().catch(() => undefined);
       }
     }

@@ -60,7 +60,6 @@ export class ConsumerGroupWorkload {
   #crashes = 0;
   #isStopped = false;
   #replacements: Promise<void> = Promise.resolve();
-  /** The processed offsets of each partition. */
   readonly #processedOffsets = new Map<number, OffsetSet>();
   #consumed = 0;
   #deliveredAgain = 0;
@@ -86,8 +85,8 @@ export class ConsumerGroupWorkload {
   /** The partitions that were without an owner for some time during a rebalance. */
   readonly #unowned = new Set<number>();
   /**
-   * The number of generations that the group needed to form, which do not count as rebalances. Null until
-   * `markFormed` sets it.
+   * The generation count when the group finished forming, or null until `markFormed` is called. Only later generations
+   * count as rebalances.
    */
   #generationsAtFormation: number | null = null;
 
@@ -180,7 +179,7 @@ export class ConsumerGroupWorkload {
     this.#sendsDeadLetters = true;
   }
 
-  /** Makes every record processable again. */
+  /** Undoes `poison`, so that the members can process every record. */
   clearPoison(): void {
     this.#poison = null;
   }

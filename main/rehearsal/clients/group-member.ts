@@ -1,5 +1,5 @@
-// One member of a consumer group, using the classic protocol (eager or cooperative) or KIP-848. Drills cannot use
-// kafkajs here, because they must crash members and track partition ownership. Membership and record processing run
+// One member of a consumer group, using the classic protocol (eager or cooperative) or KIP-848. kafkajs is not used,
+// because failure scenarios must crash members and track partition ownership. Membership and record processing run
 // concurrently, like a Java consumer's heartbeat thread and poll loop.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';

@@ -57,8 +57,8 @@ export async function createKafkaJsClient(options: KafkaJsClientOptions): Promis
 
 /**
  * Works around a kafkajs bug. If a consumer is stopped while kafkajs is replacing its fetchers, the new fetchers spin
- * without any I/O and block the event loop forever. That loop calls the logger on every iteration, so throwing from the
- * logger ends it.
+ * without any I/O and block the event loop forever. A spinning fetcher logs on every iteration, so throwing from the
+ * logger stops it.
  */
 function endOrphanedFetcher({ namespace, log }: LogEntry): void {
   if (namespace === 'Runner' && log.message === 'consumer not running, exiting') {

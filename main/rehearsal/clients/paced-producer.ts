@@ -12,7 +12,7 @@ import { createKeyGenerator, type KeyGenerator, keyWithoutSuffix } from './keys.
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
   readonly number: number;
-  /** The key without the `|n` suffix of a split hot key, or null for a record without a key. */
+  /** The record's key without any `|n` suffix (`vip|3` is stored as `vip`), or null if the record has no key. */
   readonly key: string | null;
   partition: number;
   readonly sentMs: number;
@@ -118,7 +118,10 @@ export class PacedProducer {
     this.#tick();
   }
 
-  /** Replaces the producer with a new one. Records that the old one does not deliver within a second fail. */
+  /**
+   * Replaces the producer with a new one. The old producer gets one second to deliver its pending records, and then
+   * fails the rest.
+   */
   async restart(): Promise<void> {
     const next = this.#newProcess();
     await next.start([this.#options.topic]);

@@ -39,7 +39,7 @@ export type ProducerPreset = {
    * min.insync.replicas of 2 or more on the topic.
    */
   readonly isSafe: boolean;
-  /** The preset's purpose, or its risk. */
+  /** A short description for the user. It gives the use case of a safe preset, and the risk of an unsafe one. */
   readonly summary: string;
   readonly settings: ProducerSettings;
 };

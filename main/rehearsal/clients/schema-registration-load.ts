@@ -39,8 +39,8 @@ export class SchemaRegistrationWorkload {
   readonly #options: SchemaRegistrationWorkloadOptions;
   readonly #client: RegistryClient;
   /**
-   * The number from which this run's first schema is generated. It is the start time, so that no schema repeats one
-   * from an earlier run.
+   * The argument of `schemaText` for this run's first schema. It is the wall-clock start time, so that no schema
+   * repeats one from an earlier run.
    */
   readonly #firstNumber: number;
   #untilMs = Infinity;
@@ -66,7 +66,10 @@ export class SchemaRegistrationWorkload {
     this.#done = this.#work();
   }
 
-  /** Returns the longest duration of an acknowledged registration, counting only the time after `sinceMs`. */
+  /**
+   * Returns the longest time that a registration had to wait for its acknowledgement. Time before `sinceMs` and
+   * registrations that are still pending are ignored.
+   */
   unansweredMs(sinceMs: number): number {
     return this.acknowledged
       .filter(({ endMs }) => endMs > sinceMs)
@@ -117,8 +120,8 @@ export class SchemaRegistrationWorkload {
 }
 
 /**
- * Returns an Avro schema in canonical form. Each `number` gives a different schema, and all of them are compatible with
- * each other.
+ * Returns an Avro schema, formatted exactly as the registry stores it. Each `number` gives a different schema, and all
+ * of them are compatible with each other.
  */
 function schemaText(number: number): string {
   const fields = [

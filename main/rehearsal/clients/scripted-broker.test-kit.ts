@@ -19,10 +19,13 @@ export type BatchScript = (number: number, batch: ArrivedBatch) => number | null
 
 export type ScriptedBrokerOptions = {
   readonly node: number;
-  /** The ids of the brokers that metadata responses list, each with the address from {@link addressOf}. */
+  /** The ids of the brokers that metadata responses list, each with the address from `scriptedBrokerAddress`. */
   readonly nodes: readonly number[];
   readonly script?: BatchScript;
-  /** If true, a batch for which the script returns an error is appended first, as when an acks=all wait fails. */
+  /**
+   * If true, the broker appends a batch even when it returns an error for it, as happens when an acks=all write fails
+   * during replication.
+   */
   readonly failsAfterAppend?: boolean;
   /** The broker reports the topic as unknown until this time. */
   readonly learnsTopicAtMs?: number;

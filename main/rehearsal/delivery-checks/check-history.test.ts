@@ -136,7 +136,7 @@ describe('violations', () => {
     ],
     ['skipped-by-group', 'a group commits past unread records', history([...sentTwo, commit(1, 2)], soundLog)],
   ];
-  it.each(breaches)('%s: %s', (rule, _, broken) => {
+  it.each(breaches)('reports the violation %s: %s', (rule, _, broken) => {
     expect(rules(broken)).toContain(rule);
   });
 });
@@ -183,7 +183,7 @@ describe('records lost in a power failure', () => {
     expect(report.counts.lostExcused).toBe(1);
   });
 
-  it('a non-idempotent record may survive at another offset if a power failure destroyed the acknowledged copy', () => {
+  it('a non-idempotent record may be stored at a different offset than acknowledged if a power failure destroyed one copy', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 6, broker: 2 },
@@ -195,7 +195,7 @@ describe('records lost in a power failure', () => {
     expect(rules(history(twice('plain'), log(stored(0, 0, 'plain')), { ...facts, diskLosses: [] }))).toEqual(['moved']);
   });
 
-  it('an idempotent record may survive at another offset only if that copy is from an older leader epoch', () => {
+  it("an idempotent producer's record at an unacknowledged offset is allowed only if written in an older leader epoch", () => {
     const diskLosses = [
       { atMs: 15, broker: 1 },
       { atMs: 16, broker: 2 },
@@ -272,7 +272,7 @@ describe('losses that Kafka permits (KIP-966)', () => {
     expect(rules(history(events, log(), { inSync: stays, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('a loss is a violation if the last replica to leave the ISR never shut down uncleanly', () => {
+  it('still reports a lost record if the last in-sync replica had no unclean shutdown', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     expect(rules(history(events, log(), { inSync, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
@@ -281,7 +281,7 @@ describe('losses that Kafka permits (KIP-966)', () => {
     expect(rules(history(events, log(), { inSync: inSync.slice(0, 4), diskLosses, uncleanEnds }))).toEqual(['lost']);
   });
 
-  it('a loss is attributed to the disks, not to KIP-966, if every replica lost its data', () => {
+  it('counts a lost record as `lostExcused`, not `lostGivenUp`, if every replica lost its unsynced data', () => {
     const all = [...diskLosses, end(6, 2), end(7, 3)];
     const report = checkHistory(history(events, log(), { inSync, diskLosses: all, uncleanEnds }));
     expect(report.violations).toEqual([]);
@@ -302,13 +302,13 @@ describe('deleted records, compaction and group ownership', () => {
   const begins = (logStartOffset: number): HistoryEvent => ({ ...read([], 10), logStartOffset }) as HistoryEvent;
   const inSync = (eligibleOnly: number[]) => [{ ...orders, atMs: 0, leader: 2, inSyncReplicas: [2, 1], eligibleOnly }];
 
-  it('reports a log start offset below an acknowledged DeleteRecords', () => {
+  it('reports a log start offset that is below the low watermark of an earlier DeleteRecords response', () => {
     expect(rules(history([deleted, begins(4)], log()))).toEqual(['log-start-fell']);
     expect(rules(history([deleted, begins(5)], log()))).toEqual([]);
     expect(rules(history([deleted, begins(4)], log(), { inSync: inSync([]) }))).toEqual(['log-start-fell']);
   });
 
-  it('allows an older log start offset on a replica that was outside the ISR during DeleteRecords', () => {
+  it('does not report a lower log start offset on a leader that was outside the ISR during DeleteRecords', () => {
     expect(rules(history([deleted, begins(4)], log(), { inSync: inSync([1]) }))).toEqual([]);
   });
 
@@ -339,8 +339,8 @@ describe('deleted records, compaction and group ownership', () => {
     expect(rules(history([owned('a', 1), owned('a', 1), owned('b', 2)], log()))).toEqual([]);
     const committed = { type: 'committed', startMs: 0, atMs: 0, ...orders, group: 'g', offset: 0 } as const;
     expect(rules(history([committed, owned('a', 1), owned('b', 1)], log()))).toEqual(['owned-twice']);
-    // No violation without a committed offset: the group may have been deleted and recreated, which restarts its
-    // epochs.
+    // A group without committed offsets may have been deleted and recreated, which restarts its epochs. Two owners in
+    // the same epoch are then allowed.
     expect(rules(history([owned('a', 1), owned('b', 1)], log()))).toEqual([]);
   });
 

@@ -189,9 +189,9 @@ class HistoryCheck {
   /**
    * Whether a record may legitimately have been written twice. Without idempotence, that is always possible.
    *
-   * With idempotence, every surviving copy must be from a leader epoch before that of the acknowledgement. Such a copy
-   * was truncated, so the new leader could not detect the retry as a duplicate. A power loss then undid the truncation
-   * on some replica.
+   * With idempotence, it takes this sequence: a new leader lacks the first copy, so it accepts the retry. A replica
+   * truncates its first copy, but loses power before the truncation reaches the disk, and so gets that copy back. Every
+   * copy in the final log must therefore have a lower leader epoch than the acknowledgement.
    */
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;

@@ -172,12 +172,12 @@ describe('violations', () => {
       history([read(2, [stored(4, 3)])], soundLogs),
     ],
   ];
-  it.each(breaches)('%s: %s', (rule, _, broken) => {
+  it.each(breaches)('checkHistory reports the violation %s: %s', (rule, _, broken) => {
     expect(rules(broken)).toContain(rule);
   });
 });
 
-it('allows an unknown outcome to end in an abort, and permits losses caused by a power failure', () => {
+it("does not report missing records if the transaction's outcome is unknown or a power failure destroyed them", () => {
   expect(rules(history([transaction('unknown', [copy(0, 0)], 1)], [log(0, [])]))).toEqual([]);
   const inSync = [{ ...copies(), atMs: 0, leader: 1, inSyncReplicas: [1] }];
   const more = { inSync, diskLosses: [{ atMs: 5, broker: 1 }] };

@@ -40,7 +40,7 @@ type Facts = {
 };
 
 function checkOne(event: TransactionEvent, { history, logs, visible, report }: Facts): void {
-  // Ignore partitions that have no final log.
+  // Ignore partitions whose committed records were not read back at the end of the run.
   const records = event.records.filter((record) => logs.has(partitionKey(record)));
   const shown = records.filter((record) => visible.has(recordNameKey(record)));
   const missing = records.filter((record) => !visible.has(recordNameKey(record)));

@@ -22,7 +22,10 @@ export type HistoryEvent =
       TopicPartition & {
         readonly type: 'acknowledged';
         readonly atMs: number;
-        /** When the produce request was sent. Needed only in runs in which disks lose data. */
+        /**
+         * When the produce request was sent. If the record is lost, this time selects the ISR that held it. Defaults to
+         * `atMs`.
+         */
         readonly startMs?: number;
         /** The record's offset. Null with acks=0, or if the broker reported a duplicate without the original offset. */
         readonly offset: number | null;
@@ -123,7 +126,10 @@ export type TransactionEvent = {
   readonly startMs: number;
   readonly atMs: number;
   readonly producer: string;
-  /** `aborted`: the producer aborted or never requested a commit. `unknown`: the commit request got no response. */
+  /**
+   * `aborted`: the producer aborted or never requested a commit. `unknown`: the producer requested a commit but
+   * received no confirmation.
+   */
   readonly outcome: 'committed' | 'aborted' | 'unknown';
   readonly records: readonly TransactionRecord[];
   readonly group: string;
@@ -161,8 +167,8 @@ export type IsrSnapshot = TopicPartition & {
   /** The ISR. If the run captured the eligible leader replicas (KIP-966), they are included too. */
   readonly inSyncReplicas: readonly number[];
   /**
-   * The eligible leader replicas among `inSyncReplicas`. They are not in the real ISR, and may be offline. Absent if
-   * the run did not capture them.
+   * The eligible leader replicas (KIP-966), which may be offline. `inSyncReplicas` lists them together with the ISR,
+   * and this field tells them apart. Absent if the run did not capture them.
    */
   readonly eligibleOnly?: readonly number[];
   /**
@@ -194,8 +200,8 @@ export type ClientHistory = {
   readonly inSync: readonly IsrSnapshot[];
   readonly diskLosses: readonly DiskLoss[];
   /**
-   * The broker registrations that followed an unclean shutdown. If this field is present, `inSync` must list every
-   * metadata change of the partitions, in order.
+   * The unclean shutdowns, each dated when the broker registered again. If this field is present, the checker assumes
+   * that `inSync` has a snapshot for every partition change.
    */
   readonly uncleanEnds?: readonly UncleanShutdown[];
   /** Topics that allow unclean elections. The resulting losses are counted but are not violations. */
@@ -254,7 +260,7 @@ export type HistoryCounts = {
    * same way.
    */
   readonly lostGivenUp: number;
-  /** Lost acks=all records that were removed by an unclean election that the topic allows. */
+  /** The number of acks=all records lost to an unclean leader election, in topics that allow such elections. */
   readonly lostToUnclean: number;
   /**
    * The number of extra copies of records in the final log. `duplicatedIdempotent` counts only the copies from
@@ -275,7 +281,6 @@ export type HistoryCounts = {
 
 export type HistoryEventOfType<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 
-/** A callback that receives each violation of a guarantee. */
 export type HistoryViolationCallback = (rule: HistoryRule, topicPartition: TopicPartition, message: string) => void;
 
 export type HistoryReport = {

@@ -8,13 +8,13 @@ import type { DiskLoss, ClientHistory, IsrSnapshot } from './history.ts';
 type GuaranteedWrite = {
   readonly topic: string;
   /**
-   * The partition that was written to. If it is unknown, pass null, and the topic's first partition in the ISR history
-   * is checked instead.
+   * The partition that was written to, or null if it is unknown. For null, the topic's first partition in the ISR
+   * snapshots serves as an approximation.
    */
   readonly partition: number | null;
   readonly atMs: number;
   /**
-   * The epoch of the leader that responded, if known. The time alone cannot identify it, because a former leader keeps
+   * The epoch of the leader that responded, if known. It cannot be derived from `atMs`, because a former leader keeps
    * responding until it learns of its successor.
    */
   readonly leaderEpoch?: number | null;
@@ -55,7 +55,10 @@ export function classifyLoss(write: GuaranteedWrite, facts: Facts): LossClassifi
   return 'violation';
 }
 
-/** Whether any partition of the topic could at some time have lost records in a way that Kafka permits. */
+/**
+ * Whether the topic went through a failure in which Kafka may lose acknowledged records, such as a power loss on all
+ * in-sync replicas of a partition.
+ */
 export function mayHaveLostRecords(topic: string, facts: Facts): boolean {
   const isExcused = ({ partition, atMs }: IsrSnapshot): boolean => isLossPermitted({ topic, partition, atMs }, facts);
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
@@ -90,9 +93,9 @@ function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areCom
 }
 
 /**
- * Whether KIP-966 permits the loss. The controller trusts the members of the ISR and the eligible leader replicas to
- * hold the record, until they register after an unclean shutdown. The loss is permitted if an unclean election took
- * place after the last trusted replica had shut down uncleanly.
+ * Whether KIP-966 permits the loss of an acknowledged write. The controller assumes that ISR members and eligible
+ * leader replicas hold the write, unless they shut down uncleanly. If all of them do, an unclean election may pick a
+ * replica that lacks the write.
  */
 function isPermittedByKip966(isrAtWrite: IsrSnapshot, steps: readonly Step[]): boolean {
   const trusted = new Set(isrAtWrite.inSyncReplicas);

@@ -7,8 +7,8 @@ it('counts lost, duplicated, reordered and failed-but-written records separately
   for (const number of [0, 1, 2, 3]) ledger.acknowledged(number);
   ledger.failed(4);
   ledger.failed(5);
-  // Partition 0 holds the records 1, 0 and 1 again. Partition 1 holds 3 and 4, although 4 was reported as failed.
-  // Record 2 is missing.
+  // Record #1 is stored before #0 and again after it. Record #4 is stored although its send failed. Record #2 is
+  // missing.
   for (const number of [1, 0, 1]) ledger.found(0, number);
   for (const number of [3, 4]) ledger.found(1, number);
   expect(ledger.count()).toEqual({

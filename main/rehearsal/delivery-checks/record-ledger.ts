@@ -11,7 +11,7 @@ export type LedgerCounts = {
   readonly lost: number;
   /** The number of extra copies, not counting the first copy of each record. */
   readonly duplicated: number;
-  /** The number of records whose first copy is stored after a record that was sent later to the same partition. */
+  /** The number of records that are out of send order within their partition. Duplicates are not counted. */
   readonly reordered: number;
   /** The number of records that were reported as failed but are in the log. */
   readonly failedButInLog: number;

@@ -15,7 +15,7 @@ import { disturbProgram } from './disturb-step.ts';
 
 export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
 
-/** The actions that `performAction` handles. Some of them, such as `disturb`, can take a long time. */
+/** The actions that `performAction` handles. */
 export type DirectDrillAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' | 'measure' }>;
 
 export type ActionContext = {
@@ -187,9 +187,8 @@ async function actOnCopier(
 }
 
 /**
- * Creates the drill's topics, except those marked as existing, and returns their ids by their names in the drill file.
- * `onMade` receives each id immediately, so that the caller knows about a created topic even if creating a later one
- * fails.
+ * Creates the drill's topics, except those with `exists: true`. Returns a map from each topic's unprefixed name to its
+ * id. `onMade` is called after each creation, so that the caller can clean up if a later one fails.
  */
 export async function createDrillTopics(
   plan: DrillPlan,

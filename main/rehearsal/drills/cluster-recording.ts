@@ -4,8 +4,8 @@ import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
 /**
- * An event that is delayed by more than this is not used to timestamp a view change. It probably comes from a broker
- * that was unreachable, and would date the change too early.
+ * Cluster state changes are timestamped with their earliest event, ignoring events older than this. Such an old event
+ * was probably held up on an unreachable broker, so its timestamp would put the change too far in the past.
  */
 const telemetryMsMax = 400;
 const deltasMax = 6000;
@@ -32,8 +32,8 @@ export class ClusterRecording {
   }
 
   /**
-   * Estimates when a view change happened from the timestamps of its events, because telemetry arrives with a delay.
-   * The result is never earlier than that of the previous change.
+   * Estimates when a cluster state change happened. Telemetry arrives with a delay, so the estimate uses the timestamps
+   * of the change's events. The result is never earlier than that of the previous change.
    */
   #momentOf(delta: ClusterDelta, nowMs: number): number {
     let happenedMs = nowMs;

@@ -6,7 +6,7 @@ import { formatCount, formatDuration, plural } from '../timeline/format.ts';
 import type { PartitionName, WaitCondition } from './drill-plan.ts';
 import { resolveRole, type BrokerRole, type BrokerRoleContext } from './roles.ts';
 
-/** The counters and state of a producer that conditions can check. */
+/** A producer's counters and state, as read by `checkWaitCondition`. */
 export type ObservedProducerState = {
   readonly acknowledged: number;
   readonly failed: number;
@@ -32,7 +32,7 @@ export type RunObservations = {
   registrar(name: string): ObservedRegistrarState | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
   readonly lastFault: PreFaultSnapshot;
-  /** The clients' record counts at the start of the wait. */
+  /** The clients' counters at the start of the drill's current `wait` step. */
   readonly baseline: WaitBaseline;
   /** Journal events since the last fault or repair, oldest first. */
   readonly events: readonly JournalEvent[];
@@ -62,8 +62,8 @@ export function takePreFaultSnapshot(view: ClusterView, atMs: number): PreFaultS
 }
 
 /**
- * A baseline with all counters at zero, for counting from the start of the run instead of from the start of a `wait`
- * step.
+ * A snapshot with all client counters at zero. Conditions that are checked against it count records from the start of
+ * the run.
  */
 export const emptyWaitBaseline: WaitBaseline = {
   acknowledged: 0,

@@ -50,7 +50,7 @@ test('a copier can be stopped while its output topic is missing', async () => {
   expect(clients.copiers.get('ledger')?.activeProcess).toBeNull();
 });
 
-test('restarting an at-least-once copier does not process records twice', async () => {
+test('a graceful restart of an at-least-once copier does not process any record twice', async () => {
   const { world, clients } = await start(['orders', 'copies']);
   clients.startCopier('ledger');
   const copied = () => clients.copiers.get('ledger')?.copied ?? 0;

@@ -15,8 +15,8 @@ import { TopicOffsets } from './topic-offsets.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 
 /**
- * If a client repeats a timeline event within this time, the count of the earlier event is increased instead of adding
- * a new one.
+ * Identical timeline events of one client that are at most this far apart are merged into one event with a repeat
+ * count.
  */
 const sameMarkMs = 1000;
 const marksMax = 2000;
@@ -160,8 +160,8 @@ export class DrillClients {
   }
 
   /**
-   * Starts counting each group's rebalances, so that those of its initial formation are left out. Repeated calls have
-   * no further effect on a group.
+   * Starts counting each group's rebalances. Earlier rebalances are treated as part of the group's startup and are not
+   * counted. Repeated calls have no further effect on a group.
    */
   countRebalances(): void {
     for (const group of this.groups.values()) group.markFormed();
@@ -174,7 +174,9 @@ export class DrillClients {
     await this.groups.get(name)?.restart();
   }
 
-  /** Restores a client's rate, keys and processing time from its plan. */
+  /**
+   * Resets a producer's send rate and key distribution, or a group's processing time, to the values in the drill file.
+   */
   rollBack(name: string): void {
     const producer = this.producers.get(name);
     producer?.setRate(producer.plan.rate);

@@ -101,7 +101,7 @@ const copier = v.strictObject({
   batch: v.optional(v.pipe(positiveIntegerSchema, v.maxValue(500)), 50),
   /** `transaction.timeout.ms`: the coordinator aborts a transaction that is open for longer. */
   transactionTimeout: v.optional(durationSchema, '60s'),
-  /** If false, the copier does not start with the drill, but only when a `startCopier` step runs. */
+  /** If false, this client waits for a `startCopier` step instead of starting when the run begins. */
   atStart: v.optional(v.boolean(), true),
 });
 
@@ -152,7 +152,7 @@ const wait = v.strictObject({
     }),
   ),
   groupStable: v.optional(v.strictObject({ of: drillIdentifierSchema, members: positiveIntegerSchema })),
-  /** Met when a journal event with these fields has occurred since the last fault. */
+  /** Waits for a journal event that has these fields. Only events since the last fault or repair count. */
   event: v.optional(v.looseObject({ kind: v.string() })),
   within: v.optional(durationSchema),
 });
@@ -186,7 +186,10 @@ const actions = {
   stopMember: drillIdentifierSchema,
   crashMember: drillIdentifierSchema,
   hangMember: drillIdentifierSchema,
-  /** Makes the group's next record unprocessable, so that every member that receives it crashes. */
+  /**
+   * Makes the group's next record unprocessable. A member that receives it crashes, unless a `sendDeadLetters` step has
+   * run.
+   */
   poison: drillIdentifierSchema,
   sendDeadLetters: drillIdentifierSchema,
   work: v.strictObject({ of: drillIdentifierSchema, perRecord: durationSchema }),
@@ -223,8 +226,8 @@ const step = v.strictObject({
 });
 
 /**
- * Turns the drill into an on-call exercise (an "incident"). Its steps are hidden, and the user has to find what they
- * broke.
+ * Turns the drill into an on-call exercise (an "incident"). The steps are hidden, and the user must diagnose the
+ * resulting failure.
  */
 const incident = v.strictObject({
   cause: v.strictObject({
@@ -239,7 +242,7 @@ const incident = v.strictObject({
   why: v.string(),
   /** The conditions that define healthy clients. All of them must hold. */
   well: v.pipe(v.array(wait), v.minLength(1)),
-  /** The observable signs of the cause: when each appears and where it can be seen. */
+  /** The symptoms of the incident: when each appears and where it can be seen. */
   signals: v.pipe(
     v.array(
       v.strictObject({
@@ -252,7 +255,9 @@ const incident = v.strictObject({
     ),
     v.minLength(1),
   ),
-  /** The steps that fix the incident. They run automatically when no user is on call, as with `highwater drill run`. */
+  /**
+   * The steps that fix the incident. They run automatically in a non-interactive run, such as `highwater drill run`.
+   */
   cure: v.pipe(v.array(step), v.minLength(1)),
 });
 

@@ -1,4 +1,5 @@
-// Implements the drill endpoints: the library, running one drill at a time, saved runs and reports.
+// Implements the endpoints for drills (scripted failure scenarios): listing them, running one at a time, and reading
+// saved runs and reports.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillSummary } from '../../contract/drill-views.ts';
@@ -27,10 +28,7 @@ export type DrillHostOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
   readonly catalogDirectory: string;
   readonly runsDirectory: string;
-  /**
-   * The directory in which probes (fault tests of a user's program) save their trials, in the same format as drill
-   * runs.
-   */
+  /** The directory that holds the saved fault-test runs of users' programs. They use the same format as drill runs. */
   readonly probesDirectory: string;
   world(): DrillEnvironment;
   /** Opens a temporary cluster for drills that cannot run on the current one. */
@@ -123,7 +121,10 @@ export class DrillHost {
     await this.#current?.done;
   }
 
-  /** Runs a built-in drill or a drill file to completion. If the drill is an incident, its own `cure` steps fix it. */
+  /**
+   * Runs a built-in drill or a drill file to completion, without user input. An on-call exercise is repaired
+   * automatically by the steps in its file.
+   */
   async run(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     const { runId } = await this.#start(this.#library.find(nameOrFile).source, seed, { isOnCall: false });
     await this.#current?.done;
@@ -205,7 +206,7 @@ export class DrillHost {
       },
     });
     const done = run.run().then(async (record) => {
-      // If the temporary cluster fails to shut down, its files are removed when the next temporary cluster starts.
+      // Save the run even if the temporary cluster fails to shut down.
       await own?.close().catch(() => undefined);
       this.#onEnd(record);
     });
@@ -255,11 +256,15 @@ type RunOptions = Pick<DrillRunOptions, 'predictions' | 'isOnCall'>;
 type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
 /**
- * The run id prefix for an incident that a user handles. It replaces the drill's name, which would reveal the cause.
+ * The run id prefix for an exercise in which the user must find a hidden fault. Other run ids start with the drill's
+ * name, which would reveal the fault.
  */
 const incidentRunIdPrefix = 'incident-';
 
-/** Throws if the drill runs programs. A drill file can run any command, so the user must see and approve it first. */
+/**
+ * Throws if the drill runs programs. A drill file can run any command, so call this unless the user has allowed
+ * programs.
+ */
 function requireNoPrograms({ programs: [program] }: DrillPlan): void {
   if (program === undefined) return;
   throw new ClusterError(

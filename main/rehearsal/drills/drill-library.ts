@@ -1,5 +1,5 @@
-// Loads the built-in drills and users' drill files. Each file is validated and converted to a plan on load, so that
-// errors appear immediately.
+// Loads drills (failure scenarios written in YAML) from the built-in catalog or a user's file. Each file is validated
+// on load, so errors appear before the run starts.
 
 import type { DrillSummary } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -34,7 +34,7 @@ export class DrillLibrary {
     return this.plans().filter((plan) => plan.incident !== null);
   }
 
-  /** Returns both drills and incidents, sorted by level and name. */
+  /** Returns all built-in drills, including the on-call exercises, sorted by difficulty and then by name. */
   plans(): readonly DrillPlan[] {
     this.#plans ??= this.#disk
       .list(this.#directory)

@@ -55,8 +55,8 @@ export type DrillAction =
       readonly fault: FaultKind;
       readonly of: BrokerRole;
       /**
-       * The other ends of the connections that the fault affects. If the list is empty, the default for the fault kind
-       * applies.
+       * The fault affects the connections between the broker `of` and these peers. If the list is empty, the fault
+       * kind's default peer is used.
        */
       readonly from: readonly NetworkFaultPeer[];
       readonly direction: FaultDirection;
@@ -87,7 +87,10 @@ export type DrillAction =
       readonly moment: ProbeMoment;
       readonly isAtStart: boolean;
       readonly tries: number;
-      /** Stops repeating the fault once this counter is above zero. If null, all `tries` are made. */
+      /**
+       * Stop repeating the fault as soon as it has caused this outcome: a lost record, a duplicate or a stall. Null
+       * means no such stop condition.
+       */
       readonly until: 'recordsLost' | 'recordsTwice' | 'standstills' | null;
     }
   | { readonly kind: 'killProgram' | 'programWorks'; readonly program: string }
@@ -106,7 +109,10 @@ export type TopicPlan = {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
-  /** The preferred leader of all partitions, or null if the drill does not specify one. */
+  /**
+   * The preferred leader of every partition, or null if unspecified. With `rotateLeaders`, it is the leader of
+   * partition 0 and the others rotate from there.
+   */
   readonly leadBy: BrokerRole | null;
   /** Whether the leaders of the partitions are spread round-robin over the replica list. */
   readonly rotateLeaders?: boolean;
@@ -128,7 +134,7 @@ export type IncidentSignal = {
 /** An incident's cause, its visible signs and the steps that fix it. */
 export type IncidentPlan = {
   readonly cause: IncidentCauseKind;
-  /** The location of the cause: broker roles, or names of topics or clients. */
+  /** The brokers, topics or clients that cause the incident. Topics and clients are given by name. */
   readonly at: readonly (BrokerRole | string)[];
   readonly why: string;
   readonly well: readonly WaitCondition[];

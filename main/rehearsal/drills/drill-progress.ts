@@ -13,7 +13,6 @@ export function filterViewByTopics(view: ClusterView, topics: readonly string[])
   return { ...view, partitions, events: events.slice(-temporaryClusterEventsMax) };
 }
 
-/** Merges a progress update into the accumulated progress. */
 export function mergeDrillProgress(known: DrillProgress | null, added: DrillProgress): DrillProgress {
   if (known?.runId !== added.runId) return added;
   const from = added.steps[0]?.index ?? known.steps.length;

@@ -40,7 +40,10 @@ export type DrillRunOptions = {
   readonly seed: number;
   /** The answer that the user predicted for each of the drill's questions, or null for an unanswered question. */
   readonly predictions?: readonly (string | null)[];
-  /** Whether a user handles the incident, with its cause hidden. If false, the drill file's `cure` steps fix it. */
+  /**
+   * Applies to on-call exercises. If true, the fault is hidden and the user must find and fix it. If false, the run
+   * fixes the fault itself.
+   */
   readonly isOnCall?: boolean;
   readonly onProgress?: (progress: DrillProgress) => void;
   /**
@@ -48,7 +51,10 @@ export type DrillRunOptions = {
    * a temporary cluster.
    */
   readonly earlier?: EarlierRunLookup;
-  /** Tracks the run's quota changes on a persistent cluster, so that they can be undone. */
+  /**
+   * Records the client quotas that this drill changes, so that they can be restored. Omitted if the cluster is deleted
+   * after the drill.
+   */
   readonly quotas?: QuotaChangeTracker;
   /**
    * If true, aborting the run skips undoing its faults and reading the logs. Use it for a cluster that is deleted after
@@ -61,16 +67,16 @@ export type DrillRunOptions = {
 
 const sampleMs = 100;
 const topicReadyTimeoutMs = 30_000;
-/** When a user is on call, the incident begins after a random delay in this range. */
+/** In an on-call exercise, the hidden fault is injected after a random delay in this range. */
 const incidentDelayMs = { least: 3000, most: 12_000 };
 /**
- * An incident ends after this time even if the user has not closed it. This keeps the producers of the built-in
- * incidents below their limit of 200,000 records.
+ * The time limit of an on-call exercise. It keeps the producers of the built-in exercises below their limit of 200,000
+ * records.
  */
 const onCallMsMax = 1_200_000;
 /**
- * When no user is on call, the incident's fix is applied after the clients have been affected for this long. A shorter
- * disruption could be dismissed as noise.
+ * When an on-call exercise runs unattended, the fault is fixed automatically after clients have been affected for this
+ * long.
  */
 const automaticFixDelayMs = 2500;
 /**
@@ -119,7 +125,7 @@ export class DrillRun {
     this.#incident = plan.incident === null ? null : new IncidentWatch(plan.incident, originMs);
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
     this.#steps = new StepRunner({
-      // If a user is on call, hide the injected faults, because the user is supposed to diagnose them.
+      // In an on-call exercise, hide the injected faults from the UI, because the user's task is to find them.
       world: this.onCall === null ? world : { ...world, control: world.incidentFilter.over(world.control) },
       client: this.#client,
       clients: this.#clients,
@@ -137,7 +143,10 @@ export class DrillRun {
     this.#isAborted = true;
   }
 
-  /** Runs the drill to completion. Never throws: failures are reported in the verdict. */
+  /**
+   * Runs the drill to completion. If setup, a step or cleanup fails, the error is reported in the returned record
+   * instead of being thrown.
+   */
   async run(): Promise<DrillRunRecord> {
     const { world, plan } = this.#options;
     const { snapshot, end } = world.follow((delta) => this.#onDelta(delta));
@@ -162,7 +171,7 @@ export class DrillRun {
         await this.#clock.pause(
           incidentDelayMs.least + this.#random.below(incidentDelayMs.most - incidentDelayMs.least),
         );
-      // Skip the steps if the incident was closed before it began.
+      // Inject no fault if the user ended the exercise during the initial delay.
       const steps = this.onCall?.isClosed === true ? [] : plan.steps;
       for (const step of steps) await this.#step(step);
       if (plan.incident !== null && steps.length > 0) await this.#awaitIncidentEnd(plan.incident);
@@ -255,8 +264,8 @@ export class DrillRun {
   }
 
   /**
-   * Waits until the incident is over and it is known whether it was fixed. If no user is on call, this runs the drill's
-   * `cure` steps.
+   * Waits until the user ends the exercise or time runs out, then determines whether the fault was fixed. An unattended
+   * run applies the scripted fix instead of waiting for the user.
    */
   async #awaitIncidentEnd(incident: IncidentPlan): Promise<void> {
     const { world } = this.#options;

@@ -9,7 +9,10 @@ export function clusterTopicName(prefix: string, name: string): string {
   return name === schemasTopic ? name : prefix + name;
 }
 
-/** Returns the topics that a run displays, under their names in the cluster. */
+/**
+ * Returns the names of the topics to show in the UI: the drill's topics with `prefix` prepended, plus `_schemas` if the
+ * drill registers schemas.
+ */
 export function listDisplayedTopics(plan: Pick<DrillPlan, 'topics' | 'registrars'>, prefix: string): readonly string[] {
   const own = plan.topics.map(({ name }) => prefix + name);
   return plan.registrars.length === 0 ? own : [...own, schemasTopic];

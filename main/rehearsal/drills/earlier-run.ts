@@ -13,7 +13,6 @@ import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-a
 
 /** Looks up which topics on the current cluster belong to earlier drill runs, so that they can be deleted safely. */
 export type EarlierRunLookup = {
-  /** Whether a drill created the topic with this id. */
   wasCreatedByDrill(topicId: string): boolean;
   /** Whether a saved run had a topic with this name. */
   hadTopic(name: string): boolean;

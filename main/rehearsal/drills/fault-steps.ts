@@ -17,8 +17,8 @@ export type FaultStep = {
   readonly kind: FaultKind;
   readonly broker: string;
   /**
-   * The other ends of the connections that the fault affects. If the list is empty, the default for the fault kind
-   * applies.
+   * The fault affects the connections between `broker` and these peers. If the list is empty, the fault kind's default
+   * peer is used.
    */
   readonly from: readonly string[];
   readonly direction: FaultDirection;
@@ -92,7 +92,7 @@ function stepSchema(kind: FaultKind): StepSchema {
   return valueOrSettingsSchema(shortForm, settings);
 }
 
-/** Returns the schemas of a fault step's settings, in the file's units. */
+/** Returns the schemas of a fault step's settings as they are written in YAML, for example a duration as `10s`. */
 function settingsOf(kind: FaultKind): v.ObjectEntries {
   const { on, amounts } = faultKindDefinition(kind);
   const own = Object.values(amounts).map((amount) => {

@@ -37,11 +37,11 @@ test.each<[string, Partial<PostIncidentState>]>([
   ['open-transaction', { copiers: new Map([['refunder', { activeProcess: null }]]) }],
   ['quota', { fetchQuota: () => Promise.resolve(8001) }],
   ['topic-setting', { events: sizeLimits('70', '71') }],
-])('the cause of the incident %s counts as removed only after its repair', async (name, broken) => {
+])('isCauseRemoved returns false while the %s fault is present and true once it is undone', async (name, broken) => {
   expect(await check(name, { ...repaired, ...broken })).toBe(false);
   expect(await check(name, repaired)).toBe(true);
 });
 
-test("a changed topic setting counts as restored once it is set to the value in the incident's fix", async () => {
+test("isCauseRemoved accepts a topic setting that was set to the scripted fix's value instead of being deleted", async () => {
   expect(await check('topic-setting', { ...repaired, events: sizeLimits('70', '1048588') })).toBe(true);
 });

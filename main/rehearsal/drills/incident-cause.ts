@@ -1,5 +1,5 @@
-// Checks whether the changes made by an incident's steps have been undone. Unlike a check of the clients' latency and
-// lag, the result does not depend on the speed of the machine.
+// Checks whether the fault injected by an on-call exercise has been undone. It inspects state and settings, because
+// latency and lag depend on the speed of the machine.
 
 import type { ClusterView, JournalEvent } from '../../contract/views.ts';
 import type { DrillAction, PlannedStep } from './drill-plan.ts';
@@ -62,8 +62,8 @@ async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state
 }
 
 /**
- * Whether a topic setting that the incident changed has been restored. It must have been deleted, or set to the value
- * in the incident's `cure` steps.
+ * Whether the last change to the topic setting either deleted it or set it to the value that the scripted fix (`cure`)
+ * uses.
  */
 function isSettingRestored(
   topic: string,

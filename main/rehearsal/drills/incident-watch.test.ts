@@ -1,4 +1,5 @@
-// Tests, on a virtual clock, the verdict on an incident that the user closes before the fix has taken effect.
+// Tests whether a fault counts as fixed when the user ends an on-call exercise before the fix has taken effect. The
+// tests use a virtual clock.
 
 import { expect, test } from 'vitest';
 import { areClientsHealthy } from '../../contract/incident-views.ts';
@@ -22,8 +23,8 @@ const plan: IncidentPlan = {
 const closedAtMs = 5000;
 
 /**
- * Describes how the clients behave over time. Each function takes the time in seconds, with 0 at the moment when the
- * user closes the incident.
+ * Describes how the clients behave over time. Each function takes the number of seconds since the user ended the
+ * on-call exercise.
  */
 type Scenario = {
   readonly isAnswered?: (seconds: number) => boolean;
@@ -113,7 +114,7 @@ test.each<[string, Scenario]>([
     { isAnswered: () => false, pendingMs: (s) => (s < 40 ? 5000 + s * 1000 : 0) },
   ],
   ['the consumers cannot keep up', { lag: (s) => 1000 + 10 * s }],
-])('on an overloaded machine, removing the cause fixes the incident even if %s', async (_, scenario) => {
+])('counts an incident as fixed once its cause is removed, even if %s', async (_, scenario) => {
   expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(true);
 });
 

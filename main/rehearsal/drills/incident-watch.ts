@@ -1,5 +1,5 @@
-// Tracks when an incident affected its clients and when each sign of its cause first appeared, and builds the
-// incident's report.
+// Tracks when an injected fault affected the clients and when each expected symptom first appeared, and builds the
+// report of the on-call exercise.
 
 import {
   areClientsHealthy,
@@ -12,20 +12,18 @@ import type { IncidentPlan, WaitCondition } from './drill-plan.ts';
 import type { RunClock } from './run-clock.ts';
 import { SymptomTracker } from '../incidents/symptoms.ts';
 
-/**
- * After the user closes an incident, stop waiting for the clients to recover once they have not improved for this long.
- */
+/** Stop waiting for the clients to recover if consumer lag has not reached a new low for this long. */
 const progressTimeoutMs = 15_000;
 /**
- * If the clients have had no symptom by this time after the user closed the incident, assume that the user fixed it
- * before they were affected.
+ * How long to wait for a first symptom after the user ends the exercise. If none appears, the fault is assumed to have
+ * been fixed before it affected any client.
  */
 const symptomTimeoutMs = 8000;
-/** The time limit for each wait that decides whether a closed incident was fixed. */
+/** The timeout for each wait for client recovery after the user ends the exercise. */
 const closingMsMax = 120_000;
 /**
- * A slow producer counts as working once everything that it sent during a period of this length has been acknowledged,
- * however late.
+ * A slow producer counts as working once the records that it sent in the first `workingMs` of the check have been
+ * acknowledged, regardless of their latency.
  */
 const workingMs = 2500;
 
@@ -33,7 +31,7 @@ export class IncidentWatch {
   readonly #plan: IncidentPlan;
   readonly #originMs: number;
   readonly #symptoms = new SymptomTracker();
-  /** For each observable sign in the plan's `signals`, the time at which it first appeared, or null. */
+  /** The time at which each expected symptom (the plan's `signals`) first appeared, or null if it has not. */
   readonly #seenMs: (number | null)[];
   #faultAtMs: number | null = null;
   #faultTargets: readonly string[] = [];
@@ -41,8 +39,8 @@ export class IncidentWatch {
   #severity = 0;
   #observations: RunObservations | null = null;
   /**
-   * A fallback recovery time for clients that work again but stay slow, as on an overloaded machine. It is the time at
-   * which the incident was closed, or at which a repair finished after that.
+   * The recovery time to report if the fault is gone but the clients stay slow, as on an overloaded machine. It is the
+   * time at which the user ended the exercise, or the end of a repair that was still running then.
    */
   #fixedMs: number | null = null;
 
@@ -52,7 +50,7 @@ export class IncidentWatch {
     this.#seenMs = plan.signals.map(() => null);
   }
 
-  /** Saves the time and the locations of the fault that the incident's steps injected. */
+  /** Saves when the fault was injected, and into which brokers, topics or clients. */
   broke(atMs: number, places: readonly string[]): void {
     this.#faultAtMs = atMs;
     this.#faultTargets = places;
@@ -71,9 +69,9 @@ export class IncidentWatch {
   }
 
   /**
-   * Waits until it is known whether a closed incident was fixed. Normally, it is fixed if the clients' latency and lag
-   * are healthy again. An overloaded machine may never reach those levels, so it is also enough that the cause is gone
-   * and the clients make progress.
+   * Waits until it is known whether the fault was fixed. It counts as fixed if the clients' latency and lag return to
+   * normal. On an overloaded machine they may not, so it also counts as fixed if the fault is gone and the clients make
+   * progress.
    */
   async untilDecided(
     clock: RunClock,
@@ -90,8 +88,8 @@ export class IncidentWatch {
   }
 
   /**
-   * Waits until the clients have recovered or have stopped improving. A fixed delay would not work, because the time
-   * that a repair takes and that a backlog needs to drain varies.
+   * Waits until the clients have recovered or have stopped improving. A fixed delay would not work, because repair
+   * times and backlog sizes vary.
    */
   async #untilHealthyOrStalled(clock: RunClock, isRepairing: () => boolean): Promise<void> {
     const sinceMs = this.#faultAtMs ?? Infinity;

@@ -64,7 +64,7 @@ const perRun = [
 
 export const measureNames: readonly string[] = [...perClient, ...perRun];
 
-/** Whether `name` is a valid measure, such as `lost`, or `lost.checkout` for a single client. */
+/** Whether `name` is a known metric, either alone (`lost`) or followed by one of `clients` (`lost.my-producer`). */
 export function isValidMeasureName(name: string, clients: readonly string[]): boolean {
   const [measure = '', client, extra] = name.split('.');
   if (extra !== undefined) return false;

@@ -20,7 +20,7 @@ describe('the drill library', () => {
     }
   });
 
-  test('has incidents of every difficulty level, each with a different cause', () => {
+  test('has on-call exercises at every difficulty level, each with a different root cause', () => {
     const plans = files.map((file) => planDrill(readFileSync(`${catalog}${file}`, 'utf8'), file));
     const incidents = plans.filter(({ incident }) => incident !== null);
     expect(incidents.length).toBeGreaterThanOrEqual(8);
@@ -116,7 +116,7 @@ ${steps}
     expect(planDrill(file(`  - ${step}`), 'mine').steps[0]?.text).toBe(text);
   });
 
-  test("accepts Kafka's setting names, and rejects unknown presets and idempotence without acks=all", () => {
+  test("accepts Kafka's producer setting names, but rejects an unknown preset or an idempotent producer with acks=1", () => {
     const hold = '  - wait: 1s';
     const [producer] = planDrill(file(hold, ', settings: { linger.ms: 20, retries: 3 }'), 'mine').producers;
     expect(producer?.settings).toMatchObject({ lingerMs: 20, retries: 3, acks: 'all', requestTimeoutMs: 1500 });

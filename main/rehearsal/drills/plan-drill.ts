@@ -41,7 +41,7 @@ export function planDrill(text: string, where: string): DrillPlan {
     programs: planPrograms(planning),
     registrars: Object.entries(registrars).map(([key, each]) => ({ ...each, name: key })),
     questions: predict,
-    // `steps` must be planned before `incident`, which may refer to broker names that the steps define with `as`.
+    // Convert `steps` before `incident`: a step can define an alias for a broker, and `incident` may use that alias.
     steps: planSteps(file.steps, ['steps'], planning),
     incident: planIncident(planning),
     expectations: Object.entries(file.expect).map(([measure, bound]) => ({ measure, bound })),

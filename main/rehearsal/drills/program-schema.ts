@@ -1,4 +1,5 @@
-// The schemas of programs in a drill file and of the `disturb` step.
+// The drill file schemas for a user's application under test, and for the `disturb` step, which injects a fault at one
+// of that application's requests.
 
 import * as v from 'valibot';
 import { probeFaultKinds } from '../../contract/probe-views.ts';
@@ -29,7 +30,10 @@ export const programSchema = v.strictObject({
   check: v.optional(command),
   /** A command that runs once before the program starts, for example to clear a database. */
   reset: v.optional(command),
-  /** For a program that has no input topic: a command that passes one record, `{record}`, to the program. */
+  /**
+   * A command that delivers one record to the program under test, for use when it has no input topic. The `{record}`
+   * placeholder is replaced with the record.
+   */
   send: v.optional(command),
   /** The template for record keys. Defaults to `{id}`. */
   key: v.optional(v.string()),
@@ -65,6 +69,6 @@ export const disturbSchema = v.strictObject({
   atStart: v.optional(v.boolean(), false),
   /** The maximum number of times that the fault is injected. A race condition may not show on the first attempt. */
   tries: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100)), 1),
-  /** Stops repeating the fault once this counter is above zero. */
+  /** Stop repeating the fault as soon as it has caused this outcome: a lost record, a duplicate or a stall. */
   until: v.optional(v.picklist(['recordsLost', 'recordsTwice', 'standstills'])),
 });

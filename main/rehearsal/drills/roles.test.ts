@@ -3,7 +3,7 @@ import type { ClusterView } from '../../contract/views.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { parseBrokerRole, resolveRole, type BrokerRoleContext } from './roles.ts';
 
-test('resolves roles against the current view, and explains those that cannot be resolved', () => {
+test('resolves references such as "leader of orders-0" to broker ids, or returns the reason if none matches', () => {
   const broker = (id: number) => ({ id, process: 'running' });
   const replicas = [1, 2, 3].map((brokerId) => ({ brokerId }));
   const view = {

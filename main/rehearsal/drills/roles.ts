@@ -26,7 +26,8 @@ const kinds = {
 } as const;
 
 /**
- * Parses a broker role, or returns an error message. A single word other than `controller` is a name defined with `as`.
+ * Parses a broker reference such as "leader of orders-0", or returns an error message. A single word other than
+ * `controller` is treated as an alias for a broker.
  */
 export function parseBrokerRole(text: string): BrokerRole | string {
   const words = text.trim();
@@ -75,7 +76,7 @@ export function roleText(role: BrokerRole): string {
 
 export type BrokerRoleContext = {
   readonly view: ClusterView;
-  /** Broker ids by the names that earlier steps defined with `as`. */
+  /** Maps each broker alias defined earlier in the drill to its broker id. */
   readonly remembered: ReadonlyMap<string, number>;
   readonly random: Random;
   /** Maps a topic name in the file to its name in the cluster. */

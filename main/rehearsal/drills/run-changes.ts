@@ -24,13 +24,16 @@ export class RunChangeTracker {
    * The brokers that were not running when the run began. `brokerIds` excludes them, and `heal` does not start them.
    */
   readonly #initiallyDown: ReadonlySet<number>;
-  /** The faults that this run injected. The cluster lists the same objects, so set membership identifies them. */
+  /**
+   * The faults that this run injected. `listFaults` returns the same Fault objects that were added, so they can be
+   * compared by identity.
+   */
   readonly #faults = new Set<Fault>();
   /** The brokers that the run stopped, killed or froze, and has not started or resumed since. */
   readonly #stoppedByRun = new Set<number>();
   /**
-   * The broker stops and quota changes that the run has started. `heal` waits for them, because an aborted run can
-   * reach `heal` while a broker is still stopping.
+   * One promise for each broker shutdown or quota change that the run has requested. `heal` awaits them, because a
+   * broker may still be stopping when an aborted run is cleaned up.
    */
   readonly #pendingChanges: Promise<void>[] = [];
   readonly #quotas: QuotaChangeTracker;
@@ -96,7 +99,7 @@ export class RunChangeTracker {
     await this.control.clearFaults();
     for (const id of this.frozen) await this.#cluster.resume(id);
     await Promise.allSettled(this.#pendingChanges);
-    // Include crashed brokers, since a fault such as a full disk can crash one.
+    // Also restart crashed brokers, since an injected fault such as a full disk can crash one.
     const isOurs = ({ id, process }: Broker) => this.#stoppedByRun.has(id) || process === 'crashed';
     const down = this.#view().brokers.filter(
       (broker) => isOurs(broker) && isDown(broker.process) && !this.#initiallyDown.has(broker.id),
@@ -146,8 +149,8 @@ export class RunChangeTracker {
   }
 
   /**
-   * Throws once `heal` has been called. A step of an aborted run may still be executing, and nothing would undo its
-   * changes.
+   * Throws once cleanup has begun. A step of an aborted run may still be executing, and nothing would undo a change
+   * that it makes after the cleanup.
    */
   #requireActive(): void {
     if (this.#isOver) throw new ClusterError('RUN_OVER', 'the run is over and can’t make further changes');

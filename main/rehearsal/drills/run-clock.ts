@@ -1,4 +1,5 @@
-// The clock of a run. Every wait calls a poll callback, so that sampling continues and an abort is noticed.
+// The clock that a drill uses for waiting. While it waits, it repeatedly invokes a callback, so that the drill keeps
+// taking samples and notices an abort.
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';

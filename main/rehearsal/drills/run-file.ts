@@ -62,6 +62,8 @@ function parseLine(line: string, where: string, number: number): { type: string;
   }
 }
 
-/** The run id of a probe trial. Drill names contain no dots, so it cannot collide with a drill's run id. */
+/**
+ * The id under which one fault test of a user's program is saved. The dots distinguish it from the ids of drill runs.
+ */
 export const probeTrialRunId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
 export const isProbeTrialRunId = (runId: string): boolean => runId.startsWith('probe.');

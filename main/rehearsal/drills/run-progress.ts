@@ -11,7 +11,7 @@ export class RunProgress {
   readonly #steps: DrillStepRecord[] = [];
   readonly #samples: DrillSample[] = [];
   #narration = '';
-  /** The importance and start time of the current narration. */
+  /** The priority of the status sentence currently on screen, and the time at which it appeared. */
   #narrated = { weight: 0, atMs: -Infinity };
   /** How many steps and samples have been published in their final form. The next update starts at these indexes. */
   #published = { steps: 0, samples: 0 };

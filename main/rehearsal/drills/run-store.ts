@@ -1,4 +1,5 @@
-// Stores the most recent drill runs in a cluster's directory. Also reads probe trials, which are saved as runs.
+// Stores the records of the most recent drill runs on disk. It also reads the saved fault tests of users' programs,
+// which have the same format.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord, DrillRunSummary } from '../../contract/drill-views.ts';
@@ -11,7 +12,7 @@ const runsKeptMax = 40;
 export type RunStoreOptions = {
   readonly disk: Disk;
   readonly runsDirectory: string;
-  /** The directory of saved probe trials. */
+  /** The directory that holds the saved fault tests of users' programs. */
   readonly probesDirectory: string;
 };
 
@@ -19,7 +20,10 @@ export class RunStore {
   readonly #options: RunStoreOptions;
   /** The summaries of the saved runs, newest first. Null until the directory has been read. */
   #summaries: DrillRunSummary[] | null = null;
-  /** The topics of all saved runs, under their names in the cluster. */
+  /**
+   * The topic names, with their prefix, of every run that this store has listed or saved. Names are not removed when a
+   * run is deleted.
+   */
   readonly #topics = new Set<string>();
   /** The latest run, if saving it to disk failed. It stays readable from memory until the next run ends. */
   #unwritten: DrillRunRecord | null = null;
@@ -63,7 +67,7 @@ export class RunStore {
     return this.#summaries;
   }
 
-  /** Whether any saved run had a topic with this name. */
+  /** Whether any run that this store has listed or saved had a topic with this name. */
   hadTopic(name: string): boolean {
     this.list();
     return this.#topics.has(name);

@@ -57,7 +57,10 @@ async function waitForGroupsToCatchUp({ clients, clock }: FinishRunOptions): Pro
   }, drainMs);
 }
 
-/** Waits until the copiers have copied all remaining input. Throws on timeout. */
+/**
+ * Waits until the read-process-write clients (copiers) have copied their remaining input to their output topics. Throws
+ * on timeout.
+ */
 async function untilCopied({ clients, clock }: FinishRunOptions): Promise<void> {
   const copiers = [...clients.copiers.values()];
   for (const copier of copiers) copier.beginDrain();

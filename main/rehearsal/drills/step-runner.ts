@@ -1,4 +1,5 @@
-// Executes the steps of a drill: resolves roles, performs actions and waits for conditions.
+// Executes the steps of a drill: resolves broker references such as "leader of orders-0", performs actions and waits
+// for conditions.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -42,7 +43,7 @@ export class StepRunner {
   }
 
   /**
-   * Performs one step's action. If `as` is given, later steps can use it as a name for the broker that was acted on.
+   * Performs one step's action. A non-null `as` becomes an alias by which later steps can refer to the affected broker.
    */
   async act(action: DrillAction, as: string | null): Promise<ActionResult> {
     const done = await this.#execute(action, as);
@@ -66,8 +67,8 @@ export class StepRunner {
         const kind = stepKindOf(action);
         const resolve = (role: BrokerRole): number => {
           const brokerId = this.resolve(role);
-          // Save the `as` name as soon as the step's first broker is resolved. The same step may also use the role
-          // "other follower", which must exclude this broker.
+          // Record the alias now, before the action finishes. "other follower of …" skips brokers that have an alias,
+          // and this step may use it to name a second broker.
           if (as !== null && !this.#brokerAliases.has(as)) this.#brokerAliases.set(as, brokerId);
           return brokerId;
         };

@@ -40,7 +40,7 @@ function cluster() {
 
 const cut = (brokerId: number): Fault => ({ kind: 'cut', brokerId, peer: 'clients', direction: 'both' });
 
-test("hides an incident's faults until the filter is lifted, but shows faults that the user injected", async () => {
+test('hides faults injected through over() until lift() is called, but shows faults injected directly', async () => {
   const { control, view, incidentFilter } = cluster();
   await incidentFilter.over(control).addFault(cut(1));
   await control.addFault(cut(2));
@@ -52,7 +52,7 @@ test("hides an incident's faults until the filter is lifted, but shows faults th
   expect(incidentFilter.lift()).toBe(false);
 });
 
-test('shows a frozen broker as running without metrics', async () => {
+test('shows a frozen broker as running, and blanks its metrics', async () => {
   const { control, view, incidentFilter } = cluster();
   await incidentFilter.over(control).pause(3);
   const filteredView = incidentFilter.view(view());
@@ -72,7 +72,7 @@ test('shows a killed broker as crashed', async () => {
   expect(filteredView.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
 });
 
-test("shows a broker's true state again after it has been restarted", async () => {
+test('stops disguising a killed broker as crashed once that broker has been restarted', async () => {
   const { control, view, incidentFilter, processes } = cluster();
   await incidentFilter.over(control).kill(2);
   processes.set(2, 'running');
@@ -82,7 +82,7 @@ test("shows a broker's true state again after it has been restarted", async () =
   expect(incidentFilter.delta({ number: 2, events: view().events.slice(-1) }).events).toHaveLength(1);
 });
 
-test('removeClientFreezeEvents removes "frozen" events from a client timeline', () => {
+test('removeClientFreezeEvents drops the timeline events of kind "frozen" and keeps the others', () => {
   const baseMark = { atMs: 1, client: 'refunder', text: '', count: 1, untilMs: 1 };
   const marks = removeClientFreezeEvents([
     { ...baseMark, kind: 'error' },

@@ -9,15 +9,15 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 type ProcessAction = 'paused' | 'killed' | 'stopped';
 type Process = { readonly id: number; readonly state: BrokerView['process'] };
 
-/** Maps each action on a broker process to the journal event that must be hidden to keep the action secret. */
+/** The journal event that would reveal each action to the user, who is supposed to diagnose it from its symptoms. */
 const eventOf = { paused: 'process.paused', killed: 'process.killed', stopped: 'process.stopping' } as const;
 
 export class IncidentFilter {
   /** Returns the true process states from the supervisor. */
   readonly #processes: () => readonly Process[];
   /**
-   * The incident's faults. The journal and the cluster's fault list hold the same objects, so set membership identifies
-   * them.
+   * The faults to hide. Journal events and the cluster's fault list contain the same Fault objects, so they can be
+   * compared by identity.
    */
   readonly #faults = new Set<Fault>();
   readonly #brokers = new Map<number, ProcessAction>();
@@ -51,7 +51,7 @@ export class IncidentFilter {
     return brokerId;
   }
 
-  /** Stops hiding the incident's faults. Returns false if nothing was hidden. */
+  /** Stops filtering, so that the UI and the CLI show the injected faults. Returns false if nothing was hidden. */
   lift(): boolean {
     const wasHiding = !this.#isEmpty;
     this.#faults.clear();
@@ -79,7 +79,8 @@ export class IncidentFilter {
       ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.broker(broker)) }),
       ...(events === undefined ? {} : { events: events.flatMap((event) => this.#event(event)) }),
     };
-    // Once a broker is started or resumed, the incident no longer affects it, so stop hiding its state.
+    // The filter disguises brokers that the exercise killed, stopped or froze. Stop doing so once such a broker is
+    // started or resumed.
     for (const { entry } of events ?? []) {
       if (entry.kind === 'process.started' || entry.kind === 'process.resumed') this.#brokers.delete(entry.brokerId);
     }
@@ -92,8 +93,8 @@ export class IncidentFilter {
   }
 
   /**
-   * Returns the broker as the user should see it. If the incident froze it, it appears as running but without metrics.
-   * If the incident killed or stopped it, it appears as crashed.
+   * Disguises an injected broker failure as a real one, so that the user has to diagnose it. A frozen broker appears to
+   * be running but has no metrics. A killed or stopped broker appears to have crashed.
    */
   broker<Shown extends Pick<BrokerView, 'id' | 'process'>>(broker: Shown): Shown {
     const action = this.#brokers.get(broker.id);
@@ -104,7 +105,10 @@ export class IncidentFilter {
     return broker;
   }
 
-  /** Reports `ready` instead of `degraded` if all brokers appear to be running. */
+  /**
+   * Reports `ready` if the cluster is degraded only by a hidden broker freeze, because `degraded` would reveal that
+   * fault.
+   */
   state(state: ClusterView['state']): ClusterView['state'] {
     if (state !== 'degraded') return state;
     const appearsRunning = ({ id, state: process }: Process) => this.broker({ id, process }).process === 'running';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { IncidentTargets } from '../../contract/incident-views.ts';
 import { OnCallSession } from './on-call.ts';
 
-test('rejects the 101st diagnosis and the 101st repair instead of ignoring them', async () => {
+test('OnCallSession throws if the user submits more than 100 diagnoses or more than 100 repairs', async () => {
   const places = { broker: ['1'] };
   const session = new OnCallSession({
     level: 'basic',

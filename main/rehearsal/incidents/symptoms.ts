@@ -1,4 +1,4 @@
-// Tracks the periods in which an incident's clients were affected, from periodic health samples.
+// Uses periodic health samples to track the periods in which clients were affected by a fault.
 
 /** A client stall shorter than this is not a symptom, because a busy machine also causes short stalls. */
 const symptomMsMin = 400;
@@ -28,13 +28,16 @@ export class SymptomTracker {
     return this.#symptomsSince(sinceMs)[0]?.fromMs ?? null;
   }
 
-  /** Returns the end of the last symptom, or null if the clients were never affected or have not recovered. */
+  /**
+   * Returns the last time at which the clients were affected, or null if they were not affected since `sinceMs` or have
+   * not recovered.
+   */
   recoveredAt(sinceMs: number): number | null {
     const last = this.#symptomsSince(sinceMs).at(-1);
     return last === undefined || !this.isSteady ? null : last.toMs;
   }
 
-  /** Whether the clients have been healthy for at least `steadyMs`. */
+  /** Whether no sample in the last `steadyMs` was unhealthy. */
   get isSteady(): boolean {
     return this.#isHealthy && this.#lastMs - (this.#spans.at(-1)?.toMs ?? -Infinity) >= steadyMs;
   }

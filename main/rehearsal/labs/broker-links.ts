@@ -30,7 +30,7 @@ export class BrokerBandwidthLimiter {
     return computeLinkCondition(this.#control.listFaults(), brokerId, 'clients').bytesPerSecond;
   }
 
-  /** Removes the lab's own limits. */
+  /** Clears the bandwidth limits that `limit` added. Faults injected by the user remain. */
   async restore(): Promise<void> {
     const own = this.#control.listFaults().filter(({ id }) => this.#faultIds.has(id));
     await Promise.all(own.map(({ id }) => this.#control.clearFault(id)));

@@ -100,7 +100,7 @@ export class KeyLabRun {
     });
   }
 
-  /** Returns the view with all samples since the start. */
+  /** Returns the run's current state, including every load sample taken so far. */
   view(): KeyLabRunView {
     return this.#view(this.#samples);
   }

@@ -28,8 +28,8 @@ export type OutageObserverOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   /**
-   * The groups whose commits are tested. A coordinator rejects an outsider's commit for a group that has members. For
-   * such a group, the observer uses another group id with the same `__consumer_offsets` partition.
+   * The groups whose offset commits are tested. A coordinator rejects a commit from a non-member if the group has
+   * members, so such a group is tested through another group id with the same `__consumer_offsets` partition.
    */
   readonly groups: readonly { readonly groupId: string; readonly hasMembers: boolean }[];
 };
@@ -49,20 +49,19 @@ type Responses = Map<string, ProbeResponse>;
 
 /** The quorum counts as lost when it has had no leader for this long. An election takes a fraction of this time. */
 const quorumTimeoutMs = 10_000;
-/**
- * The time limit for the observer's long waits, such as for brokers to be fenced or for the probe results to stabilize.
- */
+/** The time limit for long waits, such as for brokers to be fenced or for repeated availability checks to agree. */
 const settleMsMax = 90_000;
 const roundPauseMs = 700;
 /** A probe failure is confirmed once it has occurred in this many consecutive rounds of probes. */
 const confirmingRounds = 3;
 /**
- * The maximum number of concurrent probes in a batch. Each needs its own connection, because a broker handles one
- * request per connection at a time.
+ * The maximum number of availability checks that `#each` runs concurrently. Each needs its own connection, because a
+ * broker handles one request per connection at a time.
  */
 const connectionsMax = 64;
 /**
- * Errors that indicate a failover in progress. A round of probes that contains one of them cannot confirm a failure.
+ * Errors that indicate a failover in progress. While they occur, the availability checks are repeated, because the
+ * outcome may still change.
  */
 const transientResponses: ReadonlySet<ProbeResponse> = new Set([
   'COORDINATOR_LOAD_IN_PROGRESS',
@@ -112,8 +111,8 @@ export class OutageObserver {
   }
 
   /**
-   * Resolves when the controller has fenced the brokers, or when the quorum counts as lost. Throws ClusterError if
-   * neither happens in time.
+   * Resolves when the controller has fenced the brokers in `down`, or when the quorum has had no leader for
+   * `patienceMs`. Throws ClusterError if neither happens in time.
    */
   async waitForReaction(down: readonly number[], patienceMs = quorumTimeoutMs): Promise<'fenced' | 'leaderless'> {
     const deadlineMs = this.#nowMs + settleMsMax;

@@ -41,7 +41,10 @@ const settleTimeoutMs = 60_000;
 /** Counters that are summed over all rounds. */
 const summed = ['acknowledged', 'batches', 'requests', 'uncompressedBytes', 'compressedBytes'] as const;
 
-/** Measures one preset on its own topic. The work is split into rounds, so that presets can be interleaved. */
+/**
+ * Benchmarks one producer preset (a named set of producer settings) on its own topic. The work is split into rounds, so
+ * that several presets can be interleaved.
+ */
 export class PresetTrial {
   readonly #options: PresetTrialOptions;
   readonly #topic: string;

@@ -1,4 +1,4 @@
-// Creates and deletes the topic of a measurement.
+// Creates and deletes the temporary topic that a producer benchmark writes to.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';

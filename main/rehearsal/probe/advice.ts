@@ -1,4 +1,5 @@
-// Explains each cause of failure that a probe can find in a user's program, and suggests a fix for its client library.
+// Explains each bug that fault injection can find in a user's program, and suggests a fix for the Kafka client library
+// that the program uses.
 
 import type { ProbeFinding } from '../../contract/probe-views.ts';
 import { capitalize } from '../timeline/format.ts';
@@ -26,7 +27,10 @@ export type ProgramTraits = {
   /** Whether the program writes all of its output outside Kafka, for example to a database. */
   readonly hasExternalSink: boolean;
   readonly usesShareGroup: boolean;
-  /** Whether the program gets its records through the `send` command instead of a topic. */
+  /**
+   * Whether the program only produces to Kafka. Its test input is delivered by a user-supplied command instead of
+   * through a topic.
+   */
   readonly onlyProduces: boolean;
 };
 
@@ -229,7 +233,7 @@ function pick(advice: ByLibrary, { hints, hasExternalSink, usesShareGroup, onlyP
   return candidates.find((each) => each !== undefined) ?? advice.other;
 }
 
-/** Turns a trial's description, such as `killed after …`, into the start of a sentence. */
+/** Turns a fault description, such as `killed after …`, into the start of a sentence. */
 function sentence(when: string | null): string {
   if (when === null) return 'The program was disturbed';
   return /^(killed|stopped|frozen)/.test(when) ? `The program was ${when}` : capitalize(when);

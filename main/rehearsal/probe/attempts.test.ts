@@ -32,7 +32,7 @@ const losing = { ...sound, count: () => ({ ...counts, lost }) };
 const stalled = { ...sound, stoodStill: true };
 const outcomeOf = (...attempts: ProgramTrialResult[]) => combineAttempts(killed, attempts, context, 0).outcome;
 
-test('a kill after a commit is tried twice, or more often if the program is suspected of committing too early', () => {
+test('tests a crash after OffsetCommit twice, or more often if the program is suspected of committing too early', () => {
   expect(needsAnotherAttempt(killed, [sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [sound, sound], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [sound, sound], { ...context, isOrderOpen: true })).toBe(true);
@@ -44,17 +44,17 @@ test('a failed trial is repeated until it has failed twice, but not if its cause
   expect(needsAnotherAttempt(killed, [losing], { ...context, knownCauses: new Set(['unknown-loss']) })).toBe(false);
 });
 
-test('one lost record fails a trial, whereas a stall must occur twice', () => {
+test('reports a bug after a single lost record, but only after two stalls', () => {
   expect(outcomeOf(sound, losing, sound)).toBe('broken');
   expect(outcomeOf(stalled, sound, sound)).toBe('undecided');
   expect(outcomeOf(stalled, stalled)).toBe('broken');
 });
 
-test('a trial can pass even if the program exited and was restarted during it', () => {
+test('the outcome is "sound" even if the tested program exited and was restarted during the fault test', () => {
   expect(outcomeOf({ ...sound, ended: 7 })).toBe('sound');
 });
 
-test('a trial whose second instance did not start is undecided', () => {
+test('the outcome is "undecided" if an attempt reports a doubt, such as an instance that exited', () => {
   expect(outcomeOf({ ...sound, doubt: 'an instance exited' })).toBe('undecided');
 });
 

@@ -9,21 +9,21 @@ import { isRequiredTrial } from './moments.ts';
 export type TrialAttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
   /**
-   * Whether the number of output records varies between input records, as with a filter. More attempts are then needed,
-   * because a fault may hit a record that has no output to lose.
+   * Whether the number of output records varies between input records, as with a filter. Faults are then repeated more
+   * often, because one may hit a filtered-out record and so lose nothing.
    */
   readonly hasSeveralPatterns: boolean;
   /**
-   * True if the program was seen to commit offsets before writing its output, but no trial has lost a record because of
-   * that yet.
+   * Whether a suspected bug is still unconfirmed: the tested program commits offsets before writing its output, but no
+   * injected fault has made it lose a record that way. Always false for at-most-once.
    */
   readonly isOrderOpen: boolean;
   /**
-   * Whether the program commits on a timer. A kill after such a commit loses a record only by chance, so more attempts
-   * may be needed.
+   * Whether the program commits on a timer. The commit then only sometimes covers an unfinished record, so it may take
+   * several kills to expose a loss.
    */
   readonly commitsOnTimer: boolean;
-  /** The causes of the trials that have already failed. */
+  /** The causes of the bugs that earlier faults have already exposed in the tested program. */
   readonly knownCauses: ReadonlySet<string>;
 };
 
@@ -33,8 +33,8 @@ const wordsMax = 240;
 const attemptsMax = 8;
 const raceAttempts = 3;
 /**
- * A trial that reveals a new bug is repeated until it has failed this many times, to estimate how reproducible the bug
- * is. A stall counts as a failure only after this many occurrences.
+ * The number of failed attempts that confirm a bug. A fault that exposes a new bug is injected again to show whether
+ * the bug is reproducible. A single stall does not count as a bug.
  */
 const confirmingFailures = 2;
 
@@ -57,8 +57,8 @@ export function needsAnotherAttempt(
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
   if (!isKillAfterCommit) return false;
-  // Keep trying if the program may commit too early and writes its output outside Kafka. The probe cannot delay such
-  // writes, so provoking a loss depends on timing.
+  // Use all remaining attempts if early commits are possible and the output goes outside Kafka. Unlike a Produce
+  // request, an external write cannot be held back, so a kill lands before it only by chance.
   if ((context.isOrderOpen || context.commitsOnTimer) && context.producers.length === 0) return true;
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }
@@ -117,8 +117,8 @@ function findDoubt(
   const doubt = attempts.find((attempt) => attempt.doubt !== null)?.doubt ?? null;
   if (doubt !== null) return doubt;
   if (attempts.some(({ stoodStill }) => stoodStill)) return 'the program stalled once, but not when this was repeated';
-  // This trial kills the leader before it has replicated a write. With acks=0 or acks=1, surviving that is luck, so the
-  // trial is undecided rather than passed.
+  // This fault kills the leader before it has replicated a write. With acks=0 or acks=1, a program that loses nothing
+  // was only lucky, so do not report a pass.
   if (moment.disturbance === 'unreplicated' && context.producers.some(({ acks }) => acks !== -1)) {
     return 'the program does not use acks=all, but no write was lost';
   }
@@ -141,7 +141,7 @@ function extractMessage(line: string): string {
     const message = entry?.message ?? entry?.msg;
     if (typeof message === 'string') words = message;
   } catch {
-    // The line is plain text.
+    // The log line is not JSON, so use it unchanged.
   }
   return words.length > wordsMax ? `${words.slice(0, wordsMax)}…` : words;
 }

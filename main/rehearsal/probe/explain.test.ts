@@ -46,13 +46,13 @@ test('the cause is "weak-acks" if a write with acks=1 is lost when the leader di
   expect(lost(moment, { producers: [{ acks: 1, isIdempotent: false }] })).toBe('weak-acks');
 });
 
-test('duplicates have the cause "not-idempotent" after a lost response, and "two-writes" after a kill', () => {
+test('diagnoseCause blames duplicates on missing idempotence after a lost response, and on non-atomic writes after a kill', () => {
   const producers = [{ acks: -1, isIdempotent: false }];
   expect(twice({ disturbance: 'drop', api: 'Produce', when: 'after' }, { producers })).toBe('not-idempotent');
   expect(twice(killed, { producers })).toBe('two-writes');
 });
 
-test('reports offsets that were committed before their results were written, even if no trial lost a record', () => {
+test('buildFindings reports a program that commits offsets before writing its output, even if no record was lost', () => {
   expect(buildFindings([], traits, true)).toMatchObject([{ cause: 'commits-first', moments: [] }]);
   expect(buildFindings([], traits, false)).toEqual([]);
 });
@@ -64,7 +64,7 @@ test.each<[Partial<ProgramTraits>, string]>([
   [{ hints: ['apache-kafka-java', ':: Spring Boot ::'] }, 'kafkaTemplate'],
   [{ hints: ['aiokafka', 'faststream-0.6'] }, 'AckPolicy'],
   [{ hints: ['confluent-kafka-go'] }, 'enable.auto.offset.store'],
-])('the advice for %j mentions %s', (change, text) => {
+])('the advice on early commits for a program with the traits %j mentions %s', (change, text) => {
   const { advice } = explainCause('commits-first', { when: null, traits: { ...traits, ...change }, lastWords: null });
   expect(advice).toContain(text);
 });

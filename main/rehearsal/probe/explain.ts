@@ -13,12 +13,15 @@ export type ProbeEvidence = {
   readonly commits: readonly ObservedCommit[];
   /** The settings with which the program writes its results. */
   readonly producers: readonly ProducerSettings[];
-  /** The wall-clock time at which the program was killed, or else at which the fault began. */
+  /**
+   * The wall-clock time at which the tested program was killed. For a fault that does not kill it, the time at which
+   * the fault began.
+   */
   readonly lastMs: number;
 };
 
 type Broken = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
-  /** The lost records that violate the guarantee. */
+  /** The records that were lost. Empty under at-most-once, which allows losses. */
   readonly lost: readonly RecordOutcome[];
 };
 
@@ -90,8 +93,8 @@ export function buildFindings(
 }
 
 /**
- * Estimates the probability that one attempt at a trial fails. The estimate is deliberately low, and rises with each
- * further failure: one failure in one attempt gives 1/3, and two in two give 1/2.
+ * Estimates the probability that injecting the fault once exposes the bug. The estimate is deliberately low: one
+ * failure in one attempt gives 1/3, and two in two give 1/2.
  */
 export function estimateFailureRate({
   attempts = 1,

@@ -75,7 +75,7 @@ const report: ProbeReport = {
   ],
 };
 
-test('saves the first finding as a valid drill file that repeats the failed trial', () => {
+test('generates a valid drill file that repeats the fault that exposed the first bug', () => {
   const drill = planDrill(generateDrillForFirstFinding(report, plan, 2) ?? '', 'found.yaml');
   expect(drill.programs).toEqual([plan]);
   expect(drill.steps.map(({ action }) => action)).toEqual([
@@ -92,7 +92,7 @@ test('saves the first finding as a valid drill file that repeats the failed tria
   expect(generateDrillForFirstFinding({ ...report, findings: [] }, plan, 2)).toBeNull();
 });
 
-test('text and HTML reports include the finding, the fix, the losses and the skipped trials', () => {
+test('text and HTML reports show the bug, the advice and the number of faults that were not tried', () => {
   const text = probeReportText(report);
   const html = renderProbeReportHtml(report);
   for (const each of [text, html]) {

@@ -1,4 +1,5 @@
-// Generates drill files from the results of a probe. Such a drill serves as a regression test for the user's program.
+// Turns a fault that was injected into a user's program into a drill file (a scripted failure scenario), which the user
+// can keep as a regression test.
 
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
@@ -14,13 +15,13 @@ export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonl
 };
 
 /**
- * The target probability that a generated drill misses the bug. It determines how often the drill repeats its fault, up
- * to `triesMax` times.
+ * A generated regression test repeats its fault until the chance of not reproducing the bug falls to this value, but at
+ * most `triesMax` times.
  */
 const missRate = 0.002;
 const triesMax = 40;
 
-/** Returns a drill that reproduces the report's first finding, or null if there are no findings. */
+/** Returns the YAML of a regression test for the first bug in `report`, or null if no bug was found. */
 export function generateDrillForFirstFinding(
   report: ProbeReport,
   plan: ProgramPlan,
@@ -30,8 +31,8 @@ export function generateDrillForFirstFinding(
   if (finding === undefined) return null;
   const [first] = finding.moments;
   if (first !== undefined) return generateDrillForProbeTrial(report, plan, partitions, first);
-  // The finding has no failed trial to repeat: the program was only seen to commit before writing its output. Generate
-  // a drill that checks for such early commits.
+  // No injected fault exposed this bug: it was found by observing that the program commits before it writes its output.
+  // Generate a test that checks the commit order instead.
   return formatDrill(plan, partitions, {
     title: finding.title,
     teaches: `${finding.title}.`,
@@ -41,7 +42,10 @@ export function generateDrillForFirstFinding(
   });
 }
 
-/** Returns the drill for the trial at `index` in the report's `moments`, or null if there is none. */
+/**
+ * Returns the YAML of a regression test that injects the same fault as `report.moments[index]`, or null if the index is
+ * out of range.
+ */
 export function generateDrillForProbeTrial(
   report: ProbeReport,
   plan: ProgramPlan,
@@ -81,8 +85,8 @@ function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...
 }
 
 /**
- * Returns the `tries` and `until` settings of the generated drill. The less often the trial failed in the probe, the
- * more tries the drill gets.
+ * Returns how many times the generated test injects its fault (`tries`), and the outcome that stops it early (`until`).
+ * A bug that showed up rarely needs more tries to reproduce.
  */
 function repetitionOf(found: ProbeMomentResult, promise: DeliveryGuarantee) {
   if (found.outcome !== 'broken') return {};

@@ -1,5 +1,5 @@
-// Records each trial of a probe as a run that can be replayed. A trial injects one fault into the user's program, and
-// is also called a "moment".
+// Records the cluster's events and the program's output while a fault is injected into a user's program, so that each
+// such test (a trial) can be replayed later.
 
 import type {
   ClientTimelineEvent,
@@ -27,7 +27,7 @@ export type ProbeTrialRecorderOptions = {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'follow' | 'view'>;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
-  /** Called with the captured run of each trial, in trial order. */
+  /** Called with the recording of each fault test when that test ends. */
   readonly keep: (run: Omit<DrillRunRecord, 'runId'>) => void;
 };
 
@@ -82,7 +82,9 @@ export class ProbeTrialRecorder implements ProbeObserver {
     samples.push({ atMs, producers: {}, groups: { [name]: group } });
   }
 
-  /** Adds a line of the program's output, or a lifecycle event of one of its processes, to the captured run. */
+  /**
+   * Adds a line of the tested program's output, or an event such as a process start or kill, to the current recording.
+   */
   recordOutput(client: string, text: string, kind: 'output' | 'life'): void {
     const recording = this.#recording;
     if (recording === null || recording.marks.length >= marksMax) return;

@@ -10,7 +10,7 @@ const step = (api: string, phase: ApiUsageSummary['phase'] = 'work'): ApiUsageSu
   count: 1,
 });
 
-test('lists each trial once, starting with kills around commits and writes', () => {
+test('lists each fault once, starting with those that kill the program just after or before a commit or write', () => {
   const steps = [
     step('Metadata', 'start'),
     step('JoinGroup', 'start'),

@@ -45,8 +45,8 @@ const commitAndWriteFaults: readonly Rank[] = [
 ];
 
 /**
- * The faults to inject at the other requests of a running program, such as Fetch and Heartbeat. The list is short
- * because most faults would have the same effect at these requests.
+ * The faults to inject at requests that are not commits, writes or startup requests, such as Fetch and Heartbeat. The
+ * list is short because most faults would have the same effect there.
  */
 const routineFaults: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
@@ -59,11 +59,14 @@ const startupFaults: readonly Rank[] = [
   { disturbance: 'drop', when: 'before', rank: 16 },
 ];
 
-/** The poison record comes last, because it may leave the program in a state that the probe cannot repair. */
+/**
+ * Sends the program a malformed record. This fault is injected last, because the program may never get past that
+ * record.
+ */
 const poison: ProbeMoment = { disturbance: 'poison', api: 'Fetch', when: 'after' };
 
 export type ProgramFeatures = {
-  /** The APIs that the program used in the run without faults. */
+  /** The Kafka APIs that the tested program called when it ran without faults. */
   readonly steps: readonly ApiUsageSummary[];
   readonly promise: DeliveryGuarantee;
   /** Whether the platform can freeze a process. */
@@ -72,7 +75,10 @@ export type ProgramFeatures = {
   readonly hasWeakAcks: boolean;
 };
 
-/** Returns the trials for the APIs that the program uses. The trials that are required for a pass come first. */
+/**
+ * Returns the faults to inject into the tested program, each paired with a Kafka API that the program uses. Mandatory
+ * faults (see `isRequiredTrial`) come first.
+ */
 export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment[] {
   const { steps, promise } = features;
   const ranked = steps
@@ -96,14 +102,16 @@ export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment
   ];
 }
 
-/** Whether this trial is required: a program cannot pass the probe unless the trial has run. */
+/**
+ * Whether this fault is mandatory: the tested program is not reported as passing unless the fault has been injected.
+ */
 export function isRequiredTrial({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
   if (!decisive.includes(api)) return false;
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
   if (api !== 'Produce') return false;
   if (disturbance === 'refuse' || disturbance === 'fatal') return true;
-  // A lost Produce response makes the producer resend its batch, which can cause duplicates. So this trial is required
-  // only if the guarantee forbids duplicates.
+  // A lost Produce response makes the producer resend its batch, which can cause duplicates. At-least-once allows
+  // duplicates, so it does not require this fault.
   return promise !== 'at-least-once' && disturbance === 'drop' && when === 'after';
 }
 
@@ -112,8 +120,7 @@ function applies({ disturbance, api }: ProbeMoment, { canFreeze, hasWeakAcks, pr
     case 'freeze':
       return canFreeze;
     case 'term':
-      // `canFreeze` is false on platforms without POSIX signals, where SIGTERM does not allow a graceful shutdown
-      // either.
+      // A graceful shutdown with SIGTERM needs POSIX signals. `canFreeze` is true only on platforms that have them.
       return canFreeze && api !== 'TxnOffsetCommit';
     case 'refuse':
       return api === 'Produce';

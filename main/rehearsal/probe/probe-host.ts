@@ -69,7 +69,7 @@ export class ProbeHost {
     };
   }
 
-  /** Aborts the current probe and resolves when its cluster has been removed. */
+  /** Aborts the running fault test and resolves when its temporary cluster has been removed. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#run?.abort();
@@ -153,7 +153,10 @@ export class ProbeHost {
     }
   }
 
-  /** Updates the view. Pushes are throttled, because a program may print thousands of lines per second. */
+  /**
+   * Updates the state shown in the UI. The UI is notified at most every `pushMs` until the probe ends, because a
+   * program may print thousands of lines per second.
+   */
   #updateView(changes: Partial<ProbeView>): void {
     if (this.#view === null) return;
     this.#view = { ...this.#view, ...changes };

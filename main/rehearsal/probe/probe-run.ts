@@ -1,4 +1,5 @@
-// Runs a probe: observes the program without faults, then runs one trial after another and checks every record.
+// Tests a user's program under faults (a probe). It first observes the program undisturbed, then injects one fault at a
+// time and checks for lost or duplicated records.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type {
@@ -69,12 +70,12 @@ export class ProbeRun {
   #isAborted = false;
   /** A summary of the requests that the program sent before any fault was injected. */
   #apiUsage: readonly ApiUsageSummary[] = [];
-  /** All trials that apply to this program, before filtering by `only`. */
+  /** Every fault that can be injected into this program, before filtering by `only`. */
   #possibleMoments: readonly ProbeMoment[] = [];
   #remainingTrials: readonly ProbeMoment[] = [];
   /**
-   * Whether the program was seen to recover records after a crash even though it had already committed their offsets.
-   * For example, it may save its input in a database table before committing.
+   * Whether the tested program recovered a record after a crash although the record's offset was already committed. It
+   * can do so if, for example, it saves its input in a database before committing.
    */
   #recoversCommitted = false;
 
@@ -102,7 +103,9 @@ export class ProbeRun {
     this.#isAborted = true;
   }
 
-  /** Never throws: failures are included in the report. */
+  /**
+   * Runs the probe. An error while starting or testing the program is included in the report instead of being thrown.
+   */
   async run(): Promise<ProbeReport> {
     const startedWallMs = this.#options.world.runtime.clock.wallMs();
     let failure: string | null = null;
@@ -152,8 +155,8 @@ export class ProbeRun {
       if (trial.attempts.some(({ isHealthy }) => !isHealthy)) {
         throw new Error(`the program did not resume after "${describeProbeTrial(moment)}", even when it was restarted`);
       }
-      // If the program commits before it writes its output, the probe must find out whether that loses records. Run the
-      // trial for this even if the user did not select it.
+      // If the program commits offsets before it writes its output, kill it to find out whether that loses records,
+      // even if the user did not select that fault.
       if (this.#remainingTrials.length === 0 && this.#isOrderOpen) this.#remainingTrials = this.#untriedOrderTest();
     }
   }
@@ -173,7 +176,7 @@ export class ProbeRun {
     return { attempts, result };
   }
 
-  /** The trial that tests whether committing before writing the output loses records. */
+  /** The kill that tests whether the program loses records by committing offsets before it writes its output. */
   get #orderTest(): ProbeMoment | undefined {
     const kills = this.#possibleMoments.filter(({ disturbance }) => disturbance === 'kill');
     return kills.find(({ api, when }) => api === 'Produce' && when === 'before') ?? kills[0];
@@ -194,8 +197,9 @@ export class ProbeRun {
   }
 
   /**
-   * Returns why the verdict is undecided if the program's committed offsets move backwards. That makes a loss possible
-   * but does not prove one. Returns null if the offsets do not move backwards, or if that is harmless.
+   * A message explaining that the result is undecided because the program's committed offsets move backwards, which may
+   * lose records. Null if they never move backwards, if the guarantee allows losses, or if the program recovers
+   * committed records.
    */
   get #backwardCommitsReason(): string | null {
     const isHarmless = this.#recoversCommitted || this.#options.promise === 'at-most-once';
@@ -242,8 +246,8 @@ export class ProbeRun {
       usesShareGroup: [...conversation.groups.values()].includes('share'),
       onlyProduces: plan.send !== null,
     };
-    // Report early commits only after a kill has tested them, because the program may turn out to recover such records
-    // after a restart.
+    // Committing offsets before writing the output counts as a bug only once the program has been killed to test it.
+    // The program might save its input elsewhere and recover it after a restart.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
     const coverage = { results: moments, left: this.#remainingTrials, isAborted: this.#isAborted };
     const failure = error ?? explainNoFaultInjected({ ...coverage, only, heard: this.#possibleMoments });

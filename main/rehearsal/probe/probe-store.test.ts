@@ -21,7 +21,7 @@ test('keeps the last ten probes with their runs, and does not delete unrelated f
   } as unknown as ProbeReport;
   const runOf = (runId: string) =>
     ({ runId, steps: [], samples: [], marks: [], deltas: [], events: [] }) as unknown as DrillRunRecord;
-  // This probe crashed before it wrote a report.
+  // A recording without a report, as left behind by a crash.
   kept.keepRun(runOf(probeTrialRunId('a0', 0)));
   for (let number = 10; number < 22; number++) {
     kept.keepRun(runOf(probeTrialRunId(`b${number}`, 0)));
@@ -34,7 +34,7 @@ test('keeps the last ten probes with their runs, and does not delete unrelated f
   expect(disk.exists('/probes/notes.txt')).toBe(true);
 });
 
-test('keeps a report in memory until the next probe ends when the disk is full', () => {
+test('if the disk is full, keeps the unsaved report in memory until the next report is stored', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const kept = new ProbeStore(disk, '/probes');

@@ -1,4 +1,5 @@
-// Stores recent probes in a cluster's directory: one report per probe, and a replayable run for each trial.
+// Stores the results of recent probes (fault tests of a user's program): one report per probe, and one recording per
+// injected fault.
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -17,14 +18,17 @@ export type SavedProbe = {
 
 const format = 'highwater-probe/1';
 const ending = '.hwprobe.json';
-/** The number of probes that are kept. Older ones are deleted together with their runs. */
+/** The number of reports to keep. Older reports are deleted together with their recordings. */
 const keptMax = 10;
 const fileSchema = v.looseObject({ format: v.literal(format) });
 
 export class ProbeStore {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** The last probe, if it could not be saved to disk. It is kept in memory until the next probe ends. */
+  /**
+   * The latest report, if it could not be written to disk. It stays readable from memory until the next report is
+   * stored.
+   */
   #unwritten: { readonly probeId: string; readonly probe: SavedProbe } | null = null;
 
   constructor(disk: Disk, directory: string) {
@@ -32,7 +36,10 @@ export class ProbeStore {
     this.#directory = directory;
   }
 
-  /** Saves the run of one trial. Disk errors are ignored: the trial then has no replay, and the probe continues. */
+  /**
+   * Saves the recording of one injected fault. Disk errors are ignored, so that testing continues without that
+   * recording.
+   */
   keepRun(run: DrillRunRecord): void {
     this.#write(`${this.#directory}/${run.runId}${runFileExtension}`, serializeRun(run));
   }

@@ -19,8 +19,8 @@ import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-
 const listOffsetsTimeoutMs = 5000;
 
 /**
- * Returns the requirements for a probe's cluster. A schema registry is not among them, because it is started later if
- * the program needs one.
+ * Describes the temporary cluster on which a user's program is tested. It has no schema registry, because one is
+ * started later if the program needs it.
  */
 export function probeClusterRequirements({ port }: ProgramPlan): ClusterRequirements {
   return { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false, port: port ?? undefined };

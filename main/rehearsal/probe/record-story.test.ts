@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { buildLostRecordHistory } from './record-story.ts';
 import { renderLostRecordHistory } from './story-html.ts';
 
-/** Returns the step titles for a record that was sent at 1000 ms, with a kill at 1050 ms. */
+/**
+ * Returns the labels on the timeline of a lost record that was sent at 1000 ms to a program that was killed at 1050 ms.
+ */
 function stepsOf(committedMs: number | null, copies = 0): readonly string[] {
   const record = { id: 'r1', number: 1, topic: 'orders', partition: 0, offset: 4, sentMs: 1000 };
   const story = buildLostRecordHistory({

@@ -8,7 +8,10 @@ type StoryEvidence = {
   readonly records: ReadonlyMap<string, InputRecord>;
   /** Returns the wall-clock time of the first commit past a record, or null if none was observed. */
   readonly committedMs: (record: InputRecord) => number | null;
-  /** The wall-clock time at which the program was killed, or else at which the fault began. */
+  /**
+   * The wall-clock time at which the tested program was killed. For a fault that does not kill it, the time at which
+   * the fault began.
+   */
   readonly disturbedMs: number;
 };
 

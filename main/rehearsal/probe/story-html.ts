@@ -8,7 +8,7 @@ import { describeProbeTrial } from '../timeline/probe-words.ts';
 type StoryStep = {
   readonly title: string;
   readonly detail: string;
-  /** The time from sending the record to this step, or null if it is unknown. */
+  /** The time of this step relative to when the record was sent, or null if it is unknown. */
   readonly afterMs: number | null;
   readonly kind: 'normal' | 'fault' | 'missing';
 };
@@ -61,8 +61,8 @@ function listSteps(story: LostRecordHistory, moment: ProbeMoment): readonly Stor
   if (disturbedAfterMs < 0 && committedAfterMs === null) return [fault, start, end];
   if (committedAfterMs === null) return [start, fault, end];
   const committed = step('Committed', 'the group will not read it again', committedAfterMs);
-  // Show a "Read" step only if the commit came before the fault. After the fault, the program may have committed past
-  // the record without reading it.
+  // The timeline claims that the record was read only if its offset was committed before the fault. A later commit
+  // proves nothing, because a restarted consumer may have skipped the record.
   if (disturbedAfterMs < 0) return [fault, start, committed, end];
   if (committedAfterMs > disturbedAfterMs) return [start, fault, committed, end];
   return [start, step('Read', 'by the program, before its commit', null), committed, fault, end];

@@ -42,9 +42,18 @@ test.each<[string, Partial<ProbeEvidenceGaps>, RegExp | null]>([
   ['no moment is decisive', { results: [{ moment: join, outcome: 'sound' }] }, /no commit and no write/],
   ['the second instance of a whole run cannot start', { results: [passed, noSecond] }, null],
   ['the selected second instance cannot start', { results: [noSecond], isSelection: true }, /an instance exited/],
-])('explainInconclusiveProbe returns the expected reason, or null, when %s', (_what, change, reason) => {
-  const gaps = { results: [passed], left: [], promise: 'at-least-once', isSelection: false, isAborted: false } as const;
-  expect(explainInconclusiveProbe({ ...gaps, ...change })).toEqual(
-    reason === null ? null : expect.stringMatching(reason),
-  );
-});
+])(
+  'explainInconclusiveProbe decides whether the tested faults are enough for a pass when %s',
+  (_what, change, reason) => {
+    const gaps = {
+      results: [passed],
+      left: [],
+      promise: 'at-least-once',
+      isSelection: false,
+      isAborted: false,
+    } as const;
+    expect(explainInconclusiveProbe({ ...gaps, ...change })).toEqual(
+      reason === null ? null : expect.stringMatching(reason),
+    );
+  },
+);

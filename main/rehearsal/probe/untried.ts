@@ -1,4 +1,5 @@
-// Explains why a probe's trials are not enough to show that the program keeps its guarantee.
+// Checks whether enough faults were injected to report that the tested program passed, and if not, explains what is
+// missing.
 
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
@@ -9,7 +10,7 @@ export type ProbeCoverage = {
   readonly left: readonly ProbeMoment[];
   readonly only: string | null;
   readonly isAborted: boolean;
-  /** All trials that apply to the program. */
+  /** Every fault that could be injected, given the requests that the tested program was seen to send. */
   readonly heard: readonly ProbeMoment[];
 };
 
@@ -29,8 +30,8 @@ export type ProbeEvidenceGaps = {
   readonly left: readonly ProbeMoment[];
   readonly promise: DeliveryGuarantee;
   /**
-   * Whether the user selected the trials with `--only`. If so, the probe cannot pass while a selected trial is left
-   * untried.
+   * Whether the user selected specific faults with `--only`. If so, the program passes only after all of them have been
+   * tried.
    */
   readonly isSelection: boolean;
   readonly isAborted: boolean;
@@ -55,8 +56,7 @@ export function explainInconclusiveProbe({
   }
   if (decisive.length === 0 && !isSelection) return 'the program sent no commit and no write that could be disturbed';
   const open = results.find(({ moment, outcome }) => {
-    // An inconclusive trial, such as one with a stall that did not recur, prevents a pass only if it is required or the
-    // user selected it.
+    // An inconclusive result is ignored unless its fault is mandatory or the user selected that fault.
     if (outcome === 'undecided') return isSelection || isRequiredTrial(moment, promise);
     return outcome === 'not reached' && isRequiredTrial(moment, promise);
   });

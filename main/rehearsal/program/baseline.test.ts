@@ -12,12 +12,12 @@ import { deriveProgramTimeouts } from './patience.ts';
 
 const one = ['invoices'];
 
-test('chooseRecordsToResend selects records only if the number of outputs varies between input records', () => {
+test('chooseRecordsToResend picks records for a repeatability check only if the output count varies between input records', () => {
   expect(chooseRecordsToResend([record(1, one), record(2, one)])).toEqual([]);
   expect(chooseRecordsToResend([record(1, one), record(2, [])])).toHaveLength(2);
 });
 
-test('learnOutputPatterns accepts a filtering program if resent records produce the same number of outputs again', () => {
+test('learnOutputPatterns recognizes a filter if each input record yields the same output count when sent again', () => {
   const learned = learnOutputPatterns([
     record(1, one, { control: record(8, one) }),
     record(2, [], { control: record(9, []) }),
@@ -25,19 +25,19 @@ test('learnOutputPatterns accepts a filtering program if resent records produce 
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]]), new Map()], irregularity: null });
 });
 
-test('learnOutputPatterns reports an irregularity if a resent record has output but the original had none', () => {
+test('learnOutputPatterns reports inconsistent behavior if the same input yields no output once and one output later', () => {
   const { irregularity } = learnOutputPatterns([record(1, one), record(2, [], { control: record(9, one) })]);
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
-test('learnOutputPatterns does not mistake a duplicate at startup for a program that writes two results per record', () => {
+test('learnOutputPatterns expects one output per record if a duplicate output at startup does not recur', () => {
   const learned = learnOutputPatterns([record(1, [...one, ...one], { control: record(9, one) })]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]])], irregularity: null });
 });
 
 const written = [10, 20, 30].map((absentUntilMs, offset) => ({ ...record(offset, one), absentUntilMs }));
 
-test('findEarlyCommits detects when only some commits precede their results, as in a worker pool', () => {
+test('findEarlyCommits finds the records committed before their output was written, even if other records were not', () => {
   const early = findEarlyCommits(written, [commit(5, 1), commit(15, 2), commit(35, 3)]);
   expect(early.map(({ id }) => id)).toEqual(['r0', 'r1']);
 });
@@ -48,7 +48,7 @@ test.each([
   ['commits in transactions', [5, 15, 25].map((atMs, index) => commit(atMs, index + 1, { isTransactional: true }))],
   ['share acknowledgements of other records', [commit(5, 3, { firstOffset: 2 }), commit(25, 2)]],
   ['the commits of a faster second group', [commit(1, 1), commit(2, 3), commit(35, 3, { group: 'slow' })]],
-])('finds no early commits in %s', (_what, commits) => {
+])('findEarlyCommits reports no commit-before-write problem for %s', (_what, commits) => {
   expect(findEarlyCommits(written, commits)).toEqual([]);
 });
 
@@ -58,19 +58,19 @@ test('commitsOutOfOrder detects committed offsets that repeatedly move backwards
   expect(commitsOutOfOrder(commits(1, 2, 2, 4))).toBe(false);
 });
 
-test('a slow program start extends the start, stall and silence timeouts', () => {
+test('deriveProgramTimeouts allows more time for a program that is slow to start', () => {
   const patience = deriveProgramTimeouts(measureTimes([record(1, one)], [], 18_000));
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
-test('Produce requests are held for longer than the commit interval if the program commits on a timer', () => {
+test('deriveProgramTimeouts holds back Produce requests long enough for a timer-based offset commit to overtake them', () => {
   const overtakeMs = (committedMs: number): number =>
     deriveProgramTimeouts(measureTimes([record(1, one)], [commit(committedMs, 2)], 1000)).overtakeMs;
   expect(overtakeMs(1010)).toBeLessThan(1000);
   expect(overtakeMs(3000)).toBeGreaterThan(5000);
 });
 
-test('a program that needs a second per record gets a new record only after it has processed an earlier one', () => {
+test('countRecordsToWrite gives a slow program no new record until the program has processed an earlier one', () => {
   const records = [1, 2].map((number) => ({ ...record(number, []), number }));
   const input = { records, nowMs: 3000, progressMs: 2500, isConnected: true, paceMs: 1000, idleMs: 5000 };
   const place = { topic: 'orders', partition: 0 };

@@ -6,13 +6,16 @@ import type { RecordEvidence, ResultCounts } from './judge.ts';
 import { findFirstCommit, type ObservedCommit } from './observed-commits.ts';
 
 export type ProgramTimes = {
-  /** The time from starting the process to its first result. */
+  /** The time from starting the tested program until it writes its first output record. */
   readonly startMs: number;
-  /** The longest time from writing a record to its first result. */
+  /** The longest time from sending an input record until the program writes the first output for that record. */
   readonly handlingMs: number;
-  /** The median time between the outputs of consecutive records. */
+  /**
+   * The program's typical processing time per record: the median interval between the first outputs of consecutive
+   * input records.
+   */
   readonly paceMs: number;
-  /** The longest time from writing a record's output to committing its offset. */
+  /** The longest time from an input record's first output until the program commits that input record's offset. */
   readonly commitDelayMs: number;
 };
 
@@ -26,13 +29,15 @@ const controlsPerPattern = 4;
  */
 const clockErrorMs = 2;
 /**
- * The number of suspicious commits that counts as evidence. A single one may be a measuring error on a busy machine.
+ * The minimum number of premature or backward offset commits that is reported as a problem. A single one may be a
+ * measurement error on a busy machine.
  */
 const earlyCommitsMin = 2;
 
 /**
- * Chooses input records to send again, in order to check that the program's output is repeatable. Records are grouped
- * by their number of outputs per topic, and a few are taken from each group. Returns none if there is only one group.
+ * Chooses input records to send again. If some inputs produced fewer outputs than others, resending shows whether that
+ * is deliberate (a filter) or random. Returns a few records for each output count, or none if all inputs had the same
+ * count.
  */
 export function chooseRecordsToResend(records: readonly RecordEvidence[]): readonly RecordEvidence[] {
   const patterns = distinct(records.map(({ results }) => countByTopic(results)));
@@ -43,8 +48,9 @@ export function chooseRecordsToResend(records: readonly RecordEvidence[]): reado
 }
 
 /**
- * Learns how many outputs per topic an input record normally produces. Each distinct set of counts is one "pattern".
- * `irregularity` is set if the output is not repeatable, in which case missing output does not prove a loss.
+ * Learns how many records the tested program normally writes to each output topic per input record. A filter, for
+ * example, has two patterns: one record or none. `irregularity` is set if the counts are not repeatable, in which case
+ * missing output does not prove a loss.
  */
 export function learnOutputPatterns(records: readonly RecordEvidence[]): {
   readonly patterns: readonly ResultCounts[];
@@ -56,8 +62,8 @@ export function learnOutputPatterns(records: readonly RecordEvidence[]): {
       lacksResults(countByTopic(record.results), countByTopic(control.results)) ||
       (control.results.length === 0 && record.results.length > 0),
   );
-  // Learn from the resent records if there are any. The output of the originals may have been duplicated by a rebalance
-  // at startup.
+  // Prefer the output counts of the records that were sent a second time (`control`). A rebalance at startup may have
+  // duplicated the output of the first send.
   const sample = controlled.length === 0 ? records : controlled.map(({ control }) => control);
   const patterns = distinct(sample.map(({ results }) => countByTopic(results)));
   if (odd === undefined) return { patterns, irregularity: null };
@@ -86,11 +92,9 @@ export function measureTimes(
 }
 
 /**
- * Returns the input records whose offsets were committed before their output was complete. Returns none if there are
- * too few such commits to rule out a measuring error. Transactional commits are ignored, because they take effect
- * together with the output.
- *
- * `absentUntilMs` is the latest time at which a record's output is known to have been incomplete.
+ * Returns the input records whose offsets were committed while their output was still incomplete (up to
+ * `absentUntilMs`). Returns none if fewer than `earlyCommitsMin` commits did this. Transactional commits are ignored,
+ * because they take effect together with the output.
  */
 export function findEarlyCommits(
   records: readonly (Pick<RecordEvidence, 'id' | 'topic' | 'partition' | 'offset'> & { absentUntilMs: number })[],
@@ -106,14 +110,15 @@ export function findEarlyCommits(
 }
 
 /**
- * Whether the committed offsets repeatedly move backwards. This happens when concurrent workers each commit their own
- * record, and such a program can commit past a record that is still being processed.
+ * Whether the committed offsets repeatedly move backwards. This happens when concurrent workers each commit the offset
+ * of their own record, which can skip a record that another worker is still processing.
  */
 export function commitsOutOfOrder(commits: readonly ObservedCommit[]): boolean {
   const latest = new Map<string, number>();
   let regressions = 0;
   for (const { group, topic, partition, firstOffset, offset } of commits.toSorted((a, b) => a.atMs - b.atMs)) {
-    // Skip share group acknowledgements, which may legitimately arrive in any order.
+    // Only a share group acknowledgement has a `firstOffset` above 0. Skip it, because acknowledgements may
+    // legitimately arrive in any order.
     if (firstOffset > 0) continue;
     const partitionKey = `${group} ${topic} ${partition}`;
     if (offset < (latest.get(partitionKey) ?? 0)) regressions += 1;

@@ -15,7 +15,10 @@ export type InjectedFault = {
   readonly doubt?: string;
   /** A remark for the report, about behavior that is notable but violates no guarantee. */
   readonly note?: string;
-  /** The input records that had been committed, but had no complete output yet, when the program was killed. */
+  /**
+   * The input records whose offsets were already committed, but whose output was not fully written, when the tested
+   * program was killed.
+   */
   readonly exposed?: readonly InputRecord[];
 };
 
@@ -24,13 +27,16 @@ type Effect = Omit<InjectedFault, 'atMs'>;
 const lateMs = 3000;
 /** How long Produce requests are dropped. This is longer than the 10 s after which kafkajs abandons a write. */
 const refusedMs = 12_000;
-/** How long a request stays held after SIGTERM, so that the shutdown begins while the request is in flight. */
+/**
+ * How long the broker keeps delaying the program's request after SIGTERM is sent, so that the shutdown begins while the
+ * request is in flight.
+ */
 const signalMs = 300;
 /** Kubernetes' default time between SIGTERM and SIGKILL. */
 const shutdownMs = 30_000;
 /**
- * How long to wait for a leader that is cut off from its followers to acknowledge a write. With acks=all, this wait
- * always times out.
+ * How long to wait for a Produce response after the leader has been cut off from its followers. With acks=all, this
+ * wait always times out.
  */
 const isolatedMs = 1200;
 const failoverMsMax = 30_000;
@@ -47,8 +53,9 @@ const errorCodes: Readonly<Record<string, { readonly error: string; readonly fat
 const groupErrorCodes = { error: 'COORDINATOR_LOAD_IN_PROGRESS', fatal: 'UNKNOWN_MEMBER_ID' };
 
 /**
- * Returns null if the fault could not be injected, usually because the program never sent the request. `isAtStart`
- * means that the program sends the request only at startup.
+ * Waits for the tested program to send a request of type `moment.api`, and injects the fault at that request. Returns
+ * null if that fails, usually because no such request arrived. `isAtStart` means that the program sends the request
+ * only at startup.
  */
 export async function injectDisturbance(
   program: ProgramUnderTest,
@@ -109,16 +116,16 @@ async function kill(
   const findExposed = (): readonly InputRecord[] =>
     ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.judge(record)));
   if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
-    // Hold the Produce requests until the program commits a record whose output is missing, or until the timeout. The
-    // kill then reliably exposes a program that does not wait for its writes. Filtered records also have no output, so
-    // count those first and wait for one more.
+    // Keep holding back Produce requests, to give the program time to commit an offset whose output is not written yet.
+    // Killing it at that point loses the record. Records that the program filtered out look the same, so wait until the
+    // count of such records grows.
     await positions.refresh();
     const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
     await program.pollUntil(() => findExposed().length > filtered, program.patience.overtakeMs);
   }
   await program.instances.kill();
-  // If the request was held before processing, drop it. Otherwise the broker would process it after the program was
-  // killed.
+  // If the fault is meant to occur before the broker handles the request, drop the delayed request. Otherwise the
+  // broker would still handle it after the client was killed.
   await holds.end(when === 'before' ? 'drop' : 'deliver');
   await positions.refresh();
   const exposed = findExposed();
@@ -199,7 +206,7 @@ async function failRequest(program: ProgramUnderTest, api: string, code: string)
   return hasFailed ? { atMs } : null;
 }
 
-/** Cuts the leader off from its followers, lets it process the held write, and kills it. */
+/** Cuts the leader off from its followers, releases the delayed Produce request to it, and then kills it. */
 async function loseUnreplicatedWrite(
   program: ProgramUnderTest,
   { fault: { brokerId } }: ActiveFault,
@@ -209,7 +216,7 @@ async function loseUnreplicatedWrite(
   await cut.add({ kind: 'cut', brokerId, peer: 'brokers', direction: 'both' });
   const cutMs = program.world.runtime.clock.wallMs();
   await holds.end('deliver');
-  // Do not read the program's output during this wait, because a fetch from the isolated broker would block.
+  // Do not consume the output topics during this wait, because a fetch from the isolated broker would block.
   await program.sleepUntil(() => program.conversation.hasAcceptedWrite(brokerId, cutMs), isolatedMs);
   await crashBroker(program, brokerId, cut);
 }
@@ -231,14 +238,14 @@ async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: 
 }
 
 /**
- * Writes a malformed record, followed by ordinary records. If the program gets stuck on it, the probe commits the next
- * offset on the program's behalf. Being stuck loses no data, so it is reported as a note and not as a failure.
+ * Writes a malformed record, followed by ordinary records. If the program gets stuck on the malformed record, this
+ * skips it by committing the next offset. Being stuck loses no data, so it is not reported as a failure.
  */
 async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> {
   const { feed, ledger, instances, positions, patience, times } = program;
   const [inputPartition] = feed.partitions;
-  // Let the program finish all earlier records first. If the probe has to commit past the malformed record, that commit
-  // would skip them too.
+  // Wait until all earlier records are processed. The malformed record written below may have to be skipped with an
+  // offset commit, which would also skip any unprocessed records before it.
   if (inputPartition === undefined || !(await program.drain())) return null;
   const settled = new Set(program.settledRecords);
   ledger.exclude(ledger.records.filter((record) => !settled.has(record)));

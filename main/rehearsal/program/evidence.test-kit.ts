@@ -3,7 +3,7 @@
 import type { RecordEvidence } from './judge.ts';
 import type { ObservedCommit } from './observed-commits.ts';
 
-/** Returns the evidence for a fully processed input record with one output record in each of `topics`. */
+/** Builds the observations for a fully processed input record that has one output record in each of `topics`. */
 export function record(
   offset: number,
   topics: readonly (string | null)[],

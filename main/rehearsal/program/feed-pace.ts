@@ -8,7 +8,7 @@ export type RecordPacingInput = {
   /** Whether the program has written a result for the record or has committed past it. */
   readonly isReached: (record: InputRecord) => boolean;
   readonly nowMs: number;
-  /** The wall-clock time of the program's latest result. */
+  /** The wall-clock time at which the tested program last wrote an output record. */
   readonly progressMs: number;
   /** False while a new process has not sent a request yet. */
   readonly isConnected: boolean;
@@ -19,7 +19,10 @@ export type RecordPacingInput = {
 const burst = 3;
 /** If a program needs longer than this per record, records are written one at a time instead of in bursts. */
 export const slowPaceMs = 400;
-/** If a partition has received no record for this many times `idleMs`, it gets more despite its backlog. */
+/**
+ * A partition with a backlog still gets new records after `starvedPeriods * idleMs` without any, even if the program is
+ * busy with other partitions.
+ */
 const starvedPeriods = 5;
 
 export function countRecordsToWrite(inputPartition: InputPartition, input: RecordPacingInput): number {
@@ -28,8 +31,8 @@ export function countRecordsToWrite(inputPartition: InputPartition, input: Recor
   const backlog = own.length - 1 - own.findLastIndex(isReached);
   const size = paceMs > slowPaceMs ? 1 : burst;
   if (backlog <= size) return size;
-  // The backlog looks full, but it may consist of records that the program filtered out or skipped. So write more
-  // records anyway if the program is idle.
+  // A record that the program filtered out has no output, so it counts as backlog until its offset is committed. Write
+  // more records anyway if the program is idle.
   const waitedMs = nowMs - (own.at(-1)?.sentMs ?? 0);
   const isIdle = waitedMs > idleMs && (nowMs - progressMs > idleMs || waitedMs > starvedPeriods * idleMs);
   return isConnected && isIdle ? size : 0;

@@ -6,15 +6,15 @@ import type { ActiveFault, Fault } from '../../core/faults.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
 /**
- * The time limit of a `hold` fault. The probe always ends such faults explicitly, so the limit only has to be longer
- * than the start of a slow program.
+ * The time after which a broker releases a delayed message by itself. The fault is always ended explicitly, but it must
+ * not expire while a slow program is still starting.
  */
 const holdMsMax = 600_000;
 const watchMs = 3;
 
 /**
- * A set of injected faults that are ended together. Usually it has the same fault on every running broker, because any
- * broker may receive the program's request.
+ * A group of injected faults that are ended together. Typically the same fault is added to every running broker,
+ * because the tested program may send a request to any of them.
  */
 export class BrokerFaultSet {
   readonly #program: ProgramUnderTest;
@@ -61,8 +61,9 @@ export class BrokerFaultSet {
 }
 
 /**
- * Makes the brokers hold the program's next matching request or response. Returns the fault that caught it, or null if
- * the program did not send the request. The caller must end the faults in `holds`.
+ * Adds a `hold` fault to every running broker, which delays the program's next matching request or response. Returns
+ * the fault that delayed a message, or null if no such request arrived. The faults are added to `holds`, and the caller
+ * must end them.
  *
  * Set `isAtStart` for a request that is sent only at startup. The program is then restarted to trigger it.
  */
@@ -74,7 +75,8 @@ export async function holdNextMessage(
 ): Promise<ActiveFault | null> {
   const message = when === 'before' ? 'request' : 'answer';
   if (isAtStart) {
-    // Kill the program while it is idle, so that the trial tests only the startup request.
+    // The program must be restarted to send this request again. Let it finish its backlog first, so that the kill
+    // itself cannot lose or duplicate records.
     await program.drain();
     await program.kill();
   }
@@ -92,8 +94,8 @@ export async function holdNextMessage(
     program.instances.start();
   }
   const find = (): ActiveFault | null => holds.active.find(({ held }) => held !== undefined) ?? null;
-  // Stop waiting once the restarted program processes records, because it has then finished its startup without sending
-  // the request.
+  // If the restarted program is already processing records, it has finished its startup without sending an `api`
+  // request, so stop waiting.
   const isPastStart = (): boolean => isAtStart && program.handlesAllSince(program.instances.startedMs);
   const stopWatching = disturbance === 'kill' && when === 'after' ? killOnceHeld(program, find) : null;
   try {
@@ -105,9 +107,9 @@ export async function holdNextMessage(
 }
 
 /**
- * Kills the program within a few milliseconds after a broker holds its message. The regular poll is too slow for this:
- * a program that commits in the background could finish the committed records in the meantime. Returns a function that
- * stops watching.
+ * Kills the program within a few milliseconds after a broker starts delaying a message. With a slower check, a program
+ * that commits too early could still write the missing output, which would hide the bug. Returns a function that stops
+ * watching.
  */
 function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => ActiveFault | null): () => void {
   const { clock } = world.runtime;
@@ -119,7 +121,10 @@ function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => Active
   return () => timer.cancel();
 }
 
-/** Waits for the program to connect and then to send the awaited request. Returns false on timeout. */
+/**
+ * Waits until the tested program has connected to a broker, and then until `hasArrived` returns true. Returns false on
+ * timeout.
+ */
 export async function awaitRequest(program: ProgramUnderTest, hasArrived: () => boolean): Promise<boolean> {
   const { startMs, reachMs } = program.patience;
   await program.pollUntil(() => hasArrived() || program.isConnected, startMs);

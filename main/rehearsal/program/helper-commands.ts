@@ -1,4 +1,5 @@
-// Runs the short commands that accompany a user's program: `check`, `reset` and `send`.
+// Runs the user-supplied commands that support a test of the user's program: `reset` clears its state, `send` gives it
+// a record, and `check` lists the records that it has processed.
 
 import type { Program, Programs } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -10,7 +11,10 @@ export type HelperCommandsOptions = {
   readonly clock: Clock;
   readonly programs: Programs;
   readonly plan: Pick<ProgramPlan, 'env' | 'directory'>;
-  /** Returns the placeholder values of the program's newest instance. */
+  /**
+   * Returns the values to substitute for placeholders such as `{bootstrap}` and `{port}`, taken from the program's
+   * newest instance.
+   */
   readonly values: () => PlaceholderValues;
 };
 

@@ -62,8 +62,8 @@ function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolea
     const given = parseOrText(text);
     if (!isObject(given)) return given instanceof JsonNumber ? [given, text] : [given];
     if (!isDefaultTemplate) return [overlay(generated, given)];
-    // Keep only the default template's fields (`id` and `number`) that the schema has. Return two candidates for the
-    // encoder to try: the first keeps a numeric id as a number, and the second has the id as a string.
+    // The default record has the fields `id` and `number`. Drop those that the topic's schema lacks. Return two
+    // candidates for the encoder to try: one keeps a numeric id as a number, and the other makes it a string.
     const known = [...given].flatMap(([name, value]) => {
       const field = fields.find((each) => each.name === name);
       return field === undefined ? [] : [[name, field.type.kind === 'text' ? asText(value) : value] as const];

@@ -10,7 +10,10 @@ export type ProgramInstancesOptions = {
   readonly clock: Clock;
   readonly programs: Programs;
   readonly plan: ProgramPlan;
-  /** Returns the placeholder values for the instance with this number. */
+  /**
+   * Returns the values to substitute for placeholders such as `{bootstrap}` and `{port}` in the command of the given
+   * instance.
+   */
   readonly valuesOf: (instance: number) => PlaceholderValues;
   /** Receives the program's output lines and lifecycle events. */
   readonly onOutput: (instance: string, text: string, kind: 'output' | 'life') => void;
@@ -20,7 +23,7 @@ export type ProgramInstancesOptions = {
 
 type Instance = {
   readonly name: string;
-  /** The lowest number, counting from 1, that no other running instance had when this one started. */
+  /** The instance number. It is the lowest number, counting from 1, that was not in use when the process started. */
   readonly number: number;
   readonly program: Program;
   readonly startedMs: number;
@@ -150,11 +153,12 @@ export class ProgramInstances {
   }
 
   async #restart(kills: number): Promise<void> {
-    // Skip the restart if `kill` has been called since, or if another instance is running. `beforeRestart` removes all
-    // members from the group, which would disturb that instance.
+    // Skip the restart if `kill` was called after it was scheduled, or if another instance is running. A restart first
+    // removes all members from the consumer group, which would disturb that instance.
     const isNeeded = (): boolean => kills === this.#kills && this.running === 0;
     if (!isNeeded()) return;
-    // Ignore a failure of `beforeRestart`. The new process then merely waits for the old one's group session to expire.
+    // `beforeRestart` removes the old process from its consumer group. If that fails, the new process only has to wait
+    // for the old session to expire, so ignore the error.
     await this.#options.beforeRestart().catch(() => undefined);
     // Another caller may have started a process in the meantime.
     if (isNeeded()) this.start();

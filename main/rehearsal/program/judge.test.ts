@@ -27,27 +27,27 @@ test.each<[string, Topics[], Topics, Topics, string, number]>([
   ['a repeated fan-out is duplicated', [two], [...two, ...two], two, 'handled', 2],
   ['a varying fan-out hides no loss', [one, two], one, two, 'lost', 0],
   ['a varying fan-out hides no duplicate', [one, two], two, one, 'handled', 1],
-])('%s', (_title, patterns, actual, control, state, duplicates) => {
+])('judgeRecord: %s', (_title, patterns, actual, control, state, duplicates) => {
   const verdict = judgeRecord(record(1, actual, { control: record(9, control) }), rules(...patterns));
   expect(verdict).toMatchObject({ state, duplicates });
 });
 
-test('a record without output is not judged until the program has committed past it', () => {
+test('an input record with no output counts as waiting, not lost, until the program commits past it', () => {
   const counts = countOutcomes([record(1, [], { isFinished: false })], rules(one), new Map());
   expect(counts).toMatchObject({ lost: [], waiting: 1 });
 });
 
-test('a committed record without output is not reported as lost until a resent copy shows what output to expect', () => {
+test('judgeRecord requests a resend of an input record with no output before it reports a loss', () => {
   expect(judgeRecord(record(1, []), rules(one)).state).toBe('needs control');
   const control = record(9, [], { isFinished: false });
   expect(judgeRecord(record(1, [], { control }), rules(one)).state).toBe('waiting');
 });
 
-test('a record with its complete output counts as handled even before it is committed', () => {
+test('an input record counts as handled once all its output is written, even before its offset is committed', () => {
   expect(judgeRecord(record(1, one, { isFinished: false }), rules(one, [])).state).toBe('handled');
 });
 
-test('counts a record without a result as lost, unless it was never acknowledged', () => {
+test('counts an input record with no output as lost, unless the broker never acknowledged that input', () => {
   const records = [record(10, one), record(2, [], { control: record(9, one) }), record(3, [], { offset: null })];
   const counts = countOutcomes(records, rules(one), new Map());
   expect(counts).toMatchObject({ records: 3, lost: [{ id: 'r2', copies: 0, expected: 1 }], twice: [], slowestMs: 10 });
@@ -55,7 +55,7 @@ test('counts a record without a result as lost, unless it was never acknowledged
   expect(meetsGuarantee('at-most-once', counts)).toBe(true);
 });
 
-test('a record from an earlier trial is counted again only if it has new duplicates', () => {
+test('a record counted after an earlier fault is reported again only if it has gained duplicates', () => {
   const before = new Map([
     ['r1', 1],
     ['r2', 0],

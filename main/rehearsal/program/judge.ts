@@ -1,14 +1,14 @@
-// Determines whether the program lost, duplicated or reordered each input record.
+// Determines whether the program under test lost, duplicated or reordered each input record.
 //
-// A record's output is compared with the output counts seen without faults. If the counts differ, the program may
-// simply filter or fan out this record. The record is then sent again under a new id after the fault is over, and the
-// output of that copy shows what to expect. The code calls this copy a "control", as in an experiment. It is unrelated
-// to Kafka's control records.
+// The number of outputs that a record produced is compared with the numbers seen in a run without faults. A difference
+// is ambiguous: the fault may have caused it, or the program may always filter or fan out this record. To find out, the
+// record is sent again under a new id after the fault is over, and the output of that copy shows what to expect. The
+// code calls this copy a "control", as in an experiment. It is unrelated to Kafka's control records.
 
 import type { DeliveryGuarantee, RecordOutcome } from '../../contract/probe-views.ts';
 
 export type OutputRecordPosition = {
-  /** The topic of the result, or null for a result outside Kafka. */
+  /** The topic of the output record, or null if the output went to a system other than Kafka, such as a database. */
   readonly topic: string | null;
   readonly partition: number;
   readonly offset: number;
@@ -19,7 +19,10 @@ export type RecordEvidence = {
   readonly id: string;
   readonly topic: string;
   readonly partition: number;
-  /** Null if the record was never acknowledged, in which case the program may never see it. */
+  /**
+   * The input record's offset. Null if its write was never acknowledged, in which case the program under test may never
+   * see it.
+   */
   readonly offset: number | null;
   readonly sentMs: number;
   /**
@@ -35,15 +38,21 @@ export type RecordEvidence = {
   readonly control: RecordEvidence | null;
 };
 
-/** The number of output records that one input record produced, by topic. The null key counts output outside Kafka. */
+/**
+ * Maps each output topic to the number of records that one input record produced in it. Output to other systems, such
+ * as a database, is counted under null.
+ */
 export type ResultCounts = ReadonlyMap<string | null, number>;
 
 export type OutputCheckRules = {
-  /** The distinct output counts that input records produced in the run without faults. */
+  /**
+   * The normal outcomes for an input record, as seen in the run without faults. For example, a filter has two: one
+   * record in the output topic, or none.
+   */
   readonly patterns: readonly ResultCounts[];
   /**
-   * Whether duplicates must be counted exactly. This can require sending an input record again, to learn its normal
-   * number of outputs.
+   * Whether duplicates must be counted exactly. If extra output could be either a duplicate or normal fan-out, the
+   * input record is sent again to find out.
    */
   readonly countsDuplicates: boolean;
 };
@@ -56,10 +65,7 @@ export type OutcomeCounts = {
   readonly records: number;
   readonly lost: readonly RecordOutcome[];
   readonly twice: readonly RecordOutcome[];
-  /**
-   * The number of records that cannot be judged yet, because more output may still arrive for them or for their resent
-   * copies.
-   */
+  /** The number of input records that cannot be classified as processed or lost yet. */
   readonly waiting: number;
   readonly outOfOrder: number;
   readonly slowestMs: number | null;
@@ -77,14 +83,14 @@ export function judgeRecord(record: RecordEvidence, rules: OutputCheckRules): Re
   if (control === null) return { state: 'needs control' };
   const expected = countByTopic(control.results);
   if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
-  // If the resent copy produced no output, the program may deduplicate by content. Prefer the matching output counts
-  // from the run without faults in that case.
+  // `control` is a resent copy of the record. If it produced no output, the program under test may have dropped it as a
+  // duplicate, so prefer the counts from the run without faults (`complete`).
   return compare(actual, expected.size === 0 ? (complete ?? expected) : expected);
 }
 
 /**
- * Counts the lost and duplicated records of a trial. `before` maps the records of earlier trials to their number of
- * duplicates so far. For those records, only new duplicates are counted.
+ * Counts the lost and duplicated input records of one fault-injection trial. A fault can also duplicate records from
+ * earlier trials, so `before` maps their ids to their duplicate counts so far, and only new duplicates are counted.
  */
 export function countOutcomes(
   records: readonly RecordEvidence[],
@@ -147,8 +153,9 @@ function covers(more: ResultCounts, fewer: ResultCounts): boolean {
 }
 
 /**
- * Returns a pattern of normal output counts that `actual` reaches or exceeds, or null. Empty patterns and those
- * contained in a larger pattern are skipped, because matching them does not prove that the output is complete.
+ * Each of `patterns` holds the per-topic output counts of a normally processed record. Returns one that `actual`
+ * reaches or exceeds, or null. Empty patterns and subsets of another are skipped: if records normally produce one or
+ * two outputs, seeing one does not prove that the output is complete.
  */
 function findCompletePattern(actual: ResultCounts, patterns: readonly ResultCounts[]): ResultCounts | null {
   const isPart = (pattern: ResultCounts): boolean =>

@@ -20,9 +20,9 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
   })),
 });
 
-test('findProgramGroups excludes groups that were active before the program, unless they read its input', () => {
+test('findProgramGroups excludes groups that were already active at program start, unless they read an input topic', () => {
   const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
   expect(findProgramGroups(groups, ['orders'], new Set(['shop']))).toEqual(['service', 'service-2']);
-  // `service` had members before the program started, but it reads the input topic, so it is still included.
+  // A group that was already active is normally excluded. `service` is returned because it reads the input topic.
   expect(findProgramGroups(groups, ['orders'], new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
 });

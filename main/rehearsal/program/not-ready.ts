@@ -15,7 +15,8 @@ export class ProgramNotReadyError extends Error {
 }
 
 /**
- * Returns an error with the most likely reason. `commandFailure` describes a failed `send` or `check` command, if any.
+ * Returns an error that gives the most likely reason why the program under test did not start processing records.
+ * `commandFailure` describes a failed `send` or `check` command, if any.
  */
 export function explainNotReady(
   { instances, plan, conversation, results }: ObservedProgram,

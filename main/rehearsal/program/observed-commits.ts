@@ -35,8 +35,9 @@ export function extractCommits(api: string, fields: readonly MessageField[], atM
 }
 
 /**
- * Returns the commit by which the last group moved past the record. Only groups that commit on the record's partition
- * are considered. Returns null if there is no such group, or if one has not passed the record yet.
+ * Finds each group's first commit that covers the record, and returns the latest of these. Only groups that commit on
+ * the record's partition count. Returns null if no commit covers the record, or if any of these groups has not
+ * committed it yet.
  */
 export function findFirstCommit(
   commits: readonly ObservedCommit[],

@@ -9,15 +9,17 @@ export type ProgramTimeouts = {
    * of 45 s.
    */
   readonly stallMs: number;
-  /** A shorter stall limit, which applies when the program has also stopped sending requests. */
+  /**
+   * If the program has also stopped sending requests, it counts as stalled after this long instead of after `stallMs`.
+   */
   readonly silenceMs: number;
-  /** How long to wait for the program to send a request that it sends regularly. */
+  /** How long to wait for an expected event in a running program, such as its next offset commit. */
   readonly reachMs: number;
   /** How long a new process may take to start. */
   readonly startMs: number;
   /**
-   * How long Produce requests are held before a kill. This gives a program that does not wait for its writes time to
-   * commit first.
+   * The maximum time to hold Produce requests before killing the program. If the program does not wait for
+   * acknowledgements, it can commit its offsets during this time, which exposes the data loss.
    */
   readonly overtakeMs: number;
   /** After this long without progress, the program is given more records, in case it is waiting for a full batch. */
@@ -31,7 +33,10 @@ export const assumedTimes: ProgramTimes = { startMs: 10_000, handlingMs: 2000, p
 export const autoCommitDelayThresholdMs = 400;
 /** Most clients commit automatically every 5 s. */
 const usualCommitIntervalMs = 5000;
-/** The upper limit of `overtakeMs`. A held request must be released before the client gives up on it. */
+/**
+ * The upper limit on how long a Produce request is held before the program is killed. The hold must end before the
+ * client times out.
+ */
 const overtakeMsMax = 45_000;
 
 export function deriveProgramTimeouts({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimes): ProgramTimeouts {

@@ -28,8 +28,8 @@ export function mentionsRegistry({ command, check, reset, send, env }: ProgramPl
 
 /**
  * Fills in the placeholders of a command and of its environment. In a shell script, a value with special characters is
- * replaced by a reference to its environment variable. This keeps the shell from interpreting quotes or `$(…)` in the
- * value.
+ * passed through an environment variable: `{record}` becomes `"${HIGHWATER_RECORD}"`. This keeps the shell from
+ * interpreting quotes or `$(…)` in the value.
  */
 export function buildCommand(
   command: readonly string[],

@@ -10,7 +10,7 @@ import { createRecordIds, type RecordIdSource } from './record-ids.ts';
 const noSettings = { env: {}, directory: null };
 const record = `{"name":"O'Neil  & $(echo x) \`echo y\` *"}`;
 
-test('fills placeholders in the environment, but not the variables of a shell or framework', () => {
+test('fills {name} placeholders in env values, but leaves dollar-prefixed variables and unknown names unchanged', () => {
   const plan = { env: { BROKERS: '{bootstrap}', OWN: '${port} {constructor}' }, directory: null };
   expect(buildCommand(['service', '--port={port}'], plan, { bootstrap: 'b:1', port: '80' })).toMatchObject({
     command: ['service', '--port=80'],
@@ -26,7 +26,7 @@ test.skipIf(process.platform === 'win32').each(['{record}', '"{record}"', "'{rec
   },
 );
 
-test('cmd.exe receives a value through delayed expansion', () => {
+test('passes placeholder values with special characters to cmd.exe as !NAME! variables', () => {
   expect(
     buildCommand(['cmd.exe', '/c', 'post {record} "{record}" {id}'], noSettings, { record: '"a"&b', id: '7' }),
   ).toMatchObject({
@@ -41,7 +41,7 @@ test.each([
   ['text', /^record-\d+$/],
   ['uuid', /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/],
   ['integer', /^[1-9]\d+$/],
-] as const)('%s ids differ from those of an earlier run', (kind, form) => {
+] as const)('generates %s record ids that differ from those of a previous test run', (kind, form) => {
   const first = firstIds(createRecordIds(kind, 1_800_000_000_000, []));
   const second = firstIds(createRecordIds(kind, 1_800_000_000_001, first));
   expect(new Set([...first, ...second]).size).toBe(4);
@@ -49,7 +49,7 @@ test.each([
 });
 
 test.each([0, 6_999_000, 1_800_000_123_456])(
-  'the number in a text id fits a 32-bit integer when the clock reads %i',
+  'the number in a generated record-N id fits in 32 bits when seeded with time %i',
   (wallMs) => {
     const digits = Number(createRecordIds('text', wallMs, [])(99_999, null).slice('record-'.length));
     expect(digits).toBeLessThan(2 ** 31);
@@ -57,19 +57,19 @@ test.each([0, 6_999_000, 1_800_000_123_456])(
   },
 );
 
-test('a resent record gets a new id that equals the original id modulo 10, 15 and 100,000', () => {
+test('the new id of a resent record passes the same filters, such as id modulo 10', () => {
   const idOf = createRecordIds('integer', 1_800_000_000_000, []);
   const ids = [idOf(16, null), idOf(17, 16), idOf(18, 16)].map(Number);
   expect(new Set(ids).size).toBe(3);
   for (const id of ids) expect([id % 10, id % 15, id % 100_000]).toEqual([6, 1, 16]);
 });
 
-test("text ids do not reuse an earlier run's id, even one that is embedded in a longer key", () => {
+test('does not generate a record id that is already part of an existing key', () => {
   const earlier = createRecordIds('text', 0, [])(1, null);
   expect(createRecordIds('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
 });
 
-test('sequential ids start at record-00001, and are rejected if an earlier run left such an id', () => {
+test('sequential record ids start at record-00001, and createRecordIds throws if such an id already exists', () => {
   expect(firstIds(createRecordIds('sequential', 5, ['record-300001']))).toEqual(['record-00001', 'record-00002']);
   expect(() => createRecordIds('sequential', 5, ['record-00007'])).toThrow('record-00007 from an earlier run');
 });
@@ -90,7 +90,7 @@ const avro = (idType: unknown): string =>
     ],
   });
 
-test("the default template fills in the id, and the schema's other fields get generated values", () => {
+test("without a custom template, an Avro value gets the record's id and generated values for other fields", () => {
   expect(roundTrip('AVRO', avro('string'), {}, 'record-1')).toEqual({ id: 'record-1', city: expect.any(String) });
   expect(roundTrip('AVRO', avro('int'), { ids: 'integer' }, '17')).toMatchObject({ id: 17 });
   expect(roundTrip('AVRO', avro('string'), { ids: 'integer' }, '17')).toMatchObject({ id: '17' });

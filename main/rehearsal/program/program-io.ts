@@ -1,4 +1,5 @@
-// Sets up and tears down the processes, the input feed and the result collection of a user's program.
+// Sets up and tears down a user's program for testing: its processes, the writer of its input records and the reader of
+// its output.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -22,8 +23,8 @@ export type ProgramIoOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'befor
 const resetTimeoutMs = 120_000;
 const resetPollMs = 50;
 /**
- * The number of ports reserved for the program's instances. It exceeds the number of instances that a probe or a drill
- * runs at once.
+ * The number of ports reserved for the `{port}` placeholder, one per concurrently running instance of the program. Any
+ * further instance gets port 0.
  */
 const instancePorts = 8;
 
@@ -61,8 +62,8 @@ export class ProgramIo {
   }
 
   /**
-   * Prepares everything that the program needs before its first start, and runs the `reset` command. `onPoll` is called
-   * while that command runs, and can throw to end the wait.
+   * Prepares everything that the program under test needs before its first start, and runs the user's `reset` command.
+   * `onPoll` is called repeatedly during that command, and can throw to stop waiting for it.
    */
   async open(onPoll: () => void): Promise<void> {
     const { world, plan } = this.#options;
@@ -74,14 +75,15 @@ export class ProgramIo {
   }
 
   /**
-   * Fetches the program's new output. Throws if the input feed has failed, or if the check command has failed fatally.
+   * Fetches new output of the program under test. Throws if writing its input or running the user's `check` command has
+   * failed fatally.
    */
   async poll(): Promise<void> {
     this.feed.requireWorking();
     await this.results.poll();
   }
 
-  /** Describes the failure of the latest `send` or `check` command, or null if both succeeded. */
+  /** An error message if the latest run of the user's `send` command or `check` command failed, otherwise null. */
   get commandFailure(): string | null {
     const [send, check] = [this.feed.sendFailure, this.results.checkFailure];
     if (send !== null) return `the send command keeps failing with ${send}`;

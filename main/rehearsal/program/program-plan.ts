@@ -1,4 +1,4 @@
-// Describes how a probe or a drill runs a user's program.
+// Describes how a user's program is run and checked during fault-injection tests.
 
 import { compileValueExpression } from '../../cluster/messages/filter-expression.ts';
 import type { RecordIdKind } from '../../contract/program-settings.ts';
@@ -11,15 +11,24 @@ export type ProgramPlan = {
   readonly env: Readonly<Record<string, string>>;
   /** The working directory of all commands. Relative paths in `file` and `schema` are resolved against it. */
   readonly directory: string | null;
-  /** The topics to which numbered records are written. Empty if `send` drives the program. */
+  /**
+   * The topics to which numbered test records are written. Empty if the program receives them through the `send`
+   * command instead.
+   */
   readonly inputs: readonly string[];
-  /** The topics in which results are expected. Empty if results are available only through `check`. */
+  /**
+   * The topics to which the program writes its output. Empty if it writes only to another system, which the `check`
+   * command queries.
+   */
   readonly outputs: readonly string[];
   /** The first of `inputs`, or an empty string if there is none. */
   readonly from: string;
   /** The first of `outputs`, or null if there is none. */
   readonly to: string | null;
-  /** An expression that extracts the input record's id from a result, or null to use the key. */
+  /**
+   * An expression, such as `value.orderId`, that finds the id of the originating input record in an output record. Null
+   * to use the key.
+   */
   readonly match: string | null;
   /** For a program that writes outside Kafka: a command that prints the ids of all records that it has processed. */
   readonly check: readonly string[] | null;
@@ -34,7 +43,7 @@ export type ProgramPlan = {
   /** Templates for record headers, by header name. */
   readonly headers: Readonly<Record<string, string>>;
   readonly ids: RecordIdKind;
-  /** The path of an Avro, Protobuf or JSON Schema file with which the values of all inputs are encoded. */
+  /** The path of the Avro, Protobuf or JSON Schema file used to encode record values for all input topics. */
   readonly schema: string | null;
   /** The Protobuf message type in `schema`, or null for the first one. */
   readonly message: string | null;
@@ -114,7 +123,10 @@ export type ProgramPlanProblem = {
   readonly message: string;
 };
 
-/** Finds settings that are missing or contradict each other. `nameOf` returns the user's name for a setting. */
+/**
+ * Finds settings that are missing or contradict each other. `nameOf` returns the label to use for a setting in
+ * messages, such as its command-line flag.
+ */
 export function findPlanProblems(
   plan: ProgramPlan,
   nameOf: (setting: ProgramSettingName) => string,

@@ -1,5 +1,5 @@
-// Runs a user's program under observation: its processes, input records, results, requests and committed offsets.
-// Provides waits that end when a condition holds or the program has stalled.
+// Runs a user's program and observes its processes, input records, output, requests and committed offsets. Callers can
+// wait for a condition, and the wait ends early if the program stalls.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -42,8 +42,8 @@ export type ProgramUnderTestOptions = {
 const pollMs = 40;
 const positionsEveryMs = 150;
 /**
- * A single poll counts for at most this long against a wait's time limit. Any excess is attributed to an overloaded
- * machine and not to the program.
+ * At most this much time per polling iteration is charged to a timeout, so that an overloaded machine is not mistaken
+ * for a stalled program.
  */
 const countedPollMsMax = 400;
 const startMsMax = 120_000;
@@ -52,8 +52,8 @@ const quietMs = 350;
 /** A wait ends after this multiple of its stall timeout, even if the program keeps making progress. */
 const stallPeriodsMax = 4;
 /**
- * Matches internal topics, `_schemas` and Kafka Streams changelogs. Unless declared as output topics, they are not
- * searched for the program's output.
+ * Matches Kafka Streams changelogs and topics that start with an underscore, such as `_schemas`. They are not searched
+ * for the output of the program under test, unless they are configured as output topics.
  */
 const stateTopic = /^_|-changelog$/;
 
@@ -66,14 +66,20 @@ export class ProgramUnderTest implements ObservedProgram {
   readonly instances: ProgramInstances;
   readonly positions: CommittedPositions;
   readonly ledger: RecordLedger;
-  /** The wall-clock time at which the first result was seen. */
+  /** The wall-clock time at which the program's first output was seen, or Infinity until then. */
   workingMs = Infinity;
-  /** The number of times that the program stalled and had to be restarted. */
+  /**
+   * The number of times that the program stalled or did not recover after an injected fault. Only drills update this
+   * count.
+   */
   standstills = 0;
   times: ProgramTimes = assumedTimes;
   /** The program's behavior without faults. Null until `start` has measured it. */
   baseline: Baseline | null = null;
-  /** The input records that `counts` evaluates. `start`, `drain` and `recover` update this list. */
+  /**
+   * The input records written up to the last `start`, `drain` or `recover`. `counts()` checks these for losses and
+   * duplicates.
+   */
   settledRecords: readonly InputRecord[] = [];
   readonly #options: ProgramUnderTestOptions;
   readonly #client: ClusterClient;
@@ -112,7 +118,7 @@ export class ProgramUnderTest implements ObservedProgram {
     return this.workingMs !== Infinity;
   }
 
-  /** Whether a request has arrived since the newest process was started. */
+  /** Whether the cluster has received a client request since the newest instance of the program was started. */
   get isConnected(): boolean {
     return this.conversation.lastRequestMs > this.instances.startedMs;
   }
@@ -179,7 +185,7 @@ export class ProgramUnderTest implements ObservedProgram {
     return listGroupMembers(this.#client, this.world.runtime.clock, this.#groups);
   }
 
-  /** Kills all processes and removes them from their groups. */
+  /** Kills all instances of the program and removes their members from its consumer groups. */
   async kill(): Promise<void> {
     await this.instances.kill();
     await this.endSessions();
@@ -267,8 +273,8 @@ export class ProgramUnderTest implements ObservedProgram {
   }
 
   /**
-   * Reads new results and committed offsets, and sleeps briefly. Returns the elapsed time that counts towards the
-   * program's time limits.
+   * Reads the program's new output and committed offsets, and sleeps briefly. Returns the elapsed time, capped at
+   * `countedPollMsMax`.
    */
   async #poll(): Promise<number> {
     const startMs = this.#nowMs;
@@ -293,8 +299,8 @@ export class ProgramUnderTest implements ObservedProgram {
         results.copies.has(record.id) || (record.offset !== null && ledger.usesCommits && ledger.isPassed(record)),
       nowMs: this.#wallMs,
       progressMs: results.lastSeenMs,
-      // Treat a program that is driven by the `send` command as connected, because it may not connect until it gets its
-      // first record.
+      // If records are delivered by a user-supplied command (`plan.send`), do not wait for the program to connect to
+      // Kafka: it may connect only after its first record.
       isConnected: this.isConnected || this.plan.send !== null,
       paceMs: this.times.paceMs,
       idleMs: this.patience.idleMs,
@@ -302,7 +308,7 @@ export class ProgramUnderTest implements ObservedProgram {
   }
 
   /**
-   * Whether the program has produced output for at least one record per input partition that was sent at or after
+   * Whether, for every input partition, the program has produced output for at least one record sent at or after
    * `sinceMs`.
    */
   handlesAllSince(sinceMs: number): boolean {
@@ -314,8 +320,8 @@ export class ProgramUnderTest implements ObservedProgram {
   }
 
   /**
-   * Whether there is a result in a declared output topic or in the check command's output. Results in other topics that
-   * the program was seen to write do not count.
+   * Whether the program has produced output where the user said it would: in one of `plan.outputs`, or in the system
+   * that `plan.check` queries. Output in other topics, such as a dead-letter topic, does not count.
    */
   get #hasDeclaredResults(): boolean {
     const results = [...this.results.copies.values()].flat();

@@ -18,11 +18,11 @@ export type InputRecord = {
   readonly topic: string;
   /** Always 0 for a record that the `send` command delivered. */
   readonly partition: number;
-  /** Wall-clock time, comparable with the timestamps of results. */
+  /** The wall-clock time at which the record was sent. */
   readonly sentMs: number;
   /**
-   * The record's offset, or null until it is acknowledged. Records from the `send` command are numbered from 0 in the
-   * order in which their commands succeed.
+   * The record's offset, or null until it is acknowledged. A record that is delivered by a user-supplied command
+   * instead of through Kafka gets a synthetic offset, counted from 0 in order of delivery.
    */
   offset: number | null;
 };
@@ -38,7 +38,10 @@ export type RecordFeedOptions = {
   readonly countToWrite: (inputPartition: InputPartition) => number;
 };
 
-/** The client id that the probe itself uses. It is exempt from faults (see core/own-clients.ts). */
+/**
+ * The client id that Highwater itself uses while it tests a user's program. The prefix exempts it from injected client
+ * faults (see core/own-clients.ts).
+ */
 export const probeClientId = 'highwater-ui-probe';
 
 const everyMs = 120;
@@ -53,8 +56,8 @@ const producerOverrides = {
 } as const;
 const sendTimeoutMs = 15_000;
 /**
- * `send` commands normally run one at a time. The next one may start once the current one has run for this long,
- * because it may be waiting for a frozen process.
+ * Runs of the user's `send` command normally do not overlap. After this long the next run may start anyway, so that one
+ * that is stuck on a suspended process does not block all input.
  */
 const sendOverlapAfterMs = 2000;
 
@@ -65,15 +68,21 @@ export class RecordFeed {
   readonly #options: RecordFeedOptions;
   readonly #producer: BatchingProducer;
   /**
-   * The input records by id, in write order. A record passed to the `send` command is added only if the command
-   * succeeds, since that is the program's acknowledgement.
+   * The input records by id, in write order. If a user-supplied command (`plan.send`) delivers the records instead of
+   * Kafka, a record is added only after that command succeeds.
    */
   readonly records = new Map<string, InputRecord>();
-  /** The partitions of all input topics, which are known after `open`. The `send` command counts as one partition. */
+  /**
+   * The partitions of all input topics, which are known after `open`. If the program has no input topic, this holds a
+   * single placeholder partition.
+   */
   partitions: readonly InputPartition[] = [];
   /** Describes why the latest `send` command failed. Null if it succeeded. */
   sendFailure: string | null = null;
-  /** Maps record ids and record keys to the record's id. Keys are included only if the key template contains `{id}`. */
+  /**
+   * Looks up the id of an input record by its id or its key, since output may carry either. Keys are included only if
+   * the key template contains `{id}`.
+   */
   readonly #ids = new Map<string, string>();
   readonly #encoders = new Map<string, (identity: RecordIdentity) => EncodedRecord>();
   /** The running `send` commands, with their start times. */
@@ -119,12 +128,14 @@ export class RecordFeed {
     );
   }
 
-  /** The number of partitions of all input topics together. */
   get partitionCount(): number {
     return this.partitions.length;
   }
 
-  /** Returns the id of the record that has this id or this key, or null if there is none. */
+  /**
+   * Resolves `text`, which may be the id or the key of an input record, to the record's id. Returns null if no record
+   * matches.
+   */
   findId(text: string): string | null {
     return this.#ids.get(text) ?? null;
   }
@@ -150,8 +161,8 @@ export class RecordFeed {
   }
 
   /**
-   * Writes one extra record. Resolves with the record, or with null if it was not acknowledged. Pass an earlier
-   * record's `number` to send a copy of that record under a new id.
+   * Writes one extra record. Resolves with the record, or with null if it was not acknowledged. To resend an earlier
+   * record under a new id, pass its sequence number as `number`.
    */
   async writeOne({ topic, partition }: InputPartition, number: number | null): Promise<InputRecord | null> {
     const { send } = this.#options.plan;
@@ -161,7 +172,7 @@ export class RecordFeed {
     return record !== null && record.offset !== null ? record : null;
   }
 
-  /** Writes a record that no program can parse. Resolves with its offset, or null if it was not acknowledged. */
+  /** Writes a record with a malformed value. Resolves with its offset, or null if it was not acknowledged. */
   writeMalformed(inputPartition: InputPartition): Promise<number | null> {
     return new Promise((resolve) => {
       this.#producer.send({ ...inputPartition, key: Buffer.from('malformed'), value: malformedValue }, (outcome) =>

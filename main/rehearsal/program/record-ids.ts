@@ -1,28 +1,30 @@
-// Creates the ids of input records. Except for `sequential` ids, they differ from run to run. Otherwise output that an
-// earlier run left in a database would hide the records that this run loses.
+// Creates the ids of input records. Ids differ from run to run, so that output left in a database by an earlier run
+// cannot hide a record that this run loses. Only `sequential` ids are the same in every run.
 
 import type { RecordIdKind } from '../../contract/program-settings.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
 /**
- * An id is the start of a block plus the record's number. The block size is a multiple of common divisors, so a filter
- * such as `id % 10` treats a record the same in every block.
+ * Numeric ids are allocated in ranges ("blocks") of this size: an id is the start of a block plus the record's sequence
+ * number. The size is divisible by many small numbers, so a filter such as `id % 10` treats a record the same in every
+ * block.
  */
 const blockSize = 300_000;
 /**
- * The number of id blocks. It keeps all ids below 2^31, because programs often store them in 32-bit integer columns.
+ * The number of id ranges, each of `blockSize` ids. It is chosen so that all ids stay below 2^31, because programs
+ * often store them in 32-bit integer columns.
  */
 const blockCount = 7000;
 
 /**
- * Returns the id for the record at `position` in the run, counted from 1. To resend an earlier record under a new id,
- * pass that record's number as `repeatedNumber`.
+ * Returns the id for a test record. `position` counts all records generated so far, from 1. To resend an earlier record
+ * under a new id, pass the position of the original as `repeatedNumber`.
  */
 export type RecordIdSource = (position: number, repeatedNumber: number | null) => string;
 
 /**
- * Returns a generator of record ids. `earlier` holds the ids or keys that earlier runs left in the program's sink. Text
- * and integer ids avoid those. Sequential ids cannot, so a conflict throws.
+ * Returns a generator of record ids. `earlier` holds the ids or keys that earlier test runs left in the output. Text
+ * and integer ids never reuse them. Sequential ids are the same in every run, so this function throws on a conflict.
  */
 export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   switch (kind) {
@@ -46,8 +48,9 @@ export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Ite
 }
 
 /**
- * Returns a generator of ids from blocks that no earlier run has used. The search for free blocks starts at one derived
- * from the current time. New records use the first free block, and resent records the following ones.
+ * Returns a generator of ids from ranges of `blockSize` numbers that contain none of the `earlier` ids. The current
+ * time decides where the search for unused ranges starts. New records use the first unused range, and the nth resend of
+ * a record uses the nth range after that.
  */
 function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   const pattern = new RegExp(`${prefix}(\\d+)`, 'g');

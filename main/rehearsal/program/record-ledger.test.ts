@@ -4,8 +4,8 @@ import { RecordLedger } from './record-ledger.ts';
 const input = { id: 'r1', number: 1, topic: 'orders', partition: 0, sentMs: 0, offset: 0 };
 
 /**
- * Returns a RecordLedger with one input record, which the program has forwarded to `topic`. The program also reads that
- * topic.
+ * Returns a RecordLedger with one input record, which the program under test has forwarded to `topic`. The program also
+ * reads that topic.
  */
 function forwardedTo(topic: string, committedTopics: readonly string[]): RecordLedger {
   const copy = { topic, partition: 0, offset: 0, atMs: 1, absentUntilMs: 1, seenMs: 1, producerId: -1 };
@@ -18,7 +18,7 @@ function forwardedTo(topic: string, committedTopics: readonly string[]): RecordL
   });
 }
 
-test('a record that was moved to a retry topic is not done until the program commits it in that topic', () => {
+test('a record forwarded to a retry topic stays pending until its offset in that topic is committed', () => {
   const ledger = forwardedTo('orders-retry', ['orders']);
   expect(ledger.resultsOf(input)).toEqual([]);
   expect(ledger.isPassed(input)).toBe(false);

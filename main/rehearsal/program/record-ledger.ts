@@ -17,23 +17,23 @@ export type RecordLedgerOptions = {
 };
 
 /**
- * Matches the names of dead-letter topics. A record in such a topic counts as a final result even if the program also
- * reads that topic, as Spring does by default.
+ * Matches the names of dead-letter topics. Such a topic is a record's final destination, even if the program under test
+ * also consumes it. Spring's retry topic support consumes dead-letter topics by default.
  */
 const deadLetterName = /dead|(^|[._-])dl[qt]($|[._-])/i;
 
 export class RecordLedger {
   rules: OutputCheckRules = { patterns: [], countsDuplicates: false };
   /**
-   * False if the program commits no offsets to Kafka. A record then counts as consumed once a later record of the same
-   * partition has output.
+   * False if the program under test commits no offsets to Kafka. A record then counts as consumed once the program has
+   * produced output for a later record of the same partition.
    */
   usesCommits = true;
   readonly #options: RecordLedgerOptions;
   readonly #controls = new Map<string, InputRecord>();
   readonly #excluded = new Set<string>();
   readonly #finished = new Set<string>();
-  /** The number of duplicates of each record at the end of the latest trial. */
+  /** The number of duplicates of each input record, by id, as of the latest call to `endTrial`. */
   #judged: ReadonlyMap<string, number> = new Map();
 
   constructor(options: RecordLedgerOptions) {
@@ -41,8 +41,8 @@ export class RecordLedger {
   }
 
   /**
-   * The input records that count towards the verdict, in write order. Resent copies and other excluded records are left
-   * out.
+   * The input records that are checked for loss and duplication, in write order. Resent copies and other excluded
+   * records are left out.
    */
   get records(): readonly InputRecord[] {
     return [...this.#options.feed.records.values()].filter(({ id }) => !this.#excluded.has(id));
@@ -75,8 +75,8 @@ export class RecordLedger {
   }
 
   /**
-   * Returns the record's results, excluding those in intermediate topics that the program reads again, such as retry
-   * topics.
+   * Returns the output that the program produced for an input record. Copies in intermediate topics that the program
+   * also consumes, such as retry topics, are excluded.
    */
   resultsOf({ id }: InputRecord): readonly ProgramResult[] {
     const { plan, results } = this.#options;
@@ -85,7 +85,7 @@ export class RecordLedger {
     );
   }
 
-  /** Whether the program has written the record to a topic from which it reads it again, such as a retry topic. */
+  /** Whether the program has forwarded the record to a topic that the program also consumes, such as a retry topic. */
   wasForwarded({ id }: InputRecord): boolean {
     return (this.#options.results.copies.get(id) ?? []).some(({ topic }) => topic !== null && this.#isReadAgain(topic));
   }
@@ -128,8 +128,9 @@ export class RecordLedger {
   }
 
   /**
-   * Ends a trial that covered these records, and returns a function that gives the trial's counts. Each call checks the
-   * lost records again, because their output may have arrived late.
+   * Ends one fault-injection trial, so that later trials count only new losses and duplicates. Returns a function that
+   * gives this trial's counts. That function rechecks any records reported as lost, because their output may arrive
+   * late.
    */
   endTrial(records: readonly InputRecord[]): () => OutcomeCounts {
     const before = this.#judged;

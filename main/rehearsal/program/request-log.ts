@@ -1,6 +1,6 @@
 // Collects the requests that the program sends to the brokers. They reveal its commits, its groups, the topics that it
-// writes, and its producer settings. The log may be incomplete, because brokers report only a sample of the requests in
-// a burst.
+// writes, and its producer settings. The log may be incomplete, because brokers may not report every request of a
+// burst.
 
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
@@ -49,8 +49,8 @@ export class RequestLog {
   }
 
   /**
-   * Summarizes the requests by API, in order of first use. `workingMs` is the time of the program's first output. An
-   * API that was not used after that time is marked as a startup API.
+   * Summarizes the requests by API, in order of first use. `workingMs` is the wall-clock time at which the program
+   * under test finished starting up. An API that was not used after that time is marked as a startup API.
    */
   steps(workingMs: number): readonly ApiUsageSummary[] {
     const steps = new Map<string, ApiUsageSummary>();

@@ -6,7 +6,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { ProgramResults } from './results.ts';
 
-test("finds a result's id at the end of a large value", async () => {
+test('matches an output record to its input when the id is at the end of a large value', async () => {
   // Load the codecs first, because the virtual clock would advance during the real time that this takes.
   await prepareCompression();
   const cluster = new SimulatedCluster(1, 3);

@@ -16,18 +16,16 @@ import type { HelperCommands } from './helper-commands.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
 export type ProgramResult = {
-  /** The output topic, or null for a result that the check command listed. */
+  /** The output topic, or null if the output went to a system other than Kafka, such as a database. */
   readonly topic: string | null;
   /** The result's partition in the output topic, or −1 for a result outside Kafka. */
   readonly partition: number;
   readonly offset: number;
-  /**
-   * The record's timestamp, capped at `seenMs`. For output outside Kafka, the wall-clock time at which the check
-   * command first listed it.
-   */
+  /** The record's timestamp, capped at `seenMs`. Equal to `seenMs` for output to a system other than Kafka. */
   readonly atMs: number;
   /**
-   * The wall-clock time at which the result was first read. A transactional result can be read only after its commit.
+   * The wall-clock time at which this output record was first read. A transactional record can be read only after its
+   * commit.
    */
   readonly seenMs: number;
   /** A lower bound for the wall-clock time at which the result was written. */
@@ -53,7 +51,7 @@ const readOptions = {
   scanMax: 20_000,
   waitMs: 0,
   control: false,
-  /** Read whole values, because the id may be anywhere in them. */
+  /** Read whole values, because the id of the originating input record may be anywhere in them. */
   previewBytes: Infinity,
 } as const;
 
@@ -68,14 +66,17 @@ export class ProgramResults {
    * command.
    */
   readonly copies = new Map<string, ProgramResult[]>();
-  /** The ids that the check command listed before the program started. */
+  /**
+   * The record ids that were already in the external sink (as listed by `plan.check`) before the program under test
+   * started.
+   */
   earlierIds: ReadonlySet<string> = new Set();
   /** Describes why the latest check failed. Null if it succeeded. */
   checkFailure: string | null = null;
   /** The wall-clock time at which the newest result was read. */
   lastSeenMs = 0;
   readonly #options: ProgramResultsOptions;
-  /** The output topics, and other topics that the program was seen to write. */
+  /** The topics to read: the configured output topics, plus any added with `watch`. */
   readonly #topics: Set<string>;
   readonly #reader: MessageReader;
   readonly #schemas: SchemaCache;
@@ -99,7 +100,7 @@ export class ProgramResults {
   }
 
   /**
-   * The number of results in the output topics or the check command's list that match no input record. Ids in
+   * The number of outputs that match no input record, both in the output topics and in the external sink. Ids in
    * `earlierIds` are not counted.
    */
   get foreign(): number {
@@ -107,15 +108,17 @@ export class ProgramResults {
   }
 
   /**
-   * Saves the ids that the check command lists before the program starts, so that they are not attributed to this run.
+   * Saves the record ids that are already in the external sink, so that they are not attributed to this run. Call this
+   * before starting the program under test.
    */
   async open(): Promise<void> {
     this.earlierIds = new Set(await this.#runCheck());
   }
 
   /**
-   * Fetches new output. A failed topic read is retried by the next poll, because a broker may just be going down.
-   * Throws if the check command is missing, or fails after it has already listed output.
+   * Fetches new output. A failed topic read is retried by the next poll, because a broker may be temporarily down.
+   * Throws if the user's command for listing external output (`plan.check`) is missing, or fails although an earlier
+   * poll found output with it.
    */
   async poll(): Promise<void> {
     await Promise.allSettled([...this.#topics].map((topic) => this.#pollTopic(topic)));
@@ -174,8 +177,8 @@ export class ProgramResults {
         if (isOutput) this.#foreignInTopics += 1;
         continue;
       }
-      // Cap the timestamp at the time of the read. Only the declared output topics use LogAppendTime, so in other
-      // topics the program can set any timestamp.
+      // Cap the timestamp at the time of the read, because the program can set any timestamp in a topic that does not
+      // use LogAppendTime.
       const atMs = Math.min(seenMs, Number(timestamp));
       this.#add(id, { topic, partition, offset, atMs, seenMs, absentUntilMs: atMs, producerId: batch.producerId });
     }
@@ -209,8 +212,8 @@ export class ProgramResults {
   }
 
   /**
-   * Searches the whole key and value for an input record's id. This finds dead letters, which have the input's format,
-   * so the `match` expression may not apply to them.
+   * Searches the whole key and value for an input record's id. This is needed for dead-letter records, which usually do
+   * not have the output format that the `match` expression expects.
    */
   #searchId({ key, value }: RawMessageView): string | null {
     const texts = [key, value].map((part) => Buffer.from(part ?? '', 'base64').toString('latin1'));
@@ -243,8 +246,9 @@ export class ProgramResults {
   }
 
   /**
-   * Runs the check command and returns the ids that it prints. A failure is tolerated until the command has listed its
-   * first result, because many programs create their table at startup.
+   * Runs the user's command for listing external output (`plan.check`), and returns the record ids that it prints.
+   * Failures are tolerated until the command has found output once, because it may query a table that the program has
+   * not created yet.
    */
   async #runCheck(): Promise<readonly string[]> {
     const { plan, commands } = this.#options;

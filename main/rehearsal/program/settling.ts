@@ -1,6 +1,7 @@
-// Waits until each input record is known to be handled, lost or duplicated. A record with its normal output is decided
-// at once. Any other record may have to be resent under a new id. The output of that "control copy" shows what to
-// expect.
+// Waits until each input record is known to be handled, lost or duplicated. A record that produced the usual output
+// needs no further checks. Unusual output may be caused by the fault or may be normal for that record, for example if
+// the program filters it out. Such a record is resent under a new id, and the output of that copy (the "control") shows
+// what to expect.
 
 import { slowPaceMs } from './feed-pace.ts';
 import type { ObservedProgram } from './observed-program.ts';
@@ -53,8 +54,8 @@ export async function resendRecordsForComparison(
 }
 
 /**
- * Waits until `findAwaited` returns no records. A record is marked as finished once the program has committed past it
- * and all results written until then have been read. Returns false if the program stalls.
+ * Waits until `findAwaited` returns no records. Meanwhile, marks each awaited record as finished in the ledger once the
+ * program has moved past it and the output topics have been read to the end. Returns false if the program stalls.
  */
 export function waitUntilRecordsFinished(
   program: ObservedProgram,
@@ -75,8 +76,9 @@ export function waitUntilRecordsFinished(
     }
     const graceMs = program.lateResultMs;
     const due = awaited.filter(({ id }) => nowMs - (passedMs.get(id) ?? Infinity) >= graceMs);
-    // The program has committed past the `due` records. Read its remaining output before concluding that they have no
-    // more results. That output may show that a record moved to a retry topic, so check each record again.
+    // The program has moved past the `due` records, so their output should be complete. Read the output to the end
+    // before marking them as finished. Then check `isPassed` again, because that output may show that a record is now
+    // waiting in a retry topic.
     if (due.length > 0 && !conversation.isWriting && (await results.readToEnd())) {
       for (const record of due) if (ledger.isPassed(record)) ledger.markFinished(record);
     }
@@ -92,8 +94,9 @@ export function waitUntilRecordsFinished(
 }
 
 /**
- * Returns a function that writes extra records to the partitions of stuck records, at doubling intervals. This unblocks
- * programs that wait for a full batch, or that commit a filtered record only together with the next one.
+ * Returns a function that writes extra input records, at doubling intervals, while the program makes no progress. They
+ * go to the partitions of the `stuck` records, which the program has not moved past yet. This unblocks a program that
+ * waits for a full batch, or that commits only when it produces output.
  */
 function createFiller(program: ObservedProgram): (stuck: readonly InputRecord[], progress: string) => Promise<void> {
   const { clock } = program.world.runtime;

@@ -11,18 +11,18 @@ export type ProgramTrialResult = {
   /** The wall-clock time at which the fault began, or null if it could not be injected. */
   readonly struckMs: number | null;
   /**
-   * The wall-clock time at which the program was killed, or else at which the fault began. A program can keep working
-   * between the start of a fault and the kill.
+   * The wall-clock time of the kill, for a fault that kills the program. For other faults, the same as `struckMs`, or 0
+   * if that is null.
    */
   readonly lastMs: number;
   /**
-   * Whether the program stalled and then continued after a restart. A stop after an injected fatal error, or a slow
-   * start, does not count.
+   * Whether the program stalled and then continued after a restart. False if it was still starting up, or if the
+   * injected fault was a fatal error.
    */
   readonly stoodStill: boolean;
   /** Whether the program works at the end of the trial, so that another trial can follow. */
   readonly isHealthy: boolean;
-  /** The reason to doubt this trial's result, such as a second instance that did not start, or null. */
+  /** The reason why the result is inconclusive, such as "the program could not be frozen", or null. */
   readonly doubt: string | null;
   /** A remark for the report, about behavior that is notable but violates no guarantee. */
   readonly note: string | null;
@@ -33,11 +33,11 @@ export type ProgramTrialResult = {
   readonly hasRecoveredCommitted: boolean;
   /** The number of times that the program exited on its own. */
   readonly ended: number;
-  /** The last line of output before a stall. */
+  /** The last line that the program printed before it stalled, or null. */
   readonly lastWords: string | null;
   /**
-   * Returns the trial's record counts. Each call checks the lost records again, because their output may have arrived
-   * late.
+   * Returns the counts of processed, lost and duplicated input records. Each call rechecks the records reported as
+   * lost, because the program may write their output late.
    */
   readonly count: () => OutcomeCounts;
 };
@@ -60,27 +60,29 @@ export async function runTrial(
   const restartedMs = instances.startedMs;
   const struckMs = strike?.atMs ?? null;
   const lastMs = Math.max(struckMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);
-  // A program may legitimately stop after a fatal error. In that case, wait only briefly for it to recover, and do not
-  // count a stall.
+  // After a fatal error, a program may either recover or stop, and both are acceptable. So use a shorter timeout, and
+  // do not report a stop as a stall.
   const mayStop = moment.disturbance === 'fatal';
   const hasResumed = await program.recover(mayStop ? program.patience.silenceMs : undefined);
   const lastWords = hasResumed ? null : (instances.lastLines.at(-1) ?? null);
   const wasStarting = !program.isConnected && instances.running > 0;
   let isHealthy = hasResumed;
-  // Restart the program if it stalled or has several processes, so that the trial ends with one working process.
+  // Restart the program if it stalled or if the fault left a second instance running, so that the next fault starts
+  // with one working instance.
   if (!hasResumed || instances.running > 1) {
     await program.restart();
     isHealthy = await program.recover();
   }
   const stoodStill = !hasResumed && isHealthy && !mayStop && !wasStarting;
   const count = ledger.endTrial(program.settledRecords);
-  // Wait for late retries before counting a record as lost. A killed program cannot retry, so skip the wait after a
-  // kill, unless the program tracks its progress outside Kafka's committed offsets.
+  // Wait for late retries before counting a record as lost. After a kill there is nothing to wait for, because the new
+  // process resumes from the committed offsets. A program that stores its progress elsewhere may still redo the record,
+  // so wait in that case too.
   if (moment.disturbance !== 'kill' || !ledger.usesCommits) {
     await program.pollUntil(() => count().lost.length === 0, lateRetryMs);
   }
-  // Output counts as written by the new process only if it appeared after that process's first request. Earlier output
-  // may come from a write that was in flight at the kill.
+  // Output in Kafka counts as written by the new process only if it appeared after that process's first request.
+  // Earlier output may come from a write that was in flight at the kill.
   const resumedMs = program.conversation.firstRequestAfter(restartedMs);
   const isFromNewProcess = ({ topic, absentUntilMs }: ProgramResult): boolean =>
     absentUntilMs > (topic === null ? lastMs : resumedMs);

@@ -17,8 +17,8 @@ export type Baseline = {
   readonly records: readonly InputRecord[];
   readonly patterns: readonly ResultCounts[];
   /**
-   * Describes why a missing result does not prove a loss for this program. Null if the program's results are
-   * repeatable.
+   * Set if two identical input records produced different output counts without any fault, in which case missing output
+   * does not prove a loss. Describes the mismatch. Null otherwise.
    */
   readonly irregularity: string | null;
   readonly earlyCommits: readonly EarlyCommit[];
@@ -32,8 +32,8 @@ export type Baseline = {
 const sampleSize = 48;
 const sampleMsMax = 6000;
 /**
- * The maximum extra observation time for a program that processes records concurrently. Such a program commits too
- * early only occasionally.
+ * How long to watch a program that processes records concurrently for a commit that precedes the record's output. Such
+ * commits can be rare, so the normal sample may miss them.
  */
 const workerPoolMs = 15_000;
 /** How long to wait for the first commit. Kafka Streams commits every 30 s by default. */
@@ -89,7 +89,7 @@ function findEarlyCommitsOf(program: ObservedProgram, records: readonly InputRec
   );
 }
 
-/** Returns the latest time at which the record's output is known to have been incomplete. */
+/** Returns a lower bound for the time at which the record's last output was written, or 0 if it has no output. */
 function findAbsenceEnd({ ledger }: ObservedProgram, record: InputRecord): number {
   return Math.max(0, ...ledger.resultsOf(record).map(({ absentUntilMs }) => absentUntilMs));
 }

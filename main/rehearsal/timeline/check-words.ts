@@ -25,10 +25,7 @@ export function formatFindingCounts(findings: readonly Finding[]): string {
   return counts.length === 0 ? 'no findings' : counts.join(', ');
 }
 
-/**
- * Returns notes for one row of the outage table, on effects that its counts do not show, such as a lost quorum or
- * unclean elections.
- */
+/** Returns the notes for one row of the outage table. They cover effects such as a lost quorum or unclean elections. */
 export function describeOutageRowNotes(row: OutageTableRow): string {
   const { quorumLost, uncleanElections, recoveriesDelayed, unknownPartitions, verdict } = row;
   const notes = [

@@ -6,21 +6,24 @@ import { formatDuration, plural } from './format.ts';
 
 export type ClientGap = {
   readonly fromMs: number;
-  /** Null while the gap lasts. */
+  /** The end of the interruption, or null while it is ongoing. */
   readonly toMs: number | null;
   /**
    * The affected partitions. Empty while the run is in progress, because the live samples have no per-partition data.
    */
   readonly partitions: readonly string[];
-  /** The longest time that a single partition was unavailable during this gap, or null while the gap lasts. */
+  /** The longest time that a single partition was unavailable during the interruption, or null while it is ongoing. */
   readonly longestMs: number | null;
-  /** True if writes were slow during the gap but not blocked. */
+  /** True if writes were only slow during this period, rather than blocked. */
   readonly isSlow?: boolean;
 };
 
 export type ClientGapInput = {
   readonly samples: readonly DrillSample[];
-  /** The client outages from the run's verdict, or null while the run is in progress. */
+  /**
+   * The periods in which clients could not write or read, as computed at the end of the run. Null while the run is in
+   * progress.
+   */
   readonly gaps: readonly ClientOutage[] | null;
 };
 
@@ -29,17 +32,20 @@ export const blockedWriteThresholdMs = 250;
 /** A group counts as blocked once it has read nothing for this long despite a backlog. */
 const unreadFromMs = 500;
 /**
- * A gap must last at least this long to be classified as slow writes rather than blocked writes. A shorter gap has too
- * few samples to distinguish the two.
+ * A write interruption shorter than this is always reported as blocked writes, because it has too few samples to show
+ * whether writes were only slow.
  */
 const slowFromMs = 2000;
 /**
- * A gap can merge the outages of several partitions. Its label shows the longest outage's duration only if that outage
- * covers at least this fraction of the gap. Otherwise the number would not match the drawn width.
+ * Overlapping partition outages are drawn as one bar. The label shows the longest outage's duration only if that outage
+ * covers at least this fraction of the bar. Otherwise the number would not match the bar's width.
  */
 const coveredShareMin = 0.9;
 
-/** Returns the gaps of the given clients in time order, with overlapping outages merged. */
+/**
+ * Returns the periods in which any of the given clients could not write or read, depending on `kind`. They are in time
+ * order, with overlapping periods merged.
+ */
 export function findClientGaps(
   kind: ClientOutage['kind'],
   clients: readonly string[],
@@ -144,8 +150,9 @@ export function listNamesInSamples(of: 'producers' | 'groups' | 'topics', sample
 }
 
 /**
- * Classifies a producer's longest write outage as `slow` if acknowledgements kept arriving during it, and as `blocked`
- * otherwise. See `areWritesSlow` for the reasoning.
+ * Classifies a producer's longest interruption. Writes were only `slow` if no record failed and even the slowest
+ * acknowledgement took less than half of the interruption. Otherwise, or if the interruption was too short to judge,
+ * they were `blocked`.
  */
 export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;

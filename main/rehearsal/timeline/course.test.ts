@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lessons, nextDrillAfter } from './course.ts';
 
-test('every built-in drill, except for incidents, is in the course exactly once', () => {
+test('the lessons list every built-in drill exactly once, apart from the incident-*.yaml drills', () => {
   const catalog = readdirSync(new URL('../drills/catalog', import.meta.url))
     .filter((file) => !file.startsWith('incident-'))
     .map((file) => file.replace('.yaml', ''));
@@ -26,6 +26,6 @@ test.each([
   ['schemas-leader-crash', 'acks-one-loses'],
   ['composite-key', undefined],
   ['my-own-drill', undefined],
-])('the drill after %s is %s', (name, next) => {
+])('after finishing the drill %s, the course suggests %s', (name, next) => {
   expect(nextDrillAfter(name)?.name).toBe(next);
 });

@@ -9,7 +9,7 @@ export type PageAddress = {
 
 /** One step of a lesson: a drill or an exercise. Its id is stored in the user's progress, so it must not change. */
 export type CourseStep =
-  /** `id` is the name of a catalog drill. */
+  /** `id` is the file name of a built-in drill in drills/catalog, without `.yaml`. */
   | { readonly kind: 'drill'; readonly id: string }
   | {
       readonly kind: 'exercise';
@@ -22,10 +22,13 @@ export type CourseStep =
 export type Lesson = {
   readonly id: string;
   readonly title: string;
-  /** Introduces the concepts without answering the questions of the lesson's drills. */
+  /**
+   * Text shown at the start of the lesson. It must not give away the answers to the questions that the lesson's drills
+   * ask.
+   */
   readonly introduction: string;
   readonly steps: readonly CourseStep[];
-  /** Optional drills on the same subject. They do not count towards the progress. */
+  /** The names of optional drills related to this lesson. They are not required to complete it. */
   readonly furtherDrills: readonly string[];
 };
 

@@ -75,8 +75,8 @@ type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
  */
 const faultToleranceMs = 250;
 /**
- * If a record had been waiting at least this long when the fault occurred, that time is shown as a separate phase. A
- * shorter wait is normal request latency.
+ * If a record had been unacknowledged for at least this long when the fault occurred, that time is shown as its own
+ * phase of the outage. A shorter wait is normal request latency.
  */
 const earlierFromMs = 50;
 
@@ -105,8 +105,8 @@ export function findLongestElectionOutage(verdict: Judged): ElectionOutage | nul
       ...(backlogMs < 0.5 ? [] : [{ ...caughtUp, ms: backlogMs }]),
     ];
     const outage = outageOf(`The longest wait, for writes to ${ended.of}`, phases);
-    // The phases may add up to slightly less than the write outage. Use the larger duration, so that it is never below
-    // the one shown in the verdict.
+    // The phase durations may add up to slightly less than the measured outage. Use the larger value, so that it agrees
+    // with the outage duration reported elsewhere.
     return outage && { ...outage, ms: Math.max(outage.ms, wait.toMs - wait.fromMs) };
   }
   const longest = longestElection(verdict);

@@ -66,7 +66,7 @@ test('formats rates, percentages and ages', () => {
   expect([200, 3_400, 125_000].map(formatAge)).toEqual(['now', '3 s ago', '2 m ago']);
 });
 
-test('never rounds a small value to zero or an incomplete share to 100 %', () => {
+test('never rounds a small value down to zero or a percentage up to 100 %', () => {
   expect([0.003, 0.06, 9.97].map(formatRate)).toEqual(['< 0.1', '0.1', '10']);
   expect([0, 0.0002, 0.9997, 1].map(formatPercent)).toEqual(['0.0 %', '< 0.1 %', '99 %', '100 %']);
   expect(formatCompactNumber(999_700)).toBe('1.0 M');

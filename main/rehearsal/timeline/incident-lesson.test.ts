@@ -17,7 +17,7 @@ const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAt
   onCall: { noticedAtMs, diagnosedAtMs, diagnoses: [], repairs: [] },
 });
 
-test('incidentLessonText names the response phase that took longest and the first visible symptom', () => {
+test('incidentLessonText reports whether noticing, diagnosing or fixing took longest, and the first visible symptom', () => {
   expect(incidentLessonText(report(30_000, 40_000, 41_000))).toBe(
     'Most of the time (20.0 s) was spent noticing it. Visible sign: records fail.',
   );

@@ -4,8 +4,9 @@ import { areClientsHealthy, type IncidentReport } from '../../contract/incident-
 import { formatDuration } from './format.ts';
 
 /**
- * Returns feedback on whichever the user failed at, or else took longest for: noticing, diagnosing or fixing the
- * incident. Returns null if no user was on call or the incident never began.
+ * Returns feedback on how the user noticed, diagnosed and fixed the incident. It names the first of these steps that
+ * the user failed, or the slowest step if all succeeded. Returns null if no user was on call or the incident never
+ * began.
  */
 export function incidentLessonText(report: IncidentReport): string | null {
   const { brokeAtMs, wellAtMs, signals, onCall } = report;

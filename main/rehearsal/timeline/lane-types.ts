@@ -46,6 +46,9 @@ export type TimelineInput = {
   readonly topics: readonly string[];
   /** The active controller at the start of the run, or null if unknown. */
   readonly controllerBefore: { readonly leader: number; readonly epoch: number } | null;
-  /** The client outages from the run's verdict, or null while the run is in progress. */
+  /**
+   * The periods in which clients could not write or read, as computed at the end of the run. Null while the run is in
+   * progress.
+   */
   readonly gaps: readonly ClientOutage[] | null;
 };

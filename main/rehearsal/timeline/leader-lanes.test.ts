@@ -31,7 +31,7 @@ const shown = (events: TimelineInput['events']) =>
     ...spans.map((span) => [span.fromMs, span.toMs, span.label]),
   ]);
 
-test('leaves a gap between a dead leader and its successor, for partitions and the controller', () => {
+test("the controller and partition rows show no leader between a leader's death and the next election", () => {
   const killed = at(1000, 'supervisor', { kind: 'process.killed', brokerId: 1, pid: 7 });
   const back = at(5000, 'supervisor', { kind: 'process.started', brokerId: 1, pid: 8 });
   const controller = at(1700, 'broker-2', { kind: 'controller.active', epoch: 5 });

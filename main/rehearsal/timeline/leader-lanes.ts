@@ -65,7 +65,10 @@ function partitionLanes({ events, topics }: TimelineInput, absences: Absences): 
 
 type Absences = ReadonlyMap<number, readonly Absence[]>;
 
-/** Each term lasts until the next begins, excluding the periods in which its leader was frozen or dead. */
+/**
+ * Returns the timeline bars for a sequence of leaders. Each leader's bar lasts until the next leader takes over, but is
+ * interrupted while its process is paused and ends if the process dies.
+ */
 function spansOf(
   terms: readonly Term[],
   absences: Absences,

@@ -18,8 +18,8 @@ export function buildRecordOutcomeBars({ ledgers = [], producers }: DrillVerdict
   const most = Math.max(1, ...ledgers.map(({ sent }) => sent));
   return ledgers.map(({ client, once, twice, lost, lostAcknowledged, unknown }) => {
     const acks = producers.find(({ producer }) => producer === client)?.acks;
-    // A record that the broker rejected is shown as failed and not as lost. With acks=0 there are no responses, so that
-    // distinction is not made.
+    // A missing record that was never acknowledged is shown as failed rather than lost. With acks=0 there are no
+    // acknowledgements, so that distinction is not made.
     const failed = acks === '0' ? 0 : lost - lostAcknowledged;
     const outcomes: readonly (readonly [number, string, StateTone])[] = [
       [once, 'written once', 'ok'],

@@ -8,7 +8,7 @@ function sample(second: number, ...fetched: number[]): DrillSample {
 }
 const samples = [sample(0), sample(1, 500, 500), sample(2, 600, 520), sample(3, 710, 540), sample(5, 830, 660)];
 
-test('reports no load for a link until its bandwidth has been limited for a whole measuring window', () => {
+test("computeLinkLoads reports a link's utilization only after a full averaging window under a bandwidth limit", () => {
   expect(computeLinkLoads(samples).map((loads) => [...loads.values()])).toEqual([[], [], [], [1, 0.2], [0.6, 0.6]]);
 });
 
@@ -16,6 +16,6 @@ test('summarizeLinkLoads compares the busiest and the idlest link at the same po
   expect(summarizeLinkLoads(samples)).toEqual({ busiestLinkShare: 1, idlestLinkShare: 0.2 });
 });
 
-test('a run without a bandwidth limit has no summary', () => {
+test('summarizeLinkLoads returns null if no link has a bandwidth limit', () => {
   expect(summarizeLinkLoads([sample(0), sample(5)])).toBeNull();
 });

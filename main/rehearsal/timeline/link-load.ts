@@ -12,9 +12,9 @@ const windowMs = 2000;
 export type BandwidthUsageByBroker = ReadonlyMap<string, number>;
 
 /**
- * Returns, for each sample, the fraction of each broker's bandwidth limit that was used in the preceding two seconds. A
- * broker is omitted until its bandwidth has been limited for that long. The fraction is capped at 1, because a response
- * that was partly sent before the window counts in full.
+ * Returns, for each sample, the fraction of each broker's bandwidth limit that was used in the preceding `windowMs`.
+ * Brokers that had no limit at the start of that window are omitted. The fraction is capped at 1, because a response
+ * that began before the window is counted in full.
  */
 export function computeLinkLoads(samples: readonly DrillSample[]): readonly BandwidthUsageByBroker[] {
   let first = -1;
@@ -33,8 +33,8 @@ export function computeLinkLoads(samples: readonly DrillSample[]): readonly Band
 }
 
 /**
- * Returns the loads of the most and the least used link at the moment when they differed most. Returns null if no link
- * was limited for a whole averaging window.
+ * Returns the highest and the lowest bandwidth utilization among the brokers, at the moment when the two differed most.
+ * Returns null if no broker had a bandwidth limit for at least `windowMs`.
  */
 export function summarizeLinkLoads(
   samples: readonly DrillSample[],

@@ -62,7 +62,7 @@ const labels: Readonly<Record<string, string>> = {
   repairMs: 'Time to the fix',
 };
 
-/** Formatters for the measures that count failures of consumers and copiers, such as skipped records. */
+/** Formatters for the metrics that count processing failures in consuming clients, such as skipped records. */
 const harms: Readonly<Record<string, (count: number) => string>> = {
   skipped: (count) => `${formatCount(count)} never processed`,
   overtaken: (count) => `${formatCount(count)} read out of order`,
@@ -78,8 +78,8 @@ const harms: Readonly<Record<string, (count: number) => string>> = {
 const reportedOnlyIfExpected: ReadonlySet<string> = new Set(['workedAgain']);
 
 /**
- * Returns a text such as `mailer: 98 never processed` for each failure count of a consumer or copier.
- * `expectedMeasures` lists the metrics for which the drill has expectations.
+ * Returns a text such as `mailer: 98 never processed` for each nonzero failure metric of a consuming client. A metric
+ * in `reportedOnlyIfExpected` is included only if `expectedMeasures` lists it.
  */
 export function describeConsumerFailures(
   measures: Readonly<Record<string, number | null>>,
@@ -103,7 +103,10 @@ export type CopierMetrics = {
   readonly fenced: number | null;
 };
 
-/** Extracts each copier's metrics from those of a verdict. */
+/**
+ * Groups metrics such as `copiesLost.<client>` by copier. A copier is a simulated client that reads one topic and
+ * writes each record to another.
+ */
 export function extractCopierMetrics(measures: Readonly<Record<string, number | null>>): readonly CopierMetrics[] {
   const clients = Object.keys(measures).flatMap((name) => /^copies\.(.+)$/.exec(name)?.[1] ?? []);
   const of = (measure: string, client: string): number | null => measures[`${measure}.${client}`] ?? null;
@@ -126,10 +129,14 @@ const timeoutEffects: Readonly<Record<string, string>> = {
   'group.consumer.session.timeout.ms': 'a dead consumer is removed from its group',
 };
 
-/** Explains how long the same events take with Kafka's default timeouts. Returns null if none was shortened. */
+/**
+ * For a run with shortened timeouts, returns a note on how long failure detection would take with Kafka's defaults.
+ * Returns null if `timeouts` is empty.
+ */
 export function shortenedTimeoutsText(timeouts: readonly ShortenedTimeout[] = []): string | null {
   if (timeouts.length === 0) return null;
-  // Group the settings by their effect, because each group protocol has its own setting for the same timeout.
+  // Merge settings that have the same description. For example, the classic and consumer group protocols each have
+  // their own session timeout setting.
   const settings = new Map<string, readonly string[]>();
   for (const { setting, defaultMs } of timeouts) {
     const effect = `${timeoutEffects[setting] ?? setting} after ${formatPeriod(defaultMs)}`;

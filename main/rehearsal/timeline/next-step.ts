@@ -1,4 +1,4 @@
-// Chooses the drill or incident to suggest after a run, for the page and the HTML report.
+// Chooses the exercise to suggest after a drill has finished, in the app and in the HTML report.
 
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { nextDrillAfter } from './course.ts';
@@ -6,8 +6,8 @@ import { nextDrillAfter } from './course.ts';
 export type NextStep =
   | { readonly kind: 'drill'; readonly name: string; readonly lesson: string }
   /**
-   * Suggests an incident. This is offered after another incident, after the last drill of the course, and after a drill
-   * that is not part of the course.
+   * Suggests an incident: an exercise in which the user must diagnose a hidden fault. Used when `nextDrillAfter` has no
+   * drill to suggest.
    */
   | { readonly kind: 'incident'; readonly text: string };
 

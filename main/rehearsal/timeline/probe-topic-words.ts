@@ -1,4 +1,5 @@
-// Names the topics and input records of a probe, for the page and for reports.
+// Formats the input and output topics of a tested program, and its input records, for display in the app and in
+// reports.
 
 import type { ProbeReport, RecordOutcome } from '../../contract/probe-views.ts';
 
@@ -12,7 +13,7 @@ export function describeProbeTopics({
   return outputs.length === 0 ? reads : `${reads}, writes ${outputs.join(', ')}`;
 }
 
-/** Returns the record's id and its position. A record from the send command has no position. */
+/** Returns the record's id with its partition and offset, or only the id if the tested program has no input topic. */
 export function describeInputRecord({ id, topic, partition, offset }: RecordOutcome, { from }: ProbeReport): string {
   return from === '' ? id : `${id} (${topic ?? from}-${partition}, offset ${offset ?? 'unknown'})`;
 }

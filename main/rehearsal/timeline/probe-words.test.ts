@@ -12,7 +12,7 @@ const report = (change: Partial<ProbeReport>, ...outcomes: ProbeMomentResult['ou
     ...change,
   }) as unknown as ProbeReport;
 
-test('probeVerdictText counts only the trials that passed or failed in its total', () => {
+test('probeVerdictText leaves unreached and undecided faults out of its total', () => {
   const passed = { outcome: 'passed' } as const;
   expect(probeVerdictText(report(passed, 'not reached', 'sound'))).toBe(
     'Kept exactly-once at the only moment reached.',
@@ -23,20 +23,20 @@ test('probeVerdictText counts only the trials that passed or failed in its total
   expect(probeVerdictText(report({ outcome: 'broken' }, 'sound', 'broken'))).toBe('1 of 2 moments break exactly-once.');
 });
 
-test('an undecided report never claims that the guarantee was kept', () => {
+test('an inconclusive probe is reported as "Undecided" even if no violation was found', () => {
   const undecided = report({ outcome: 'undecided', undecided: 'time ran out' }, 'sound', 'sound');
   expect(probeVerdictTitle(undecided)).toBe('Undecided');
   expect(probeVerdictText(undecided)).toBe('Undecided: time ran out. No violation was found at 2 moments.');
 });
 
-test('probeOutcome derives the outcome of a report that was saved without one', () => {
+test('probeOutcome falls back to `passed` and `findings` if a saved report has no `outcome` field', () => {
   const finding = { cause: 'commits-first', title: '', why: '', advice: '', moments: [0] };
   expect(probeOutcome(report({ passed: true }))).toBe('passed');
   expect(probeOutcome(report({ passed: false, findings: [finding] }))).toBe('broken');
   expect(probeOutcome(report({ passed: false, failure: 'the program keeps exiting' }))).toBe('undecided');
 });
 
-test('the text of a passed probe mentions the filter that limited its trials', () => {
+test('probeVerdictText mentions the --only filter when a filtered probe passes', () => {
   expect(probeVerdictText(report({ outcome: 'passed', only: 'SIGTERM' }, 'sound', 'sound'))).toBe(
     'Kept exactly-once at all 2 moments. The probe was limited to moments that match "SIGTERM".',
   );

@@ -1,4 +1,5 @@
-// Describes a probe's trials and results for the page and for reports.
+// Display text for a probe, which injects faults into a user's program one at a time ("trials") and checks its delivery
+// guarantee. Shared by the app and the reports.
 
 import type {
   ProbeMoment,
@@ -72,8 +73,8 @@ export function disturbanceLabel({ disturbance, when }: ProbeMoment): string {
 }
 
 /**
- * Describes a trial, such as `killed after it committed its offsets`. `--only` matches this text, so it must stay
- * stable.
+ * Describes a fault injected into the tested program, such as `killed after it committed its offsets`. The `--only`
+ * option matches this text, so the text must stay stable.
  */
 export function describeProbeTrial({ disturbance, api, when }: ProbeMoment): string {
   const request = api === 'OffsetCommit' ? 'commit' : api;
@@ -146,7 +147,7 @@ export function probeOutcome({ outcome, passed, findings }: ProbeReport): ProbeO
   return outcome ?? (passed ? 'passed' : findings.length > 0 ? 'broken' : 'undecided');
 }
 
-/** Returns the heading of a report, such as `It keeps at-least-once`. */
+/** Returns the report's heading, which states whether the tested program keeps its delivery guarantee. */
 export function probeVerdictTitle(report: ProbeReport): string {
   const outcome = probeOutcome(report);
   if (outcome !== 'undecided') return `It ${outcome === 'passed' ? 'keeps' : 'breaks'} ${report.promise}`;

@@ -15,7 +15,7 @@ import type { JournalEvent } from '../../contract/views.ts';
 export type GroupRebalance = {
   readonly groupId: string;
   readonly rounds: number;
-  /** All rounds merged into one rebalance. */
+  /** The group's consecutive rebalances merged into one. A cooperative rebalance, for example, takes two rounds. */
   readonly rebalance: Rebalance;
   readonly picture: RebalanceDiagram;
   /** The number of partitions that changed owner. */
@@ -33,8 +33,8 @@ export type GroupRebalance = {
 const leadMs = 50;
 
 /**
- * Compares the rebalances between the wall-clock times `sinceMs` and `endMs`. Groups that did not rebalance are
- * omitted.
+ * Summarizes each group's rebalances from `sinceMs` to `endMs` (wall-clock times), on a time axis that all groups
+ * share. Groups that did not rebalance are omitted.
  */
 export function compareRebalances(
   groupIds: readonly string[],
@@ -69,8 +69,9 @@ export function compareRebalances(
 }
 
 /**
- * Returns each group's rebalances since the run's first `load` step, such as adding or crashing a member. A crashed
- * member's partitions count as unassigned from the time of the crash.
+ * Returns the rebalances of each group in a drill run. They are counted from the first step of kind `load`, the kind
+ * that includes adding or crashing a consumer. A crashed member's partitions count as unassigned from the time of the
+ * crash.
  */
 export function findRunRebalances(run: DrillRunRecord): readonly GroupRebalance[] {
   const [first] = run.events;

@@ -6,7 +6,7 @@ import type { OwnershipSpan, MemberOwnershipHistory, PartitionMove, Rebalance } 
 type Edges = { readonly fromMs: number; readonly toMs: number };
 
 export type RebalanceDiagram = Edges & {
-  /** The members that held partitions, joined or left during this period. */
+  /** The members that joined, left or owned a partition during the diagram's time range. */
   readonly lanes: readonly MemberOwnershipHistory[];
   /** The periods in which partitions were unassigned, each with the number of unassigned partitions. */
   readonly unowned: readonly { readonly fromMs: number; readonly toMs: number; readonly count: number }[];

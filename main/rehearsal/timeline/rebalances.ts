@@ -38,13 +38,13 @@ export type Rebalance = {
   readonly joined: readonly string[];
   readonly removed: readonly { readonly memberId: string; readonly reason: string }[];
   /**
-   * The partitions assigned in this rebalance, including those that returned to their previous owner. Also lists those
-   * that it revoked and that never got a new owner.
+   * The partitions assigned in this rebalance, even if they returned to their previous owner. Also includes partitions
+   * that were revoked in this rebalance and are still unassigned.
    */
   readonly moves: readonly PartitionMove[];
   /**
-   * The number of partitions that this rebalance revoked and a later rebalance assigned. The first round of a
-   * cooperative rebalance does this.
+   * The number of partitions that were revoked in this rebalance but assigned only in a later one, as happens with the
+   * two rounds of the cooperative protocol.
    */
   readonly released: number;
 };
@@ -52,7 +52,7 @@ export type Rebalance = {
 /** The partitions that a member held during one period. */
 export type OwnershipSpan = {
   readonly fromMs: number;
-  /** Null while the member still holds them. */
+  /** The end of the period, or null while the member still holds these partitions. */
   readonly toMs: number | null;
   readonly epoch: number;
   readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
@@ -85,7 +85,7 @@ export function longestUnownedMs({ moves }: Pick<Rebalance, 'moves'>): number | 
   return gaps.length === 0 ? null : Math.max(0, ...gaps);
 }
 
-/** Counts the partitions that changed owner. */
+/** Counts the partitions whose owner changed, including those that had no owner before or have none afterwards. */
 export function movedPartitionCount({ moves }: Pick<Rebalance, 'moves'>): number {
   return moves.filter(({ from, to }) => from !== to).length;
 }
@@ -93,7 +93,10 @@ export function movedPartitionCount({ moves }: Pick<Rebalance, 'moves'>): number
 /** The wall-clock time at which each member crashed, by client id. The coordinator does not know these times. */
 export type MemberCrashTimes = ReadonlyMap<string, number>;
 
-/** Builds a group's rebalance history from the journal. `protocolType` comes from the group's view. */
+/**
+ * Builds a group's rebalance history from cluster events. `protocolType` is the group's protocol type, such as
+ * `consumer`, `share` or `streams`.
+ */
 export function buildGroupHistory(
   groupId: string,
   protocolType: string,

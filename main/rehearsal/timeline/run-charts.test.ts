@@ -50,7 +50,7 @@ test('the y axis grows to fit a lasting increase in the rate', () => {
   expect(writes).toMatchObject({ ceiling: 450, note: null, bands: [] });
 });
 
-test('an outage is shaded from the samples during a run, and from the verdict afterwards', () => {
+test('the writes chart highlights outages using live samples during a run and the final outage list afterwards', () => {
   expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes blocked 42.0 s' }]);
   const gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 42_500 } as const;
   const [writes] = buildRunCharts({
@@ -66,7 +66,7 @@ test('writes that are acknowledged late but steadily are labeled slow, not block
   expect(buildRunCharts({ samples: slow, gaps })[0]?.bands[0]?.label).toBe('writes slow 14.1 s on 1 partition');
 });
 
-test('the offsets chart leaves a gap where an older run file has zeros for a leaderless partition', () => {
+test('the offsets chart treats a log end offset that drops to zero as missing data', () => {
   const logEnd = charts.find(({ kind }) => kind === 'offsets')?.lines[1];
   expect(logEnd?.values.slice(9, 11)).toEqual([300, null]);
 });
@@ -92,6 +92,6 @@ test.each<[string, Partial<DrillVerdict>]>([
   ['latency', { ...expecting('maxLag'), chart: 'latency' }],
   // Falls back to `writes`, because the requested `records` chart has no data.
   ['writes', { chart: 'records' }],
-])('the main chart is %s for the verdict %j', (kind, verdict) => {
+])('chooseMainChart picks %s for the drill result %j', (kind, verdict) => {
   expect(chooseMainChart({ expectations: [], measures: {}, ...verdict } as DrillVerdict, charts)).toBe(kind);
 });

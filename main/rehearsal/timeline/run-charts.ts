@@ -41,8 +41,8 @@ const headroom = 1.5;
 /** The quantile that is taken as a line's typical ("steady") value, so that a few outliers do not set the scale. */
 const steadyQuantile = 0.85;
 /**
- * The number of samples that still count as catching up after a producer's backlog has shrunk. Consumers read the
- * backlog slightly after it is acknowledged.
+ * For this many samples after a producer drains its backlog, rates are left out when scaling the y axis. The spike in
+ * reads comes slightly later than the spike in writes.
  */
 const catchUpSamples = 3;
 
@@ -110,7 +110,10 @@ function createChart(
   return { kind, title, lines, ceiling, note, bands, format };
 }
 
-/** Returns the highest steady level among the lines, or null if none has a steady value above zero. */
+/**
+ * Takes the `steadyQuantile` quantile of each line's positive values at the samples that pass `isSteady`, and returns
+ * the highest result. Returns null if there are no such values.
+ */
 function steadyLevel(lines: readonly RunChartLine[], isSteady: (index: number) => boolean): number | null {
   const levels = lines.flatMap(({ values }) => {
     const steady = values.flatMap((value, index) => (value !== null && value > 0 && isSteady(index) ? [value] : []));
@@ -120,8 +123,8 @@ function steadyLevel(lines: readonly RunChartLine[], isSteady: (index: number) =
 }
 
 /**
- * Whether a producer was draining its backlog at this sample: within the last `catchUpSamples` samples, the age of its
- * oldest pending record dropped by at least `blockedWriteThresholdMs`.
+ * Whether a producer was draining its backlog at or shortly before this sample. This shows as a sharp drop in the age
+ * of its oldest pending record.
  */
 function isCatchingUp(samples: readonly DrillSample[], index: number): boolean {
   const recent = samples.slice(Math.max(0, index - catchUpSamples), index + 1);
@@ -171,11 +174,11 @@ const incidentCharts: Readonly<Partial<Record<IncidentCauseKind, DrillChartKind>
   'slow-consumer': 'lag',
   'open-transaction': 'lag',
 };
-/** A drill with an expectation for one of these measures is about its consumers. */
+/** Matches the names of consumer metrics. If a drill has an expectation for one of them, the lag chart is preferred. */
 const consumerMeasures = /^(maxLag|drainMs|crashes|rebalances|partitionsMoved|unownedMs|overtaken|skipped)\b/;
 
 /**
- * Chooses the chart to show first: the one that the drill file names, or else the one that best shows the outcome.
+ * Chooses the chart to show first: the one set in the drill's definition, or else the one that best shows the outcome.
  * Returns null if the run has no data for any chart.
  */
 export function chooseMainChart(verdict: DrillVerdict | null, charts: readonly RunChart[]): DrillChartKind | null {

@@ -18,7 +18,7 @@ const spansOf = (...samples: readonly DrillSample[]) =>
 
 test("a producer's timeline row shows an outage while its records wait or are rejected", () => {
   expect(spansOf(sample(100, 10, 0), sample(600, 10, 0, 400), sample(700, 30, 0))).toEqual([[200, 700]]);
-  // At a low rate, some samples contain no new record.
+  // The outage continues through the sample at 300 ms, which has neither a new failure nor a new acknowledgement.
   const refused = [sample(100, 10, 0), sample(200, 10, 5), sample(300, 10, 5), sample(400, 10, 9)];
   expect(spansOf(...refused, sample(500, 12, 9))).toEqual([[100, 500]]);
   expect(spansOf(...refused)).toEqual([[100, null]]);

@@ -30,7 +30,7 @@ const elected = (topic: string): JournalEntry => ({
   unclean: false,
 });
 
-test('narrates a new leader with its cause from the journal', () => {
+test('describes a leader election together with the fencing and the kill that caused it', () => {
   expect(
     narrated([
       [1000, { kind: 'process.killed', brokerId: 1, pid: 7 }],

@@ -1,5 +1,5 @@
-// Turns a run's journal events into sentences of commentary. It skips events about topics and groups that do not belong
-// to the drill.
+// Turns the cluster events of a drill run into sentences of live commentary. Events about topics and groups outside the
+// drill are skipped.
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
@@ -35,7 +35,8 @@ export class RunNarrator {
   #fault: JournalEvent | null = null;
 
   /**
-   * `topics` are the drill's topics. If their names have the drill prefix, only groups with that prefix are mentioned.
+   * `topics` are the drill's topics. If their names start with `drill-`, the cluster is shared, so events of groups
+   * without that prefix are skipped too.
    */
   constructor(topics: readonly string[]) {
     this.#topics = topics;

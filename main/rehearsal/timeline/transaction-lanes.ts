@@ -31,8 +31,8 @@ export function buildTransactionLanes({ events, topics }: TransactionLaneInput):
 export type OpenTransaction = { readonly transactionalId: string; readonly fromMs: number };
 
 /**
- * Adds spans for the transactions that coordinators report as open. The journal omits begin events for busy
- * transactional ids, so a transaction that never ends would otherwise be invisible.
+ * Adds spans for the transactions that coordinators report as open. Not every transaction has a begin event, because
+ * these events are rate-limited, so one that never ends could otherwise be invisible.
  */
 export function addOpenTransactionSpans(
   lanes: readonly TimelineLane[],
@@ -94,7 +94,8 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
         break;
       }
       case 'transaction.fenced':
-        // Fencing before the first transaction only means that a producer is starting up, so it gets a neutral mark.
+        // Show fencing as a failure only if this id has already had a transaction. Otherwise a producer is merely
+        // starting up.
         if (spans.length > 0 || open !== null) marks.push({ atMs, shape: 'cross', tone: 'lost', text });
         else marks.push({ atMs, shape: 'tick', tone: 'muted', text });
         break;
@@ -105,7 +106,7 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
   return { id: laneIdOf(id), label: shortId(id), kind: 'transaction', spans, marks };
 }
 
-/** Returns the row's label: `txn` and the transactional id without the drill prefix. */
+/** Returns the row's label. For example, the transactional id `drill-billing` becomes `txn billing`. */
 function shortId(id: string): string {
   return `txn ${id.replace(/^drill-/, '')}`;
 }

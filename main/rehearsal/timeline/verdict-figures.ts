@@ -1,4 +1,4 @@
-// The key figures of a verdict and of an incident, for the page and the HTML report.
+// Builds the summary statistics of a finished drill or incident, for the app and the HTML report.
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
@@ -96,8 +96,8 @@ export function timeSinceFailureText(report: IncidentReport, atMs: number | null
 }
 
 /**
- * Returns the times from the failure to the first symptom and the recovery. If a user was on call, it adds the times to
- * notice and to diagnose it.
+ * Returns the times from the failure to the first symptom and to the recovery. If a user was responding to the
+ * incident, also returns how long the user took to notice and to diagnose the failure.
  */
 export function buildIncidentFigures(report: IncidentReport): readonly VerdictFigure[] {
   const { feltAtMs, wellAtMs, onCall } = report;

@@ -4,8 +4,8 @@ import type { IncidentReport } from '../../contract/incident-views.ts';
 import { buildVerdictHeadline } from './verdict-headline.ts';
 
 /**
- * Returns the status, the sentence and any unmet expectations as one string. A clause with a color is written as
- * `[color name: text]`.
+ * Builds a headline and flattens it to `status | text | unmet expectations`. A highlighted part of the text is written
+ * as `[tone: text]`.
  */
 function headline(changes: Partial<DrillVerdict>): string {
   const { status, parts, unmet } = buildVerdictHeadline({

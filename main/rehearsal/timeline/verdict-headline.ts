@@ -18,9 +18,9 @@ import { describeRehearsalOutcome } from './rehearsal-words.ts';
 type Clause = { readonly text: string; readonly tone: StateTone };
 
 export type VerdictHeadline = {
-  /** `Passed`, `Failed`, or the outcome of an incident or a rehearsal. */
+  /** A short status, such as `Passed`, `Failed`, `Found and fixed` or `As predicted`. */
   readonly status: string;
-  /** The pieces of the sentence, including its punctuation. */
+  /** The headline's text, split into differently colored parts. Punctuation is included. */
   readonly parts: readonly Clause[];
   /** The expectations that did not hold. */
   readonly unmet: readonly string[];
@@ -36,7 +36,7 @@ export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
     };
   }
   const unmet = expectations
-    // Omit an incident's diagnosis and repair expectations, because its status already reports them.
+    // For an incident, `status` already shows whether the cause was found and fixed, so do not repeat that here.
     .filter((each) => !each.passed && !(incident && /^(diagnosisMs|repairMs)$/.test(each.measure)))
     .map(
       ({ measure, actual, expected }) =>

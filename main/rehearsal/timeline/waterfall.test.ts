@@ -58,7 +58,7 @@ it('an outage lasts from the first error, through finding the new leader, to the
   ]);
 });
 
-it('NOT_ENOUGH_REPLICAS errors form their own phase, with or without a leader change', () => {
+it('NOT_ENOUGH_REPLICAS errors get a separate "refused" phase of the outage, with or without a leader change', () => {
   const refusal = { ...mark(2000, 'error', 'NOT_ENOUGH_REPLICAS for orders-0', 40), untilMs: 9000 };
   const [afterDeath] = reconstructOutages(
     [mark(1050, 'error'), mark(1950, 'leader'), refusal, mark(9100, 'recovered')],
@@ -71,7 +71,7 @@ it('NOT_ENOUGH_REPLICAS errors form their own phase, with or without a leader ch
     { name: 'refused', fromMs: 2000, toMs: 9000 },
     { name: 'writing', fromMs: 9000, toMs: 9100 },
   ]);
-  // The leader is unchanged, so there is no discovery phase.
+  // The leader is unchanged, so no time is spent on finding a new one.
   const [alone] = reconstructOutages([mark(1500, 'error'), refusal], []);
   expect(alone === undefined ? [] : splitOutageIntoPhases(alone, 9000)).toEqual([
     { name: 'unanswered', fromMs: 1500, toMs: 2000 },

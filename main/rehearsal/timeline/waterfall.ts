@@ -13,12 +13,12 @@ export type ReconstructedOutage = {
   /** The number of errors during the outage. `refreshes` counts the metadata responses. */
   readonly errors: number;
   readonly refreshes: number;
-  /** When metadata named a new leader, or null if it never did. */
+  /** The time at which the client learned of a new leader from metadata, or null if it never did. */
   readonly leaderAtMs: number | null;
   readonly leaderText: string;
   /** The period from the first to the last NOT_ENOUGH_REPLICAS error, or null if there was none. */
   readonly refused: { readonly fromMs: number; readonly toMs: number } | null;
-  /** Null if the partition never acknowledged another record. */
+  /** The time of the first acknowledgement after the errors, or null if the client never recovered. */
   readonly recoveredAtMs: number | null;
   /** The election that the client waited for, or null if none was found. */
   readonly election: ElectionRecord | null;
@@ -92,8 +92,8 @@ function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly Ele
 }
 
 /**
- * Returns the election that ended an outage: the partition's last election before the client recovered. Returns null if
- * there was none, or if it was too long before the outage.
+ * Returns the partition's last election before the client recovered, or null if there is none. Elections more than
+ * `electionWithinMs` before the first error are ignored as unrelated.
  */
 function electionOf(
   partition: string,
@@ -107,7 +107,7 @@ function electionOf(
         of === partition &&
         decidedAtMs <= (recoveredAtMs ?? Infinity) &&
         decidedAtMs >= errorAtMs - electionWithinMs &&
-        // The fault that caused the election must not be too old either.
+        // Also ignore an election whose triggering fault occurred long before the outage began.
         (faultAtMs ?? decidedAtMs) >= errorAtMs - electionWithinMs,
     ) ?? null
   );
@@ -128,11 +128,10 @@ export function splitOutageIntoPhases(outage: ReconstructedOutage, endMs: number
   const phases: OutagePhase[] = [
     { name: 'unnoticed', fromMs: begin, toMs: errorAtMs },
     { name: 'deciding', fromMs: errorAtMs, toMs: decided },
-    // If the leader did not change, the client spent this time waiting for responses and not searching for a new
-    // leader.
+    // Without a leader change, this phase is spent waiting for responses rather than finding the new leader.
     { name: election === null && leaderAtMs === null ? 'unanswered' : 'learning', fromMs: decided, toMs: refusedFrom },
-    // This phase may begin before the client's "new leader" event, because a rejection by the new leader proves that
-    // the client has found it.
+    // NOT_ENOUGH_REPLICAS can only come from the leader. So this phase starts at the first such error, even if that
+    // precedes `leaderAtMs`.
     { name: 'refused', fromMs: refusedFrom, toMs: refusedTo },
     { name: 'writing', fromMs: refusedTo, toMs: end },
   ];

@@ -1,6 +1,6 @@
-// The faults that one broker injects into itself, as plain data. main/cluster/faults/ derives them from the faults that
-// the user has injected into the cluster (core/faults.ts). The supervisor sends the broker the complete set whenever it
-// changes.
+// Plain data that describes the faults that one broker must simulate. The user's cluster-level faults (core/faults.ts)
+// are translated into this per-broker form by main/cluster/faults/. The supervisor sends the broker the complete set
+// whenever it changes.
 
 import type { DiskOperation, FaultPeer, MessagePart } from '../../core/faults.ts';
 import type { LinkCondition, LinkEnd } from '../../core/link-conditions.ts';

@@ -33,9 +33,9 @@ export class FaultyConnection implements Connection {
   #unwatch: () => void = () => undefined;
 
   /**
-   * For an outgoing connection, `link` is the link to the peer. For an accepted connection, the peer is not known yet,
-   * so `link` is a function that selects the link from the first bytes received. If that function returns null, no
-   * faults apply.
+   * `link` describes the simulated network conditions between this broker and the peer. For an accepted connection the
+   * peer is not known yet, so pass a function that selects the conditions from the first bytes received. If that
+   * function returns null, no faults apply.
    */
   constructor(clock: Clock, base: Connection, link: DuplexLink | ((firstBytes: Buffer) => DuplexLink | null)) {
     this.#clock = clock;

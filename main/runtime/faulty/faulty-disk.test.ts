@@ -48,7 +48,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('log')).toBe('safe');
   });
 
-  it('removes the files written by markPower, so that a restarted broker detects the power loss', () => {
+  it('deletes the marker files whose presence tells a restarted broker that no power was lost', () => {
     nodeDisk().markPower(at('former'));
     expect(disk.hasKeptPower(at('former'))).toBe(true);
     disk.markPower(at('mark'));

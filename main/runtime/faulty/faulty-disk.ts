@@ -38,7 +38,8 @@ export class FaultyDisk implements Disk {
   #usedBytes = 0;
   #hasLostPower = false;
   /**
-   * The files of `markPower` and `hasKeptPower`, which a broker uses to detect a power loss. `losePower` removes them.
+   * Paths of the marker files that a restarted broker uses to verify that no power was lost (see `hasKeptPower`).
+   * `losePower` removes them.
    */
   readonly #powerMarks = new Set<string>();
 
@@ -63,8 +64,8 @@ export class FaultyDisk implements Disk {
   }
 
   /**
-   * Rolls the disk back to its synced state. If `torn` is given, it selects a random part of the unsynced changes to
-   * survive. Later reads, writes and syncs fail.
+   * Rolls the disk back to its synced state. If a random generator is passed as `torn`, a random part of the unsynced
+   * changes survives, as with a torn write. Later reads, writes and syncs fail.
    */
   losePower(torn: Random | null): { lostFiles: number; lostBytes: number } {
     this.#hasLostPower = true;
@@ -82,8 +83,8 @@ export class FaultyDisk implements Disk {
       file.close();
     }
     this.#directoryChanges.rollBack(this.#base, torn);
-    // Remove the files that `markPower` wrote. The real machine did not reboot, so `hasKeptPower` would otherwise
-    // report that no power was lost.
+    // The power loss is only simulated, so these marker files would still be valid and `hasKeptPower` would report that
+    // no power was lost. Remove them.
     for (const path of this.#powerMarks) this.#base.remove(path);
     return { lostFiles, lostBytes };
   }
@@ -143,8 +144,9 @@ export class FaultyDisk implements Disk {
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#base.remove(path);
     this.#files.delete(path);
-    // The contents of a directory or a large file are not saved, so a simulated power loss cannot undo this removal.
-    // Mark it as durable, along with all earlier directory changes, because they become durable in order.
+    // To undo a removal, a simulated power loss needs an in-memory copy of the contents. There is none for a directory
+    // or a large file, so treat this removal as durable. Directory changes become durable in order, so this includes
+    // all earlier ones.
     if (contents === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
     else this.#directoryChanges.add({ kind: 'removed', path, contents });
   }
@@ -163,8 +165,8 @@ export class FaultyDisk implements Disk {
     if (!this.#base.exists(path)) return;
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#files.delete(path);
-    // Record the removal before awaiting it. Otherwise a rename made during the wait would be recorded first, and a
-    // simulated power loss would undo the two in the wrong order.
+    // Update `#directoryChanges` before the await below. Otherwise a rename made in the meantime would be logged ahead
+    // of this removal, and a simulated power loss would undo them in the wrong order.
     if (contents === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
     else this.#directoryChanges.add({ kind: 'removed', path, contents });
     await this.#base.discard(path);

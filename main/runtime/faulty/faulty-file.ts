@@ -14,8 +14,8 @@ export type FaultyFileDependencies = {
   directoryChangeMark(): number;
   markDirectoryChangesDurable(mark: number): void;
   /**
-   * Reports that this file has saved `bytes` more bytes of overwritten or truncated data for a rollback. The disk
-   * limits the total.
+   * Reports that this file keeps `bytes` more bytes of old data in memory, to undo overwrites and truncations on a
+   * power loss. The disk limits the total.
    */
   addSavedBytes(bytes: number): void;
 };
@@ -68,8 +68,7 @@ export class FaultyFile implements File {
     this.#host.check('write', this.path);
     const unsynced = this.#unsynced;
     if (unsynced !== null) {
-      // Do not check the free space for a truncation. Even extending a file uses no disk space, because it only creates
-      // a hole.
+      // No free-space check is needed. `truncate` can also extend a file, but that only creates a sparse hole.
       const keptBefore = unsynced.keptBytes;
       unsynced.beforeTruncate(length, this.#read);
       this.#host.addSavedBytes(unsynced.keptBytes - keptBefore);

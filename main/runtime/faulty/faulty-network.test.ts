@@ -106,7 +106,7 @@ describe('a cut link', () => {
     await until(() => side.text === 'ONE TWO THREE');
   });
 
-  it('does not corrupt held data when the receiver supplies the read buffer', async () => {
+  it('does not corrupt data queued during the cut when the receiver supplies the read buffer', async () => {
     const connection = await network.connect({ host, port: listener.port, timeoutMs: 2000 });
     opened.push(connection);
     const received = Buffer.alloc(300_000);
@@ -135,7 +135,7 @@ describe('a cut link', () => {
     expect(received.equals(Buffer.concat(parts))).toBe(true);
   });
 
-  it('delivers requests but holds back responses when only the incoming direction is cut', async () => {
+  it('on a client connection, cutting only the receive direction lets requests through but delays responses', async () => {
     const side = await connect();
     let receivedText = '';
     await until(() => echoes.length === 1);
@@ -167,7 +167,7 @@ describe('a cut link', () => {
     await until(() => side.isClosed);
   });
 
-  it('delays a local close from reaching the peer until the link heals', async () => {
+  it('the peer does not see a local close until the link heals', async () => {
     const side = await connect();
     await until(() => echoes.length === 1);
     let hasPeerSeenClose = false;

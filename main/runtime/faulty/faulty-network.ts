@@ -1,6 +1,6 @@
-// The network of a broker whose links may have faults. A broker injects faults, in both directions, into the
-// connections that it opened and into those that clients opened to it. That covers every connection in the cluster, so
-// fault injection needs neither root privileges nor a proxy process.
+// Wraps a broker's network to inject faults. A broker applies them, in both directions, to the connections that it
+// opened to other brokers and to those that clients opened to it. Each connection is thus handled at exactly one end,
+// and fault injection needs neither root privileges nor a proxy process.
 
 import { faultFreeLink } from '../../core/link-conditions.ts';
 import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
@@ -21,7 +21,10 @@ export type FaultyNetworkOptions = {
   readonly random: Random;
   readonly neighbours: PeerBrokerPorts;
   readonly isFromBroker: BrokerConnectionDetector;
-  /** Intercepts individual messages on accepted connections, for `hold` faults. */
+  /**
+   * Intercepts individual requests and responses on accepted connections, so that the user can hold one back and later
+   * release or drop it.
+   */
   readonly gate: MessageInterceptor;
 };
 

@@ -17,9 +17,12 @@ export type FaultyRuntimeOptions = {
 
 export type FaultyRuntime = {
   readonly runtime: Runtime;
-  /** Replaces the active clock, disk, link and `hold` faults. The broker's request handlers apply `faults.errors`. */
+  /**
+   * Replaces the current faults with `faults`. Ignores `faults.errors`, which the broker's request handlers apply
+   * instead.
+   */
   apply(faults: BrokerFaults): void;
-  /** Replaces the ports of the other brokers. */
+  /** Updates the list of ports by which outgoing connections to other brokers are recognized. */
   setPeerPorts(neighbours: PeerBrokerPorts): void;
   /** Drops the message that the given `hold` fault has intercepted, and breaks that message's connection. */
   dropMessage(holdId: string): void;

@@ -69,7 +69,10 @@ export class InFlightDataQueue {
     this.clear();
   }
 
-  /** Suspends delivery until `proceed` is called. Arrival times are unaffected. */
+  /**
+   * Suspends delivery until `proceed` is called. Data that becomes due in the meantime is delivered as soon as delivery
+   * resumes.
+   */
   hold(): void {
     this.#isHeld = true;
   }
@@ -88,8 +91,8 @@ export class InFlightDataQueue {
   }
 
   /**
-   * Recomputes the arrival times after the link's faults have changed. Unless the link is now cut, each segment gets
-   * the earlier of its old arrival time and the time it would have if it were sent now. Segments stay in order.
+   * Recomputes when the queued data arrives, after the link's faults have changed. A cut stops all arrivals. Any other
+   * change can only make data that is already in flight arrive sooner, and its order is preserved.
    */
   #recomputeArrivals(): void {
     let before = 0;

@@ -21,7 +21,7 @@ test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chu
   expect(found).toEqual(starts);
 });
 
-test('stops at the requested frame and resumes from there', () => {
+test('FrameBoundaryTracker.pass stops at the frame for which the callback returns true, and can resume from there', () => {
   const tracker = new FrameBoundaryTracker();
   const third = starts[2] ?? 0;
   expect(tracker.pass(stream, (from) => from === third)).toBe(third);

@@ -184,7 +184,7 @@ test('a held request is still delivered after its sender has disconnected', asyn
   expect(heard).toEqual(['shop:1', 'shop left']);
 });
 
-test('a hold fault matches by peer or client id, and matches a Highwater client only by explicit client id', async () => {
+test("intercepts requests by sender or client id, but the app's own requests only by explicit client id", async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([holdFault({ holdId: 'broker', peer: 2 }), holdFault({ holdId: 'shop', clientId: 'shop' })]);
   app.ask(fetch, 1);

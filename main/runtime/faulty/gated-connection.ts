@@ -12,8 +12,8 @@ const unreadBytesMax = 8 * 1024 * 1024;
 /** Beyond this many bytes queued behind a held response, `write` signals backpressure. */
 const unsentBytesMax = 64 * 1024;
 /**
- * To hold a response, the connection must remember its request. At most this many requests are remembered, because some
- * never get a response and would accumulate.
+ * To intercept a response, the connection must remember the header of its request. At most this many are remembered,
+ * because some requests never get a response and would accumulate.
  */
 const awaitedRequestsMax = 100;
 const prefixBytes = 4;
@@ -40,7 +40,10 @@ export class InterceptingConnection implements Connection {
   #awaitedRequests: RequestHeaderFields[] = [];
   #isPaused = false;
   #mustEnd = false;
-  /** Set if the peer closed the connection while one of its requests was held. */
+  /**
+   * Set if the peer closed the connection while an injected fault was withholding one of its requests. The close is
+   * reported later.
+   */
   #closed: { readonly reason: Error | null } | null = null;
 
   constructor(base: Connection, gate: MessageInterceptor) {
@@ -154,8 +157,9 @@ export class InterceptingConnection implements Connection {
   }
 
   /**
-   * Returns the index of the chunk that starts the first response to hold, or `chunks.length` if there is none. This
-   * relies on each `write` containing complete responses, and on no chunk containing parts of two responses.
+   * Finds the first response in `chunks` that a fault intercepts. Returns the index of the chunk where it starts, or
+   * `chunks.length` if there is none. This relies on each `write` containing complete responses, and on no chunk
+   * containing parts of two responses.
    */
   #findResponseToHold(chunks: readonly Uint8Array[]): number {
     let index = 0;

@@ -91,7 +91,7 @@ export class LinkDirection {
 
   /**
    * Returns the delay that packet loss causes: a lost segment is resent after a timeout, and all later data waits for
-   * it. TCP fast retransmit is not modeled, because it does not occur on a link with little traffic.
+   * it. TCP fast retransmit is not modeled.
    */
   #retransmissionMs(byteCount: number, loss: number): number {
     if (loss === 0) return 0;

@@ -19,8 +19,8 @@ export type InterceptedMessage = {
 
 export type MessageInterceptorOptions = {
   /**
-   * Maps a request's client id to its sender: a broker or `clients`. Returns null for Highwater's own clients. A `hold`
-   * fault intercepts their requests only if it names their client id.
+   * Maps a request's client id to its sender: a broker id or `clients`. Returns null for Highwater's own clients, which
+   * are exempt from interception unless a fault specifies their exact client id.
    */
   readonly senderOf: (clientId: string | null) => LinkEnd | null;
   readonly onIntercepted: (message: InterceptedMessage) => void;

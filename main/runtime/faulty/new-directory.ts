@@ -1,5 +1,5 @@
 // Caches the file names in the most recently created directory, so that checking whether a file exists there needs no
-// system call. Creating a partition makes about ten such checks.
+// system call. Creating a partition makes many such checks.
 
 export class NewDirectoryCache {
   #path: string | null = null;

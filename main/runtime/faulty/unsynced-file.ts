@@ -6,7 +6,10 @@ import type { Random } from '../runtime.ts';
 
 type SavedRange = { readonly position: number; readonly bytes: Buffer };
 
-/** An empty list shared by all files that have no saved ranges. A broker can have tens of thousands of such files. */
+/**
+ * One empty array shared by all files that have no overwritten data to restore. A broker can have tens of thousands of
+ * such files.
+ */
 const noSavedRanges: readonly SavedRange[] = [];
 
 export type FileStateAtSyncStart = { readonly size: number; readonly changeCount: number };
@@ -19,9 +22,9 @@ export type RollbackFileOperations = {
 };
 
 /**
- * The most synced bytes that are saved for one overwrite or truncation. A larger change cannot be rolled back, and is
- * treated as durable. Without the limit, truncating an index file during recovery would read its ten megabytes of
- * preallocated space.
+ * The size limit for the in-memory copy of old data that one overwrite or truncation keeps, so that a simulated power
+ * loss can undo it. A larger change is treated as durable. Without the limit, truncating an index file during recovery
+ * would read its ten megabytes of preallocated space.
  */
 const keptBytesMax = 1024 * 1024;
 

@@ -21,7 +21,10 @@ export class UnsyncedFileTracker {
   /** An upper bound on the number of tracked files. Removed files stay in the count until `#prune` next runs. */
   #count = 0;
   #pruneAtCount = pruneFilesMin;
-  /** An upper bound on the total size of the overwritten or truncated data that is saved for a rollback. */
+  /**
+   * An estimate, never too low, of the bytes of old file data held in memory so that a simulated power loss can restore
+   * them.
+   */
   #keptBytes = 0;
 
   has(path: string): boolean {
@@ -60,9 +63,9 @@ export class UnsyncedFileTracker {
   }
 
   /**
-   * Adds to the running total of the data that is saved for a rollback. When the total exceeds `keptBytesMax`, it is
-   * recounted, because syncs may have freed some data. If more than half of the limit is still in use, all files are
-   * treated as synced.
+   * Accounts for old file data that is held in memory so that a simulated power loss can restore it. If the total
+   * exceeds `keptBytesMax`, it is recounted, because syncs may have freed some. If more than half of the limit is still
+   * in use, all files are treated as synced, which frees the memory.
    */
   addSavedBytes(addedBytes: number): void {
     this.#keptBytes += addedBytes;

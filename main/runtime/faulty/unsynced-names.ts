@@ -10,8 +10,8 @@ type NameChange =
   | { readonly kind: 'removed'; readonly path: string; readonly contents: Uint8Array };
 
 /**
- * Beyond this many unsynced directory changes, or `keptBytesMax` bytes of saved file contents, all pending changes are
- * treated as durable, as if the OS had flushed them.
+ * Limits on the memory used to undo directory changes: the number of changes, and the total size of the copies of
+ * removed or replaced files. When either is exceeded, all pending changes are treated as durable.
  */
 const changesMax = 10_000;
 const keptBytesMax = 16 * 1024 * 1024;
@@ -22,8 +22,8 @@ export class UnsyncedDirectoryChanges {
   #keptBytes = 0;
 
   /**
-   * The total number of changes so far. A sync reads this value when it starts, and passes it to `settle` when it
-   * finishes.
+   * The number of directory changes recorded so far. A sync reads this value when it starts and passes it to `settle`
+   * when it finishes, so that only the changes made before the sync become durable.
    */
   get mark(): number {
     return this.#settledCount + this.#changes.length;

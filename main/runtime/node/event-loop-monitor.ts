@@ -34,8 +34,8 @@ export class EventLoopMonitor {
           this.begin();
           action();
         }),
-      // Time each `soon` action directly instead of calling `begin`. These actions run at the end of an event-loop
-      // iteration, so a measurement started by `begin` would include the next iteration too.
+      // Time this callback directly. It already runs in the event loop's `setImmediate` phase, so the `setImmediate`
+      // that `begin` uses to stop the timer would not fire until the next iteration.
       soon: (action) =>
         clock.soon(() => {
           const beganMs = performance.now();

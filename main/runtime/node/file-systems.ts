@@ -8,8 +8,8 @@ import { statfsSync } from 'node:fs';
 const kinds = { ext4: 0xef53, xfs: 0x58465342, btrfs: 0x9123683e, f2fs: 0xf2f52010, tmpfs: 0x01021994 };
 const zfs = 0x2fc12fc1;
 /**
- * The magic number of the overlay file system, which containers use. It does not count as device-backed, because it may
- * not report the failed writes of the underlying file system.
+ * The magic number of the overlay file system, which containers use. It is excluded from `onDevice`, because a sync on
+ * it may not report the failed writes of the underlying file system.
  */
 const overlay = 0x794c7630;
 
@@ -19,7 +19,10 @@ const localTypes = new Set([...onDevice, zfs, overlay]);
 /** Whether it is known that syncing a whole file system of this type flushes all writes and reports any failure. */
 export const isDeviceBackedType = (type: number): boolean => onDevice.has(type);
 
-/** Whether this type of file system is known to retain written data for as long as this machine keeps running. */
+/**
+ * Whether this type of file system is known to be local, so that unsynced writes are lost only if this machine goes
+ * down. A network file system can also lose them when its server fails.
+ */
 export const isLocalFileSystemType = (type: number): boolean => localTypes.has(type);
 
 export const isDeviceBacked = (descriptor: number): boolean => isDeviceBackedType(typeOf(descriptor));

@@ -19,7 +19,7 @@ test('on Windows, retries until another program has released the file', () => {
   expect([held.tries, waitedMs]).toEqual([5, 18]);
 });
 
-test('rethrows persistent failures, other error codes, and all errors on other platforms', () => {
+test('retryWhileInUse throws if the file stays in use, and never retries ENOENT or outside Windows', () => {
   const waits: number[] = [];
   const wait = (ms: number): void => void waits.push(ms);
   expect(() => retryWhileInUse(heldFor(100).action, true, wait)).toThrow('not permitted');

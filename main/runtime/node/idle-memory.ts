@@ -17,13 +17,14 @@ const growthBytesMin = 4 * 1024 * 1024;
  */
 const growthMin = 1.25;
 /**
- * After a forced full garbage collection, wait for this many idle checks and then force a minor collection. The minor
- * collection shrinks V8's young generation, but only if allocation has been low for five seconds.
+ * The number of idle check intervals between a forced full garbage collection and the minor collection that follows it.
+ * They must add up to more than five seconds, because V8 shrinks its young generation only after allocation has been
+ * low for that long.
  */
 const shrinkAfterChecks = 2;
 /**
- * The memory use below which the supervisor forces no full garbage collection. A supervisor with few topics stays below
- * this threshold and has no memory worth releasing.
+ * The supervisor forces a full garbage collection only if it uses at least this much memory. With few topics it uses
+ * less, and has little to release.
  */
 export const supervisorIdleGcThresholdBytes = 48 * 1024 * 1024;
 

@@ -59,16 +59,15 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileSystemCa
   const guardId = Math.random().toString(16).slice(2);
   let guard: { release(): void } | null = null;
   try {
-    // Lock the guard file (see lock-guard.ts) first, because the lock file refers to it. The operating system's lock on
-    // the guard file proves that this process is alive, and is held until the lock file is removed. On Linux there is
-    // no guard file.
+    // On Windows and macOS, an OS-level lock on a second file (the "guard file") proves that this process is alive.
+    // Acquire it first, because the lock file's content refers to it. See lock-guard.ts.
     guard = operations.guards.hold(guardFilePath(path, guardId));
     const content = lockContentForThisProcess(guard === null ? null : guardId);
     // A killed process with the same pid may have left its temporary file behind, still hard-linked to its stale lock
     // file. Remove the temporary file first. Writing to it would make the stale lock look live.
     remove(temporaryPath);
-    // Write the content to a temporary file first. Where hard links are supported, the lock file then appears with its
-    // complete content.
+    // Write the content to a temporary file and then hard-link it to the lock path, so that other processes never see a
+    // partly written lock file. Without hard links, it is copied instead.
     writeFileSync(temporaryPath, content, { mode: 0o600 });
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
       if (linkIfFree(temporaryPath, path, operations)) return heldLock(path, content, guard);

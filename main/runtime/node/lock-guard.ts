@@ -1,7 +1,7 @@
-// A guard file is a file that the operating system keeps locked for as long as the locking process exists, even while
-// that process is frozen. The guard file shows whether the holder of a lock is alive without relying on the holder's
-// pid, which Windows reuses within seconds. Node can take such a lock only on Windows and macOS, through the flags of
-// `open`. On Linux, processes are identified through /proc instead.
+// Detects whether the owner of a lock file is still alive without relying on its pid, which Windows reuses within
+// seconds. The owner creates a second file, the "guard file", and takes an OS-level lock on it. The OS keeps that lock
+// while the process exists, even if it is suspended, and releases it on exit. Node can take OS-level locks only on
+// Windows and macOS, through the flags of `open`. On Linux, processes are identified through /proc instead.
 
 import { closeSync, constants, openSync, rmSync } from 'node:fs';
 import { systemErrorCode } from './disk-errors.ts';
@@ -45,11 +45,11 @@ function hold(path: string): { release(): void } | null {
   try {
     descriptor = openSync(path, constants.O_CREAT | constants.O_RDWR | system.holdFlags, 0o600);
   } catch {
-    // Continue without a guard file, since the file system may not support locks. Any other problem is reported when
-    // the lock file is written to the same directory.
+    // The file system may not support OS-level locks, so continue without one. Any other problem surfaces when the
+    // caller writes its lock file to the same directory.
   }
-  // Verify that the guard file really is locked. Some file systems ignore the lock flag, and an unlocked guard file
-  // would make this process look dead.
+  // Verify that the OS-level lock was really taken, because some file systems ignore the flag. Other processes would
+  // find the file unlocked and conclude that this process has exited.
   if (descriptor !== null && stateOf(path) === 'held') return { release };
   release();
   return null;

@@ -53,17 +53,14 @@ test.each([
   ['a start time', `@${Date.now()}`],
   ['no start time', '-'],
   ['a guard file that was deleted', `@${Date.now()} guard=ab`],
-])(
-  'without process start times, a lock file with %s and a running pid is stale only if older than the last boot',
-  (_, fields) => {
-    const { means } = windows();
-    writeFileSync(path, `${process.ppid} ${fields}\n`);
-    expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
-    utimesSync(path, 1000, 1000);
-    acquireLockFile(path, means).release();
-    expect(readdirSync(directory)).toEqual([]);
-  },
-);
+])("if start times are unavailable, a running pid's lock file (%s) is stale only if it predates boot", (_, fields) => {
+  const { means } = windows();
+  writeFileSync(path, `${process.ppid} ${fields}\n`);
+  expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
+  utimesSync(path, 1000, 1000);
+  acquireLockFile(path, means).release();
+  expect(readdirSync(directory)).toEqual([]);
+});
 
 test('the pid and start time in a lock file stay readable by earlier Highwater versions', () => {
   const lock = acquireLockFile(path, windows().means);
@@ -71,7 +68,7 @@ test('the pid and start time in a lock file stay readable by earlier Highwater v
   lock.release();
 });
 
-test('takes over a stale lock that is still hard-linked to the temporary file of a dead process with the same pid', () => {
+test('takes over a stale lock even if a dead process with this pid left its temporary file behind', () => {
   writeFileSync(path, `${process.pid} @1\n`);
   linkSync(path, `${path}.${process.pid}`);
   acquireLockFile(path).release();

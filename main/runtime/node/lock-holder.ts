@@ -35,7 +35,10 @@ export function guardFilePath(lockPath: string, guardId: string): string {
   return `${lockPath}.guard.${guardId}`;
 }
 
-/** Returns the path of the guard file that a lock file's content refers to, or null if it has none. */
+/**
+ * Returns the path of the companion file whose OS-level lock shows that the lock's owner is alive (see lock-guard.ts).
+ * Returns null if `content` has no `guard` field.
+ */
 export function guardPathFromLockContent(content: string, lockPath: string): string | null {
   const guardId = namedField(content, 'guard');
   return guardId === null ? null : guardFilePath(lockPath, guardId);

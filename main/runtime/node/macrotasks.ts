@@ -1,8 +1,8 @@
 // Runs steps one at a time and drains all microtasks between them. The simulation's scheduler is built on this.
 
 /**
- * The number of immediates queued per event-loop iteration. Steps are batched, because the overhead of an iteration is
- * higher than the cost of a step.
+ * The number of `step` calls queued per event-loop iteration, each in its own `setImmediate`. They are batched because
+ * an iteration costs more than a typical call.
  */
 const stepsPerIteration = 64;
 

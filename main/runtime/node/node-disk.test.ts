@@ -218,7 +218,7 @@ describe('lock', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('markPower and hasKeptPower', () => {
-  it('hasKeptPower is true for a file written during this boot, but false for a copy of that file', () => {
+  it('a power-loss marker written during this boot is valid, but a copy of the marker file is not', () => {
     const path = join(directory, 'mark');
     expect(disk.hasKeptPower(path)).toBe(false);
     disk.markPower(path);

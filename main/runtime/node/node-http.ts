@@ -92,8 +92,8 @@ function contextOf({ trusted, certificateChain, privateKey }: HttpTlsCertificate
 }
 
 /**
- * Sends a request and resolves with its response, whatever the HTTP status. Rejects with NetworkError if there is no
- * usable response.
+ * Sends a request and resolves with the server's response, even if its status is an error. Rejects with NetworkError if
+ * there is no usable response, or if a proxy refuses the request for lack of authentication.
  */
 export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
   const { protocol, hostname } = request.url;
@@ -169,7 +169,10 @@ async function textOf(response: IncomingMessage, bytesMax: number): Promise<stri
   return Buffer.concat(chunks).toString('utf8');
 }
 
-/** A DNS lookup that rejects names which resolve to a metadata address. */
+/**
+ * A DNS lookup that fails if the name resolves to the address of a cloud instance metadata service, such as
+ * 169.254.169.254.
+ */
 const checkedLookup: LookupFunction = (host, options, callback) => {
   resolve(host, options, (error, found, family) => {
     const addresses = typeof found === 'string' ? [found] : (found ?? []).map(({ address }) => address);

@@ -15,9 +15,8 @@ import { connectSocketPath, listenSocketPath, type PrivateSockets } from './priv
 import { requirePortFreeOnOtherAddresses } from './shared-ports.ts';
 
 /**
- * The size of the default read buffer. A receiver can have a larger frame read directly into its own buffer
- * (`nextReadBuffer`). That costs 0.25 to 0.5 CPU seconds per GB, compared with 0.6 for reading through the default
- * buffer.
+ * The size of the default read buffer. For a larger frame, a receiver can supply its own buffer (`nextReadBuffer`).
+ * Reading directly into it takes 0.25 to 0.5 CPU seconds per GB, compared with 0.6 through the default buffer.
  */
 const readBytesMax = 64 * 1024;
 const backlogMax = 511;
@@ -35,8 +34,8 @@ function bufferSource(): BufferSource {
 type Reading = { readonly buffers: BufferSource; readonly onReceive: () => void };
 
 /**
- * Creates a socket's `onread` option before the NodeConnection that receives its data exists. The connection needs the
- * socket, so it is attached afterwards with `deliverTo`.
+ * Creates the `onread` option for a new socket. The NodeConnection that receives the data can be created only after the
+ * socket, so pass it to `deliverTo` once it exists.
  */
 function receiving(
   buffers: BufferSource,

@@ -41,15 +41,16 @@ function listen(child: ChildProcess): { readonly said: unknown[]; next(): Promis
 describe.each([
   ['by signals', true],
   ['cooperatively, as on Windows', false],
-])('a process that is frozen %s', (_how, stopsBySignal) => {
-  it('does not respond until it is resumed, and can be killed while frozen', async () => {
+])('a child process that is suspended %s', (_how, stopsBySignal) => {
+  it('replies to messages only after SIGCONT, and can be killed while suspended', async () => {
     const processes = nodeProcesses({ stopsBySignal });
     const child = processes.spawn({ script, args: [], outputFile: join(directory, 'log') });
     const { said, next } = listen(child);
     await next();
     expect(child.signal('SIGSTOP')).toBe(true);
     child.send('while it stands still');
-    // Start another process as a delay. If the first process were not frozen, it would respond in the meantime.
+    // Give the frozen child enough time to reply if it were still running. Waiting for a second process to start makes
+    // this delay scale with the machine's speed.
     const other = processes.spawn({ script, args: [], outputFile: null });
     await listen(other).next();
     other.signal('SIGKILL');

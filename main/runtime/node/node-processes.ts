@@ -40,10 +40,10 @@ function optimizerFlags(): readonly string[] {
 }
 
 /**
- * Returns the flags that disable V8's memory reducer, which runs up to three garbage collections in an idle process.
- * They took a third of the CPU in a cluster's first 30 seconds, so a broker forces one collection instead
- * (idle-memory.ts). From V8 12 on, the reducer stays enabled, because nothing else releases empty pages (13 MB per
- * broker).
+ * Before V8 12, returns the flag that disables V8's memory reducer. The reducer runs up to three garbage collections in
+ * an idle process, which took a third of the CPU in a cluster's first 30 seconds. A broker forces one collection
+ * instead (idle-memory.ts). V8 12 and later still need the reducer, because nothing else releases empty pages (13 MB
+ * per broker).
  */
 function withoutMemoryReducer(): readonly string[] {
   return v8Major < 12 ? ['--no-memory-reducer'] : [];
@@ -68,8 +68,8 @@ function serialScavengeFlags(): readonly string[] {
 const engineEnvironment = { MIMALLOC_ALLOW_THP: '0', MALLOC_ARENA_MAX: '1' };
 
 /**
- * Creates the real `Processes`. If `stopsBySignal` is false, children are frozen without SIGSTOP, as on Windows (see
- * cooperative-freeze.ts).
+ * Implements `Processes` with Node.js child processes. If `stopsBySignal` is false, SIGSTOP and SIGCONT are emulated,
+ * as is necessary on Windows (see cooperative-freeze.ts).
  */
 export function nodeProcesses({ stopsBySignal = supportsSigstop } = {}): Processes {
   return {

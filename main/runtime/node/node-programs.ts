@@ -131,9 +131,11 @@ class NodeProgram implements Program {
     if (this.#exit !== null || this.#isSwept) return false;
     if (name === 'SIGTERM' || name === 'SIGKILL') this.#isShuttingDown = name === 'SIGTERM';
     const isSent = signalGroup(this.#child, name);
-    // Also signal the descendants that have left the process group, which are found by an inherited environment
-    // variable. That search finds the group's members too, so skip it for SIGTERM: many programs abort their shutdown
-    // on a second SIGTERM.
+    // Some descendants may have left the process group. `signalMarked` reaches them by signaling every process that
+    // inherited the program's marker environment variable.
+    //
+    // SIGTERM is excluded because group members would receive it twice, and many programs abort their shutdown on a
+    // second SIGTERM.
     if (name !== 'SIGTERM') this.#family.signalMarked(name);
     return isSent;
   }

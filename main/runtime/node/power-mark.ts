@@ -36,9 +36,10 @@ export function isPowerLossMarkerValid(path: string): boolean {
 }
 
 /**
- * Returns the contents of a valid marker file, which identify the current boot, the device and the file's inode. The
- * inode makes a copy of the file invalid. Returns null if a power loss cannot be detected on this system or file
- * system.
+ * Returns text that identifies the current boot, the device and the file's inode. Text saved earlier stops matching
+ * after a reboot or if the file is copied, when unsynced writes may have been lost.
+ *
+ * Returns null if a power loss cannot be detected on this system or file system.
  */
 function markContents(descriptor: number): string | null {
   const bootId = currentBootId();

@@ -1,13 +1,13 @@
-// Ports that only the current OS account can reach. Any local account can connect to a loopback TCP port, so a private
-// port is served as a Unix domain socket instead. The socket is named after the port number, in a directory that only
-// its owner can enter. Clients that know the directory keep using the usual host and port.
+// Protects internal listeners from other OS accounts. Any local account can connect to a loopback TCP port, so these
+// listeners use Unix domain sockets instead, in a directory that only its owner can enter. Each socket file is named
+// after the port that it replaces, so a client that knows the directory can translate a port to a socket path.
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 export type PrivateSockets = {
   readonly directory: string;
-  /** The ports to serve as private sockets. */
+  /** Listeners on these ports use a Unix domain socket in `directory` instead of TCP. */
   readonly ports: readonly number[];
 };
 

@@ -1,8 +1,8 @@
 // Kills the processes that a user's program leaves behind. Most are in the program's process group. Processes that left
-// the group, such as daemons, are recognized by an environment variable that they inherited, called the marker.
+// the group, such as daemons, are recognized by a marker environment variable that they inherited.
 //
-// If Highwater itself is killed, a small watchdog process, called the guardian, kills the program's processes instead.
-// The guardian detects that Highwater has died when its own standard input closes.
+// If Highwater itself is killed, a small watchdog process kills the program's processes instead. The watchdog detects
+// that Highwater has died when its own standard input closes.
 
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -55,11 +55,11 @@ const isWindows = process.platform === 'win32';
 export type ProgramProcessTree = {
   /** Variables that must be added to the program's environment. */
   readonly env: Readonly<Record<string, string>>;
-  /** Registers the program's first process. */
+  /** Registers the spawned program with the watchdog process, which kills the program if Highwater dies. */
   adopt(pid: number): void;
   /**
-   * Signals the processes that inherited the variable in `env`, regardless of their process group. Does nothing on
-   * Windows.
+   * Signals every process whose environment contains this run's `HIGHWATER_RUN_…` variable, even one that has left the
+   * process group. Does nothing on Windows.
    */
   signalMarked(name: NodeJS.Signals): void;
   /**
@@ -122,8 +122,8 @@ export class ProgramWatchdog {
       : ['/bin/sh', ['-c', posixGuardian, 'highwater-guardian', this.#variable]];
     const child = spawn(file, args, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows, windowsHide: true });
     child.on('error', (error) => process.emitWarning(`programs may outlive a killed probe: ${error.message}`));
-    // Ignore write errors, which mean that the watchdog process has exited. This process can still stop the programs
-    // itself.
+    // A write error means that the child process has exited. Ignore it, because the child is only a fallback that
+    // cleans up if Highwater is killed.
     child.stdin.on('error', () => undefined);
     child.unref();
     if (child.stdin instanceof Socket) child.stdin.unref();

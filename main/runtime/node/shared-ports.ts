@@ -8,7 +8,7 @@ import { Socket } from 'node:net';
 import { NetworkError } from '../runtime.ts';
 import { systemErrorCode } from './disk-errors.ts';
 
-/** The system checks that tests can replace. */
+/** The platform name and the bind check used to detect port conflicts. Tests replace them to simulate another OS. */
 export type PortConflictChecks = {
   readonly platform: NodeJS.Platform;
   readonly isBound: (address: string, port: number) => Promise<boolean>;
@@ -26,9 +26,9 @@ export async function requirePortFreeOnOtherAddresses(
   checks = systemChecks,
 ): Promise<void> {
   if (port === 0) return;
-  // Linux rejects overlapping addresses itself, except for an IPv6-only listener on :: or ::1. Checking ::1 detects
-  // both. Do not check wildcard addresses on Linux, because a harmless listener on an external address, such as a port
-  // forwarder, would count as a conflict.
+  // On Linux, `listen` already reports every conflict except one with an IPv6-only listener, and binding ::1 reveals
+  // that case. Binding a wildcard address there would wrongly report a harmless listener on an external address, such
+  // as a port forwarder.
   const addresses = checks.platform === 'linux' ? ['::1'] : ['0.0.0.0', '::', '127.0.0.1', '::1'];
   // Check the addresses one at a time, because concurrent checks would conflict with each other. Skip `host`, which the
   // actual listen call checks.

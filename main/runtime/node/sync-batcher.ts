@@ -122,8 +122,8 @@ function reportsSyncFailures(): boolean {
 export const systemSyncBatcher = new SyncBatcher({
   deviceOf: (descriptor) => fstatSync(descriptor).dev,
   syncFileSystem: (descriptor) => {
-    // Fall back to individual file syncs unless the kernel and the file system type are known to report write failures.
-    // A missing `sync` program also causes the fallback.
+    // `sync -f` syncs the whole file system, but older kernels and some file system types report success even if a
+    // write failed. On those, return false, so that the caller syncs each file individually.
     if (!reportsSyncFailures() || !isDeviceBacked(descriptor)) return Promise.resolve(false);
     const program = spawn('sync', ['-f', '/dev/fd/3'], { stdio: ['ignore', 'ignore', 'ignore', descriptor] });
     return new Promise((resolve) => {

@@ -13,7 +13,7 @@ const writeBufferBytesMax = 64 * 1024;
 export type TcpSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
 
-/** The interface through which a connection sends segments to its other end. The simulated network implements it. */
+/** Carries TCP segments between the two ends of a simulated connection. The simulated network implements it. */
 export type SegmentTransport = {
   send(from: SimulatedConnection, segment: TcpSegment): void;
   /** Returns a position at which to split an arriving chunk, or 0 to deliver it whole. */
@@ -37,7 +37,7 @@ export class SimulatedConnection implements Connection {
   readonly #received: TcpSegment[] = [];
   /** The arrival time of the last segment sent. Later segments never overtake it. */
   lastArrivalMs = 0;
-  /** Segments held back by a cut link. */
+  /** TCP segments that wait for a network partition to heal. */
   readonly heldSegments: TcpSegment[] = [];
 
   constructor(life: NodeIncarnation, localPort: number, remotePort: number, wire: SegmentTransport) {
@@ -112,12 +112,11 @@ export class SimulatedConnection implements Connection {
     this.#close(new NetworkError('closed', message));
   }
 
-  /** Closes this end without reporting it, because its process is gone. */
+  /** Closes this end of the connection without calling its `onClose` callback, because its node has died. */
   abandon(): void {
     this.#markClosed();
   }
 
-  /** Handles a segment that arrives at this end. */
   arrive(segment: TcpSegment): void {
     if (this.#isClosed) {
       if (segment.kind === 'data' && this.life.isAlive) this.#wire.send(this, { kind: 'reset' });

@@ -13,8 +13,8 @@ export class SimulatedDirectory {
   durableNames: Map<string, Entry> | null = null;
 
   /**
-   * Saves the current entries as the durable ones, unless they are saved already. Call it before every change to
-   * `names`.
+   * Saves the directory listing that a power loss would restore, unless one is already saved. Call it before every
+   * change to `names`.
    */
   keepDurable(): void {
     this.durableNames ??= new Map(this.names);
@@ -34,7 +34,10 @@ export class SimulatedDisk {
   readonly root = new SimulatedDirectory();
   /** Paths of lock files held by the running process. */
   readonly locks = new Set<string>();
-  /** The paths passed to `Disk.markPower` since the last power loss or disk replacement. */
+  /**
+   * The marker files written by `Disk.markPower`. A power loss or disk replacement clears the set, which makes
+   * `Disk.hasKeptPower` return false.
+   */
   readonly powerMarks = new Set<string>();
   capacityBytes = 1024 ** 4;
   usedBytes = 0;

@@ -1,9 +1,9 @@
-// A file on a simulated disk. It tracks the bytes that programs see separately from those that survive a power loss.
+// A file on a simulated disk. It tracks both the current contents and the synced contents, which survive a power loss.
 
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/** In a power loss with torn writes, on average one in this many surviving unsynced pages gets flipped bits. */
+/** An unsynced page that survives a power loss is corrupted with a probability of 1 in this number. */
 const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
@@ -61,16 +61,19 @@ export class SimulatedFile {
   #size = 0;
   /** The position from which the rest of the file contains only zeros. */
   #filledSize = 0;
-  /** The number of bytes at the start of the file that survive a power loss. It is ignored while `#durable` is set. */
+  /**
+   * The length of the file's synced prefix, which survives a power loss. After an overwrite or truncation, the saved
+   * copy in `#durable` is used instead.
+   */
   #syncedSize = 0;
   /**
-   * A copy of the contents that would survive a power loss: the bytes in `filled`, padded with zeros to `size`. The
-   * copy is made at the first overwrite or truncation after a sync. Null while there has been none.
+   * A copy of the synced contents (`filled`, padded with zeros to `size`), saved before an overwrite or truncation so
+   * that a power loss can restore them. Null if the file has only grown since the last sync.
    */
   #durable: { readonly size: number; readonly filled: Buffer } | null = null;
   /**
-   * The number of overwrites and truncations. A sync compares this count to detect whether the file was overwritten or
-   * truncated while the sync ran.
+   * Incremented by every overwrite, truncation and power loss. A sync compares this count to detect whether existing
+   * bytes changed while the sync ran.
    */
   #changeCount = 0;
 

@@ -32,13 +32,13 @@ export class SimulatedNetwork implements SegmentTransport {
   readonly #connections = new Set<SimulatedConnection>();
   readonly #cutLinks = new Set<string>();
   readonly #delays = new Map<string, LinkDelay>();
-  /** The connections with segments waiting for a link to heal, keyed by link. */
+  /** The connections whose sent data is waiting for a network partition to heal, keyed by `from>to` node ids. */
   readonly #held = new Map<string, Set<SimulatedConnection>>();
   #nextPort = ephemeralPortFirst;
   defaultDelay: LinkDelay;
   /**
-   * Called when written bytes are sent, so that a test can inject a fault while a specific message is in flight. For
-   * bytes that a cut link held back, it is called again when the link heals.
+   * Called for each write on a connection, so that a test can inject a fault while a specific message is in flight. A
+   * write that a network partition delays is reported a second time when the partition heals.
    */
   onData: ((from: number, to: number, bytes: Buffer) => void) | null = null;
 

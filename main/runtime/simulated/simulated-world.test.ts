@@ -267,7 +267,7 @@ describe('nodes', () => {
     expect(nearSide.closed()).toContain('reset');
   });
 
-  it('a paused node runs its pending events once, after it resumes', async () => {
+  it('a paused node runs its pending timers and receives its data only after it resumes', async () => {
     const world = new SimulatedWorld({ seed: 5 });
     const { near, farSide } = await connectPair(world, world.runtimeFor(1), world.runtimeFor(2));
     const { clock } = world.runtimeFor(2);

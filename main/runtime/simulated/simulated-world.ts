@@ -21,8 +21,8 @@ export type SimulatedWorldOptions = {
   /** More pending events than this indicate runaway scheduling and fail the run. Defaults to 1,000,000. */
   readonly eventCountMax?: number;
   /**
-   * Called after a node has been killed because an event threw or it called `fatal`. If omitted, the run throws the
-   * error.
+   * Called after a node has been killed by an uncaught error or by its own call to `Runtime.fatal`. If omitted, the
+   * simulation throws the error.
    */
   readonly onFailure?: (failure: NodeFailure) => void;
   /** Called after each event and its microtasks. Use it to check invariants. */

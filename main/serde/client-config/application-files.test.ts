@@ -9,7 +9,10 @@ import { ClientConfigError } from './config-entry.ts';
 
 const fixture = (name: string): string => readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
 
-/** Returns the profiles that the user must choose from for this configuration, each as `name address`. */
+/**
+ * Returns the connections that `readClientConfig` asks the user to choose from, such as `prod prod.example:9093`. Empty
+ * if no choice is needed.
+ */
 function offeredProfiles(text: string): readonly string[] {
   try {
     readClientConfig(text);
@@ -59,7 +62,7 @@ describe.each(Object.entries(savedForms))('a configuration saved as %s', (_, sav
     ['msk-oauthbearer.properties', { mechanism: 'AWS_MSK_IAM', unsupported: [] }],
     ['msk-role.properties', { mechanism: 'AWS_MSK_IAM', unsupported: [expect.stringMatching(/^awsRoleArn: /)] }],
     ['urlencode.properties', { user: 'app', password: 'a+b/c=', unsupported: [], unused: [] }],
-  ])('reads %s', (name, expected) => {
+  ])('extracts the connection settings from %s', (name, expected) => {
     expect(readClientConfig(decodeTextFile(save(fixture(name))))).toMatchObject(expected);
   });
 });
@@ -111,7 +114,7 @@ test.each([
   expect(readClientConfig(text, 'test')?.password).toBeNull();
 });
 
-test('offers the clients and advertised listeners of a Compose file, and ignores the broker’s key store', () => {
+test('lists a Compose file’s client services and advertised listeners as profiles, and ignores the broker’s key store', () => {
   const text = `x-common: &common
   KAFKA_SASL_MECHANISM: PLAIN
 services:
@@ -214,7 +217,7 @@ test.each([
   ['JavaScript', `const kafka = new Kafka({\n  brokers: ['a.example:1'],\n  sasl: { password: process.env.PW },\n})`],
   ['a shell command', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD="$(cat /run/secret)"'],
   ['a shell variable', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD=$PW'],
-])('reports a password that is computed by code as a placeholder (%s)', (_, text) => {
+])('reports the password as a placeholder when its value is a code expression (%s)', (_, text) => {
   const expected = { bootstrap: 'a.example:1', password: null, placeholders: ['sasl.password'] };
   expect(readClientConfig(text)).toMatchObject(expected);
 });

@@ -211,7 +211,7 @@ sasl.login.callback.handler.class=com.example.MyHandler`;
   for (const plain of ['kafka-1:9092,kafka-2:9092', '', 'hello: world']) expect(readClientConfig(plain)).toBeNull();
 });
 
-test('keeps TLS on when the protocol has a trailing comment or is unknown', () => {
+test('keeps TLS on when the security.protocol line ends in a comment or has an unknown value', () => {
   const login = 'sasl.mechanism: PLAIN # for now\nsasl.username: ann\nsasl.password: secret';
   expect(readClientConfig(`security.protocol: SASL_SSL # production\n${login}`)).toMatchObject({
     protocol: 'SASL_SSL',

@@ -183,8 +183,8 @@ class ConfigReader {
    */
   #usage(): Pick<ClientConfig, 'defaults' | 'unused'> {
     const { settings, entries } = this.#selected;
-    // Never report these settings as unused, because Highwater does not need them. For example, it detects a key
-    // store's type, and tries the OAuth client secret with and without URL encoding.
+    // These settings count as used even though they are never read, because Highwater determines their values itself.
+    // For example, it detects a key store's type, and tries the OAuth client secret with and without URL encoding.
     const isImplied = (name: string): boolean =>
       /store\.type$|^sasl\.oauthbearer\.(?:method|header\.urlencode)$/.test(name);
     const used = [...settings.values()].filter(({ name }) => this.#usedNames.has(name) || isImplied(name));
@@ -205,8 +205,8 @@ class ConfigReader {
   }
 
   /**
-   * Returns the value of the first setting in `names` that is not empty. If that value is a placeholder, remembers the
-   * setting's name and returns null.
+   * Returns the value of the first non-empty setting in `names`. If the value is a placeholder such as `${PASSWORD}`,
+   * returns null and adds the setting to the list that the user must fill in.
    */
   #value(...names: readonly string[]): string | null {
     const name = names.find((each) => (this.#raw(each) ?? '') !== '');
@@ -316,8 +316,9 @@ class ConfigReader {
   }
 
   /**
-   * Warns about used settings that appear more than once with different values. A file may list several environments in
-   * sequence. Without the warning, one environment's login could silently be combined with another's address.
+   * Warns if the file sets a connection setting more than once with different values. A file may list several
+   * environments in sequence. Without the warning, one environment's login could silently be combined with another's
+   * address.
    */
   #noteRepeated(): void {
     for (const { name, entry } of this.#selected.settings.values()) {

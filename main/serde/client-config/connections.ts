@@ -1,7 +1,9 @@
-// Groups a profile's entries into connections. A file can configure several clusters under different keys, services or
-// sections. A setting is assigned to the bootstrap address whose path shares the longest prefix with its own, unless
-// its path names some other component. This keeps one cluster's password from being sent to another, and a web server's
-// key store from being mistaken for Kafka's. Pure.
+// Groups configuration entries into connections, because one file can configure several clusters. Each setting joins
+// the bootstrap setting with which it shares the longest key prefix: `kafka.test.sasl.password` joins
+// `kafka.test.brokers`. Settings of other components, such as `server.ssl.key-store`, are ignored.
+//
+// This keeps one cluster's password from being sent to another, and a web server's key store from being mistaken for
+// Kafka's. Pure.
 
 import type { ConfigEntry } from './config-entry.ts';
 import { createPlaceholderResolver, type ResolvedValue } from './placeholders.ts';
@@ -20,8 +22,8 @@ export type ConfiguredConnection = {
 };
 
 /**
- * The client roles that can have their own settings. If two settings are equally close to the address, the one without
- * a role wins, and then the one whose role comes first in this list.
+ * The client roles that can have their own settings, in order of precedence. For example, `kafka.admin.sasl.password`
+ * wins over `kafka.consumer.sasl.password`, and `kafka.sasl.password`, which has no role, wins over both.
  */
 const roles = ['admin', 'consumer', 'producer', 'streams'];
 
@@ -47,8 +49,8 @@ export function findConnections(entries: readonly ConfigEntry[]): readonly Confi
 }
 
 /**
- * Returns one setting per connection, around which the other settings are grouped. Normally these are the
- * `bootstrap.servers` settings. In a file without an address, a security or login setting is used instead.
+ * Returns the `bootstrap.servers` settings, each of which defines one connection. If there are none, returns a security
+ * or login setting to define the connection instead.
  */
 function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const named = (name: string): readonly ResolvedSetting[] =>
@@ -65,13 +67,14 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
 function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const shared = Math.max(...anchors.map((anchor) => commonPrefixLength(scope, anchor.scope)));
   const rest = scope.slice(shared);
-  // Ignore a setting if it is in one container's environment and the address is in another's. `isGenericPathWord` alone
-  // would miss this case for a container named "kafka" or "producer".
+  // A setting in one container's `environment` must not be combined with another container's bootstrap servers. This
+  // needs its own check, because a container name such as "kafka" or "producer" looks like an ordinary part of a
+  // setting's key.
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
   if (isOtherContainer || !rest.every(isGenericPathWord)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
-  // Prefer an address whose path adds only generic words. For example, `kafka.sasl.password` belongs to `kafka.brokers`
-  // and not to `kafka.test.brokers`.
+  // Prefer a bootstrap setting whose key does not name a more specific cluster. For example, `kafka.sasl.password`
+  // belongs to `kafka.brokers` and not to `kafka.test.brokers`.
   const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isGenericPathWord));
   return direct.length > 0 ? direct : closest;
 }

@@ -55,8 +55,8 @@ function parseJson(text: string): readonly ConfigDocument[] {
     value = JSON.parse(outsideStrings(uncommented, /"(?:\\.|[^"\\])*"|,(?=\s*[}\]])/g));
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    // Fall back to the line parser if there are no nested objects. The text may be a Python or Go dictionary, which
-    // looks like JSON but can contain expressions.
+    // Text without nested objects may be a Python or Go dictionary of settings rather than broken JSON. The line parser
+    // can read such a dictionary, because it is flat.
     if (!/"\s*:\s*\{/.test(text)) return parseLineBasedConfig(text);
     throw new ClientConfigError('it is not valid JSON');
   }
@@ -119,15 +119,15 @@ function flattenDocument(root: unknown): readonly ConfigDocument[] {
 }
 
 /**
- * Whether a value under a key that looks like a file name really is the content of a file. A JAAS entry is excluded,
- * because its key `jaas.config` also looks like a file name.
+ * Whether the text looks like the contents of a file: it has several lines and is not a JAAS entry. JAAS entries are
+ * excluded because their key, `jaas.config`, looks like a file name.
  */
 const isFileContent = (text: string): boolean =>
   text.includes('\n') && !/^\s*(?:KafkaClient\s*\{\s*)?[\w.$]+\s+required\b/.test(text);
 
 /**
- * Prefixes the path of an entry from an embedded file with `scope`. Spring's profile activation keys stay unchanged,
- * and a Quarkus `%profile.` prefix stays in front.
+ * Prepends `scope` to the entry's path, to keep the files inside a ConfigMap or Secret apart. Profile markers must stay
+ * recognizable, so Spring's activation keys are unchanged and a Quarkus `%profile.` prefix stays in front.
  */
 function withinScope(scope: string, entry: ConfigEntry): ConfigEntry {
   if (/^spring\.(?:profiles$|config\.activate\.)/.test(entry.path)) return entry;

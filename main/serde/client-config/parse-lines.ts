@@ -49,8 +49,8 @@ function parsePart(text: string, isLibrdkafka: boolean): ConfigDocument {
 }
 
 /**
- * Puts each setting of a source code line on its own line. Otherwise a password could be read as part of the preceding
- * setting's value.
+ * Splits a one-line dictionary from pasted code, such as `{'sasl.username': 'a', 'sasl.password': 'b'}`, into one line
+ * per setting. Otherwise a password could be read as part of the preceding value.
  */
 function onePerLine(text: string): string {
   const split = (line: string): string =>

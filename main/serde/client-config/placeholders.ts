@@ -30,7 +30,7 @@ export type ResolvedValue = {
   readonly value: string;
   /** The names of the placeholders whose default was used. */
   readonly defaults: readonly string[];
-  /** The other entries that supplied a value. */
+  /** The configuration entries whose values were substituted for `${…}` placeholders. */
   readonly references: readonly ConfigEntry[];
 };
 

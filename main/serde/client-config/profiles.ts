@@ -10,7 +10,10 @@ const springMarker = /^spring\.(?:profiles|config\.activate\.on-?profile)$/i;
 type Condition = readonly (readonly string[])[];
 type ConditionalEntry = { readonly entry: ConfigEntry; readonly condition: Condition | null };
 
-/** Returns the entries that apply under each profile that the documents mention, starting with the default profile. */
+/**
+ * Maps each Spring or Quarkus profile in a configuration file to the entries that apply when it is active. The default
+ * profile comes first.
+ */
 export function entriesByProfile(documents: readonly ConfigDocument[]): ReadonlyMap<string, readonly ConfigEntry[]> {
   const all = documents.flatMap(conditionalEntries);
   const common = all.filter(({ condition }) => condition === null);
@@ -26,8 +29,8 @@ export function entriesByProfile(documents: readonly ConfigDocument[]): Readonly
 }
 
 /**
- * Returns the name under which a Spring profile expression is offered to the user. `prod & eu` is offered as `prod,eu`.
- * `!test` is offered as `test`, because the default profile already covers the case without `test`.
+ * Returns the profile name that a Spring profile expression adds to the user's choices: `prod & eu` adds `prod,eu`.
+ * `!test` adds `test`, so that the user can also choose the case in which the expression is false.
  */
 function profileNameOf(terms: readonly string[]): string {
   const required = terms.filter((term) => !term.startsWith('!'));

@@ -17,8 +17,8 @@ export type SelectedConnectionSettings = Pick<ConfiguredConnection, 'settings'> 
 type Choice = ConfiguredConnection & { readonly name: string; readonly entries: readonly ConfigEntry[] };
 
 /**
- * The nesting keys of Compose and Kubernetes files. They are left out of profile names, because they do not identify a
- * cluster.
+ * Boilerplate keys of Compose and Kubernetes files. They are dropped when naming a connection, so `services.shop` is
+ * listed as `shop`.
  */
 const structuralWords: ReadonlySet<string> = new Set(['services', 'spec', 'template', 'containers']);
 
@@ -61,8 +61,8 @@ function choicesOf(profile: string, entries: readonly ConfigEntry[]): readonly C
 }
 
 /**
- * Returns the choices that are worth offering. A profile is dropped if its connection equals the default profile's.
- * Choices without an address are dropped too, unless none has one.
+ * Filters the connections that the user can choose from. It drops those without bootstrap servers if any connection has
+ * them, and those that only repeat a connection of the file's default profile.
  */
 function distinctChoices(choices: readonly Choice[]): readonly Choice[] {
   const withAddress = choices.filter((each) => addressOf(each) !== null);

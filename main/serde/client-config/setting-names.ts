@@ -108,7 +108,10 @@ const bySpelling = (table: Readonly<Record<string, readonly string[]>>): readonl
 const specific = new Map([...kafkaNames.map((name) => [compact(name), name] as const), ...bySpelling(aliases)]);
 const general = new Map(bySpelling(generalNames));
 
-/** Path words that only group a client's settings, and do not name a particular service, cluster or environment. */
+/**
+ * Words in a configuration key that only group a client's settings, such as `spring` and `consumer`. They do not name a
+ * particular service, cluster or environment.
+ */
 const genericPathWords: ReadonlySet<string> = new Set(
   `kafka spring cloud stream binder quarkus mp messaging connector smallrye camel component properties props additional
    config configuration conf settings options default common client clients admin consumer producer streams env
@@ -120,7 +123,7 @@ export const isGenericPathWord = (word: string): boolean => genericPathWords.has
 export type RecognizedSetting = {
   /** The setting's standard name, usually as in Kafka's or librdkafka's documentation. */
   readonly name: string;
-  /** The words of the path before the name. */
+  /** The key's prefix, split into words: `['spring', 'kafka']` for `spring.kafka.bootstrap-servers`. */
   readonly scope: readonly string[];
 };
 
@@ -131,8 +134,8 @@ export function splitIntoWords(path: string): readonly string[] {
 }
 
 /**
- * Finds the known connection setting whose name is a suffix of the path, preferring the longest name. Returns null if
- * there is none.
+ * Finds the connection setting that a configuration key ends with, such as `bootstrap.servers` for
+ * `spring.kafka.bootstrap-servers`. Longer matches are preferred. Returns null if there is none.
  */
 export function recognizeSetting(path: string, value: string): RecognizedSetting | null {
   const words = splitIntoWords(path);
@@ -154,8 +157,8 @@ export function recognizeSetting(path: string, value: string): RecognizedSetting
 }
 
 /**
- * Whether a generically named setting has a plausible value. For example, a bootstrap address needs a port, so
- * `KAFKA_BROKERS=3` is rejected.
+ * Whether the value is plausible for a setting that was recognized from a vague key such as `brokers` or `url`. For
+ * example, `KAFKA_BROKERS=3` is rejected, because it is not an address with a port.
  */
 function fitsGeneralName(name: string, value: string): boolean {
   if (name === 'bootstrap.servers') return /:\d|\$\{/.test(value) && !/^https?:/.test(value);

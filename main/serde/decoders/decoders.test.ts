@@ -33,7 +33,7 @@ test('round-trips encoded values and rejects invalid input', () => {
   expect(() => encodeAs('abc', 'hex')).toThrow('pairs');
 });
 
-test('decodes a preview that is truncated in the middle of a character as text', () => {
+test('a preview that is cut off in the middle of a UTF-8 character still decodes as text', () => {
   const whole = bytes(`x${'é'.repeat(600)}`);
   expect(decodeAs(whole.subarray(0, 400), 'auto', true)).toMatchObject({ text: `x${'é'.repeat(199)}`, kind: 'text' });
   expect(decodeAs(whole.subarray(0, 400), 'text', true).problem).toBeNull();

@@ -60,8 +60,8 @@ export type DecodeResult = {
   /** Extra information found in the bytes, such as the schema id. */
   readonly note?: string | null;
   /**
-   * Returns a variant of `text` for display, in which the values of ambiguous unions are labeled with their type.
-   * Absent if the schema has no ambiguous union. Filters, copying and export always use `text`.
+   * Returns a variant of `text` in which the values of ambiguous unions are labeled with their type. It is used for
+   * display and text search. Absent if the schema has no ambiguous union.
    */
   readonly typed?: (() => string) | undefined;
 };

@@ -77,7 +77,7 @@ test('uses the last of several schema headers, as Confluent’s deserializers do
   expect(findSchemaHeader('value', [])).toBeNull();
 });
 
-test('schemaReferenceOf returns null for a malformed schema header and for a small 8-byte integer', () => {
+test('schemaReferenceOf returns null for a malformed schema header, and does not mistake the int64 42 for Confluent framing', () => {
   expect(schemaReferenceOf(Buffer.from('0a', 'hex'), Buffer.from('01ff', 'hex'))).toBeNull();
   expect(schemaReferenceOf(Buffer.from('000000000000002a', 'hex'), null)).toBeNull();
 });
@@ -101,7 +101,7 @@ test.each([
   expect(read(hex, options)).toMatchObject({ text, problem: null, guess: expect.stringContaining('8 bytes') });
 });
 
-test('does not flag 8 bytes as a guess if they match the topic’s schema, and decodes framed JSON without its schema', () => {
+test('decodes an 8-byte value confidently if its schema belongs to the topic, and framed JSON without its schema', () => {
   expect(read('0000000001020261').guess).toBeUndefined();
   expect(read('00000000197b7d')).toMatchObject({ text: '{}', problem: null });
 });

@@ -38,12 +38,11 @@ const longBytes = 8;
 const compiledMax = 200;
 
 /**
- * Decodes a key or value, given the result of looking up its schema. Bytes that cannot be decoded are returned as hex
- * with the reason.
+ * Decodes a key or value, given the result of looking up its schema. Bytes that cannot be decoded are usually returned
+ * as hex with the reason.
  *
- * An 8-byte integer can look like Confluent's framing with three bytes of payload. Such bytes are read as an integer,
- * and marked as a guess, if the cluster has no registry. The same applies to a key whose apparent schema is unknown or
- * appears to be meant for other data.
+ * A long that starts with a zero byte looks like Confluent's framing with three bytes of payload. If no suitable schema
+ * is found, an 8-byte key or value may therefore be decoded as a long and marked as a guess.
  */
 export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaLookupResult): DecodeResult {
   const { part, bytes, header } = framed;

@@ -92,7 +92,7 @@ test('rejects Avro IDL and Avro protocols with an error that names the format', 
   expect(checkSchema('avro', '{"protocol":"Shop","types":[]}').problem).toContain('this is an Avro protocol');
 });
 
-test('accepts a pasted JSON Schema that is followed by its references or wrapped in a registry response', () => {
+test('accepts a pasted JSON Schema with its referenced schemas appended, or as a schema registry response', () => {
   const text = readSchemaFixture('order.json') + readSchemaFixture('customer.json');
   expect(() => written({ kind: 'JSON', text }, '{"customer":{"name":1}}')).toThrow('customer.name: "string"');
   const response = JSON.stringify({ schemaType: 'JSON', schema: '{"type":"string"}' });

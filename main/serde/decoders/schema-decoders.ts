@@ -34,8 +34,10 @@ export type SavedSchema = {
    */
   readonly message: string | null;
   /**
-   * True for a schema from a registry. The first .proto file in `text` is then the main file. Decoding is also
-   * stricter, because the framing is known to be real.
+   * Whether the first .proto file in `text` is the main file rather than an import.
+   *
+   * The flag is set only for schemas fetched from a registry, so it also turns off the lenient decoding that pasted
+   * schemas get, such as retrying Avro data as if it had no schema id prefix.
    */
   readonly isMainFirst?: boolean;
 };
@@ -81,8 +83,8 @@ export function findDecoder(id: string, schemas: readonly SavedSchema[]): Decode
 }
 
 /**
- * The form in which the page sends a decoder to the engine. It includes the saved schema, if any, because the engine
- * does not store saved schemas.
+ * Identifies a decoder in a request from the UI to the backend. `schema` carries the user's pasted schema, if the
+ * decoder uses one, because only the UI stores those schemas.
  */
 export type DecoderChoice = { readonly id: string; readonly schema: SavedSchema | null };
 
@@ -168,13 +170,14 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
       if (type.kind === 'bytes') return reading(addLengthPrefix(bytes.subarray(confluentFramingBytes)), 0, note);
       return reading(bytes, confluentFramingBytes, note);
     } catch (framed) {
-      // Do not retry a registry schema without framing. The schema was found through the id in the framing, so the
-      // framing is real.
+      // If the schema came from a registry, the record is known to refer to it by id, so do not retry the bytes as
+      // plain Avro without a schema id prefix.
       if (!(framed instanceof SchemaDecodeError) || isMainFirst === true) throw framed;
       try {
         return reading(bytes, 0, null);
       } catch {
-        // Both attempts failed. Report the error of the more likely, framed form.
+        // The bytes are invalid both with and without a schema id prefix. Report the error for the prefixed form, which
+        // is more common.
         throw framed;
       }
     }
@@ -214,17 +217,16 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
 }
 
 /**
- * The lowest valid Protobuf field tag, that of field 1. A smaller byte after the schema id must be the count of the
- * message indexes. A byte of 8 or more is either a field tag or a count of at least four.
+ * The lowest valid Protobuf field tag, that of field 1. A smaller byte after the schema id cannot start a message, so
+ * it must start Confluent's message indexes. A byte of 8 or more could start either.
  */
 const lowestTag = 8;
 
 /**
- * Parses Confluent's framing, if any. No Protobuf message starts with a zero byte, so that byte identifies the framing.
+ * Parses Confluent's framing, if any. The framing starts with a zero byte, which a plain Protobuf message never does.
  *
- * The kafkajs registry client omits the message indexes and always writes the schema's first message type. The bytes
- * after the schema id can therefore be either indexes or the first field. If both are possible, they count as indexes
- * only if `nameAt` finds a message type for them.
+ * Message indexes normally follow the schema id, but the kafkajs registry client omits them. Ambiguous bytes are read
+ * as indexes only if `nameAt` finds a message type for them. Otherwise the schema's first message type is assumed.
  */
 export function parseProtobufFraming(
   bytes: Uint8Array,

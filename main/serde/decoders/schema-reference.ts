@@ -6,7 +6,6 @@ import { confluentFramingBytes, schemaIdOf } from './decoders.ts';
 
 export type RecordPart = 'key' | 'value';
 
-/** A schema id or a GUID. */
 export type SchemaReference = number | string;
 
 const guidBytes = 16;
@@ -32,7 +31,8 @@ export function findSchemaHeader<Value>(
  */
 export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null): SchemaReference | null {
   const named = header && (schemaGuidFromHeader(header) ?? schemaIdOf(header));
-  // Ignore schema id 0. Registries do not assign it, and every 8-byte integer below 2^24 would appear to have it.
+  // Ignore schema id 0, which registries do not assign. A small int64 starts with five zero bytes, and would otherwise
+  // look like Confluent's framing with that id.
   return named ?? (schemaIdOf(bytes) || null);
 }
 

@@ -78,8 +78,8 @@ export function generateAvroValue(
 }
 
 /**
- * Returns the union branches that add the least nesting. It prefers branches that need no record, and then records that
- * need no nested record. If there are neither, it returns all branches.
+ * Returns the union branches that add the least nesting: those that are not records, or else records that need no
+ * nested record, or else all branches.
  */
 function shallowest(branches: readonly AvroType[]): readonly AvroType[] {
   const plain = branches.filter((branch) => !needsRecord(branch));

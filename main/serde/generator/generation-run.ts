@@ -1,5 +1,7 @@
-// Paces message generation by choosing the size of each batch and the minimum duration of its request. The engine does
-// the waiting by delaying its response, because a browser throttles the timers of a hidden tab. All I/O is injected.
+// Produces generated messages at a target rate, one batch at a time. All I/O is injected.
+//
+// A browser throttles the timers of a hidden tab, so this loop does not sleep between successful batches. Instead, each
+// batch tells the backend to take at least `atLeastMs` before it responds.
 
 export type GenerationBatch = {
   /** The sequence number of the first message in the batch. */

@@ -1,5 +1,5 @@
-// Generates a candidate value for a JSON Schema. Combinations of keywords are not fully solved, so the caller validates
-// the value and retries. Pure.
+// Generates a candidate value for a JSON Schema. The value may not satisfy every constraint at once, so the caller
+// validates it and retries. Pure.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../schemas/json/json-parts.ts';
@@ -154,8 +154,8 @@ export class JsonValueGenerator {
     const generated: Json[] = [];
     for (let redraws = 0; generated.length < wanted && redraws < redrawsMax;) {
       const each = first[generated.length] ?? (generated.length < first.length + contained ? containing : rest);
-      // Some field names, such as "email", always give the same value within a message, which violates `uniqueItems`.
-      // After two duplicates, generate the item under a generic name instead.
+      // Values are derived from the field name, and a name such as "email" yields the same value throughout a message.
+      // After two duplicates, switch to a generic name, so that `uniqueItems` can be satisfied.
       const item = this.#value(each, redraws < 2 ? singularizeName(name) : 'item number', depth + 1);
       redraws = seen !== null && seen.size === seen.add(printJson(item)).size ? redraws + 1 : 0;
       if (redraws === 0) generated.push(item);

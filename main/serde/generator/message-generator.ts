@@ -78,8 +78,8 @@ export function createMessageGenerator(
     if (key.kind !== 'field') {
       return { key: generatedKey && generatedKey.bytes(generatedKey.value), value: generated.bytes(generated.value) };
     }
-    // Take the key field from a second value that is seeded by the key's number. This makes keys repeat according to
-    // `keyCount` and `skew`.
+    // Generate an extra value from a seed that depends only on which of the `keyCount` keys this message gets, and copy
+    // its key field. Messages that get the same key then have the same field value.
     const keyFieldValue = memberOf(makeValue(randomOfKey(), null).value, key.field);
     const value =
       keyFieldValue === undefined || !isObject(generated.value)

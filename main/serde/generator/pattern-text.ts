@@ -3,7 +3,7 @@
 
 import type { RandomSource } from './field-values.ts';
 
-/** The maximum number of repetitions for `*` and `+`. `{n,}` repeats at most this many times more than n. */
+/** The maximum number of repetitions for `*` and `+`. For `{n,}`, the maximum is n plus this number. */
 const repeatsMax = 5;
 /**
  * Beyond this many repetitions in one generated string, quantifiers use their minimum count. Generation fails at twice

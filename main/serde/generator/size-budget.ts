@@ -8,14 +8,15 @@ type Limits = {
   readonly optionalDepth: number;
   readonly valuesMax: number;
   /**
-   * The maximum total number of repeated values, such as array items after the first. The first value generated for
-   * each schema node does not count, so that a wide schema still gets all its fields.
+   * The maximum number of extra values generated from parts of the schema that were already visited, such as later
+   * array items or recursive fields. First visits do not count, so that a schema with many fields still gets all of
+   * them.
    */
   readonly repeatsMax: number;
 };
 
 const usualDepth = 4;
-/** The nesting limit. The decoders could not read a more deeply nested value. */
+/** The nesting limit. It matches the Protobuf decoder's limit, so that generated values can be read back. */
 const depthMax = 100;
 const requiredValuesMax = 100_000;
 const bytesMax = 8 * 1024 * 1024;
@@ -60,8 +61,8 @@ export class SizeBudget {
   }
 
   /**
-   * Counts the size of a string or bytes value whose length the schema dictates. Call it before allocating the value
-   * where possible. Throws OverBudget if the total is too large.
+   * Adds `count` to the bytes used by the generated message, and throws OverBudget beyond `bytesMax`. Call it for a
+   * value whose length the schema dictates, if possible before allocating the value.
    */
   spendBytes(count: number): void {
     this.#bytes += count;

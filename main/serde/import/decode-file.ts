@@ -39,8 +39,8 @@ export type TextChunk = { readonly text: string; readonly readBytes: number; rea
 const pieceBytes = 1024 * 1024;
 
 /**
- * Detects a file's container format and text encoding. Throws UnreadableFile if the file is neither text nor a
- * supported container.
+ * Detects whether a file is gzip-compressed or an Avro container, and its text encoding. Throws UnreadableFile for
+ * other binary formats.
  */
 export async function detectContainerAndEncoding(
   source: Blob,

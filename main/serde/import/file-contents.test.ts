@@ -51,7 +51,7 @@ test('keeps the exact bytes of Avro fields that are mapped to the key and value'
   expect([record?.key, [...(record?.value ?? [])]]).toEqual([null, [0, 255]]);
 });
 
-test('imports each value of an Avro file with an array schema as one record', async () => {
+test('imports a whole array as one record when an Avro file’s schema is an array', async () => {
   const arrays = buildAvroFile({ type: 'array', items: 'int' }, 'null', [
     { count: 1, bytes: encodeAvroValues(2, 7, 8, 0) },
   ]);

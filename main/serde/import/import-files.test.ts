@@ -139,7 +139,7 @@ test.each<[string, ImportedTextRecord[]]>([
     ],
   ],
   ['times.csv', [{ key: null, value: 'v', at }]],
-])('imports %s', async (name, records) => {
+])('reads the expected keys, values, headers and timestamps from %s', async (name, records) => {
   expect(await importedTextRecords(fixtureSource(name))).toEqual(records);
 });
 
@@ -169,7 +169,7 @@ test('asks whether ambiguous dates are day-first or month-first, and reports inv
     second,
   ]);
   expect(await invalidRowMessages(source, { dateOrder: 'day-first' })).toEqual(['4: "order-5" is not a time']);
-  // One unambiguous date determines the order for the whole column.
+  // 13.01.2026 can only be day-first, which settles the date format for the whole column.
   const known = pastedSource('value,time\nv,02.01.2026\nv,13.01.2026\n');
   expect((await scanToEnd(known)).view).toMatchObject({ questions: [], dateOrder: 'day-first' });
 });
@@ -351,7 +351,7 @@ test.each([
     '{"key":"a","value":1,"note":1}\n{"value":2,"note":1}\n{"key":"c","value":3,"note":1}',
   ],
   ['the last cell of a table', 'value,note,key\n1,x,a\n2,x\n3,x,c\n'],
-])('imports the keys of the other rows if one row lacks %s', async (_, text) => {
+])('a row that lacks %s gets a null key, and the other rows keep their keys', async (_, text) => {
   expect((await importedTextRecords(pastedSource(text))).map(({ key }) => key)).toEqual(['a', null, 'c']);
 });
 
@@ -361,7 +361,7 @@ test('reports a JSON record that has no value field, and imports the others norm
   expect(await invalidRowMessages(source)).toEqual(['2: it has no "value"']);
 });
 
-test('asks whether a first line of years, dates or column numbers is a header', async () => {
+test('asks whether the first line is a header when it contains years, dates or column numbers', async () => {
   const years = fixtureSource('year-in-head.csv');
   expect((await scanToEnd(years)).view.questions).toEqual(['head']);
   expect((await importedTextRecords(years, { head: true })).map(({ value }) => value)).toEqual([

@@ -59,8 +59,8 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
     (separator) => lines.length > 0 && lines.every((line) => hasJsonAfterSeparator(line, separator)),
   );
   if (keyed !== undefined) return { kind: 'keyed', separator: keyed };
-  // Treat a file that has a JSON extension and starts with a bracket as JSON, even if it does not parse. Its errors
-  // must be reported instead of being imported as plain lines or table cells.
+  // Treat a file that has a JSON extension and starts with a bracket as JSON, even if it does not parse. Otherwise
+  // broken JSON would be imported as plain lines or table cells, with no syntax error reported.
   if (/\.(?:jsonl?|ndjson)$/i.test(fileName ?? '') && /^\s*[{[]/.test(beginning))
     return { kind: 'json', byLine: false };
   const separator = separatorOf(beginning, isTable);
@@ -140,8 +140,8 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
   if (!/^\s*[{[]/.test(opening[0] ?? '')) return null;
   // If every line is a JSON key, a tab and a value, the file has the `keyed` format and is not JSON.
   if (lines.every((line) => /^\{.*\}\t\S/.test(line))) return null;
-  // Treat text that starts like a JSON object as JSON without parsing it, because the first object may be invalid, for
-  // example if it contains NaN.
+  // Treat text that starts like a JSON object as JSON without parsing it. Parsing would misclassify the whole file if
+  // only its first object is invalid, for example because it contains NaN.
   if (/^\s*(?:\[\s*)?\{\s*"/.test(opening.join('\n'))) return { kind: 'json', byLine: false };
   const [value] = new JsonRowReader().take(beginning, isWhole);
   // If the first value extends past the sample, decide by its opening characters.
@@ -175,8 +175,8 @@ function keyedRow(line: number, text: string, separator: string): ImportRow {
     rest = rest.slice(rest.indexOf('\t') + 1);
   }
   const at = rest.indexOf(separator);
-  // The console consumer prints "null" for a null key or value. That is read as null only on a line with the console
-  // consumer's metadata. kcat prints nothing for a null key.
+  // kafka-console-consumer prints "null" for a null key or value. Convert that text to null only if the line has the
+  // tool's metadata, such as `CreateTime:`. In other output, "null" may be real data.
   const part = (one: string): string | null => (isStamped && one === 'null' ? null : one);
   cells.set('key', at <= 0 ? null : part(rest.slice(0, at)));
   cells.set('value', part(rest.slice(at + 1)));
@@ -241,8 +241,8 @@ function shapeOf(cell: string): 'year' | 'date' | 'data' | 'text' {
 }
 
 /**
- * Whether a first line that contains numbers or dates may still be a header, as in a table with a column per year. It
- * may be if it has consecutive integers, or if a text, year or date is above a column of another kind of value.
+ * Whether a first line that contains numbers or dates could still be a header. Examples are column numbers (`0,1,2`),
+ * and `region,2024,2025` above rows such as `north,10,12`, where a cell differs in type from all cells below it.
  */
 function mayNameColumns(names: readonly (string | null)[], others: readonly TableLine[]): boolean {
   const numbers = names.flatMap((name) => (name !== null && /^\s*\d+\s*$/.test(name) ? [Number(name)] : []));

@@ -26,7 +26,10 @@ export type ImportScanStatistics = {
   readonly records: number;
   readonly leftOut: number;
   readonly tombstones: number;
-  /** For keys and for values, whether at least one is non-null and has no schema id. */
+  /**
+   * `key` is true once the scan has found a non-null key without a schema id, and `value` once it has found such a
+   * value.
+   */
   readonly unframed: Readonly<Record<RecordPart, boolean>>;
   readonly oldestTimestamp: number | null;
   readonly readBytes: number;
@@ -55,7 +58,7 @@ export async function* scanFile(source: ImportSource, choices: FileImportChoices
       yield* count(source, view);
       return;
     } catch (error) {
-      // A byte late in the file can reveal a different encoding. Start over with that encoding.
+      // The file turned out not to be valid UTF-8 partway through. Restart the scan with the more likely encoding.
       if (!(error instanceof EncodingError)) throw error;
       view = await inspectFile(source, { ...choices, encoding: error.likely });
     }
@@ -71,8 +74,9 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
     const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
-      // After the preview rows, keys and values are encoded only to check them for a schema id. Once a key without an
-      // id has been found, later keys are not encoded. The same goes for values.
+      // After the preview rows, keys and values are encoded only to find out whether any lacks a schema id. One such
+      // key settles that for all keys, so `unframed` lets `rowToRecord` skip encoding the rest. The same applies to
+      // values.
       const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
       if (record.problem !== null) {
         leftOut += 1;
@@ -135,8 +139,8 @@ export type ImportBatch = {
   readonly indexes: Float64Array;
   readonly lines: Float64Array;
   /**
-   * The decoded JSON from the file for each record that refers to a registry schema, keyed by the record's position in
-   * the batch.
+   * The decoded JSON that the file provides for records that carry a schema id. The map's key is the record's position
+   * in the batch.
    */
   readonly framed: ReadonlyMap<number, DecodedJson>;
 };

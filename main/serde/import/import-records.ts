@@ -113,7 +113,7 @@ const placeholder = new Uint8Array();
 
 /**
  * Converts a row to a record. An invalid row gives a record with `problem` set. If `skipped.key` or `skipped.value` is
- * true, that part is replaced by empty bytes, which avoids encoding it when records are only counted.
+ * true, that part is replaced by empty bytes unless it is null, which avoids encoding it when records are only counted.
  */
 export function rowToRecord(
   row: ImportRow,

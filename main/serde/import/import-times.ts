@@ -38,8 +38,8 @@ export function parseImportTime(text: string, order: DateOrder | null): ParsedTi
 }
 
 /**
- * Returns the order that a date such as 13.01.2026 implies. Returns null if the date is ambiguous or does not end with
- * the year.
+ * Returns whether the day or the month comes first, if the date itself shows it, as 13.01.2026 does. Returns null if
+ * the date is ambiguous or does not end with the year.
  */
 export function impliedDateOrder(text: string): DateOrder | null {
   const { one, two } = yearLast.exec(text.trim())?.groups ?? {};

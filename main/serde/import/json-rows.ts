@@ -70,8 +70,8 @@ export class JsonRowReader implements RowReader {
   }
 
   /**
-   * Returns the extent of a comment line. The whole line becomes one invalid row, so that a number in the comment is
-   * not imported as a record.
+   * Finds the end of a comment line, or returns 'open' if more text is needed. Comments are not valid JSON, so the line
+   * is reported as one invalid row. Reading it token by token would import a number in the comment as a record.
    */
   #restOfLine(at: number, isLast: boolean): JsonValueEnd {
     const length = this.#text.slice(at).search(/[\r\n]/);

@@ -142,8 +142,8 @@ export type CsvTableLayout = {
 };
 
 /**
- * Converts table lines to rows, skipping the header and Excel's `sep=` line. Lines above the table, such as a title,
- * are reported as invalid rows, so that no data is skipped silently.
+ * Reads the data rows of a CSV file, skipping the header and Excel's `sep=` line. A title above the header is reported
+ * as an invalid row, so that no data is skipped silently.
  */
 export class TableRowReader implements RowReader {
   readonly #reader: TableLineReader;

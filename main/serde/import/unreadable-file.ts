@@ -65,8 +65,8 @@ export function hasMagicBytes(bytes: Uint8Array, magic: string, at = 0): boolean
  */
 export function rejectBinaryFile(beginning: Uint8Array): void {
   const controls = beginning.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x1b)).length;
-  // Accept a file without control characters as text, unless it is a PDF. Do not check it against the other signatures,
-  // because ordinary text can start with one, such as "ORC".
+  // A file without control characters is text, unless it is a PDF. Skip the magic byte checks below for it, because
+  // ordinary text can start with the same letters as a binary format, such as "ORC".
   if (controls === 0 && !hasMagicBytes(beginning, '%PDF-')) return;
   const text = String.fromCharCode(...beginning);
   const format = binaryFormats.find(

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { indentJson, parseJsonWithExactNumbers } from './exact-json.ts';
 import { JsonNumber } from './json-tree.ts';
 
-test('indentJson returns more than lengthMax characters when it truncates, so that callers can detect truncation', () => {
+test('indentJson stops only after exceeding lengthMax, so callers can detect truncated output by its length', () => {
   const items = Array.from({ length: 40 }, (_, index) => ({ index, inner: { deeper: [index] } }));
   for (const given of [JSON.stringify(items), JSON.stringify(items, null, 8)]) {
     const whole = indentJson(given);

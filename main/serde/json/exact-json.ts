@@ -141,8 +141,8 @@ export function findValueRange(
   return { from, to: endOfValue(text, from) };
 }
 
-// Returns the start of a member's value or an item in the object or array at `from`, or null if there is none. The text
-// must be valid JSON.
+// Looks up `part`, a key or an array index, in the JSON object or array that starts at `from`. Returns the position of
+// its value, or null if there is none. The text must be valid JSON.
 
 function startOfPart(text: string, from: number, part: string | number): number | null {
   const isList = text[from] === '[';

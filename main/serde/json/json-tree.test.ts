@@ -33,7 +33,7 @@ test('rejects deep nesting but accepts long strings', () => {
   expect(printJson(parseJson(long))).toBe(long);
 });
 
-test('does not change text that looks like an escape after an escaped backslash', () => {
+test('round-trips a string in which an escaped backslash is followed by u0000', () => {
   const text = String.raw`"[\\u0000-\\u001f] \\\u001F"`;
   expect(printJson(parseJson(text))).toBe(text);
 });

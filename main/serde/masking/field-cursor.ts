@@ -10,8 +10,8 @@ type Shared = {
   readonly mode: MaskRules['mode'];
   readonly matchedPaths: Set<string>;
   /**
-   * All cursors, keyed by their matching state. Fields in the same state share a cursor, so the number of cursors stays
-   * bounded however many field names the records contain.
+   * Cache of `MaskPathCursor` objects. Fields that match the masking rules in the same way share one object, so the
+   * cache stays bounded however many field names the records contain.
    */
   readonly cursors: Map<string, MaskPathCursor>;
 };
@@ -39,8 +39,8 @@ export class MaskPathCursor {
   }
 
   /**
-   * Returns the cursor for the root of a record. Whenever a path later matches a field, the path's text is added to
-   * `matchedPaths`.
+   * Creates the starting position for masking a record; `child` descends from there. Each of `paths` that matches a
+   * field on the way is added to `matchedPaths` as text.
    */
   static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): MaskPathCursor {
     const partial = paths.map((path) => ({ path, at: 0 }));
@@ -77,8 +77,8 @@ export class MaskPathCursor {
   }
 
   /**
-   * Whether unstructured text at this position appears to contain a field that a masking path names. For the path
-   * `**.email`, examples are `email=…` and `<email>`.
+   * Whether a field's free text, such as XML or a log line, appears to contain a field from the masking rules. For the
+   * rule `**.email`, examples are `email=…` and `<email>`.
    */
   hasMaskedFieldIn(text: string): boolean {
     if (this.isUntouched) return false;
@@ -88,8 +88,8 @@ export class MaskPathCursor {
 }
 
 /**
- * Builds a pattern that finds the final field name of any of the paths when it is used as a label or tag, as in
- * `email=` or `<email>`. Returns null if no path ends in a field name.
+ * Builds a regular expression that finds masked field names in free text. For the path `customer.email`, it finds
+ * `email=`, `email:` and `<email>`. Returns null if no path ends in a field name.
  */
 function fieldPatternOf(matches: readonly PartialMatch[]): RegExp | null {
   const names = matches.flatMap(({ path }) => {
@@ -121,8 +121,8 @@ function advance(matches: readonly PartialMatch[], name: string, mode: MaskRules
 }
 
 /**
- * Returns the states of a path that has reached segment `at`. There are several if that segment is `**`, because `**`
- * can match zero names and so be skipped.
+ * Returns the positions in `path` from which matching can continue: `at` itself, and the position after each `**` that
+ * starts there, because `**` can match zero field names.
  */
 function withWildcardsSkipped(path: MaskPath, at: number): PartialMatch[] {
   return [{ path, at }, ...(path.segments[at]?.kind === 'any' ? withWildcardsSkipped(path, at + 1) : [])];

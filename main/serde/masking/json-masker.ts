@@ -14,7 +14,7 @@ import type { ScalarMasker } from './value-masks.ts';
 export type JsonConstraints = {
   /** Returns the constraints of an object's member or an array's item. */
   child(name: string | number): JsonConstraints;
-  /** Masks a scalar, if possible so that it still satisfies these rules. The argument and the result are JSON text. */
+  /** Masks a scalar, keeping it valid for its JSON Schema where possible. The argument and the result are JSON text. */
   mask(scalar: string): string;
 };
 
@@ -99,8 +99,10 @@ export function startsLikeJson(text: string): boolean {
 
 /**
  * Masks a string field of a JSON, Avro or Protobuf record. If the string holds a JSON object, as an outbox payload
- * does, the masking paths also select fields inside it. Throws Unmaskable if a field to mask may be inside text that
- * cannot be parsed.
+ * does, the masking rules also apply to the fields inside it.
+ *
+ * Throws `UnmaskableRecordError` rather than copy text that might expose a masked field, such as malformed JSON or XML
+ * with that field's name.
  */
 export function maskString(masks: ScalarMasker, text: string, field: MaskPathCursor): string {
   const mayBeJson = startsLikeJson(text);

@@ -17,8 +17,8 @@ type AnySchema = Schema | boolean;
 
 const attemptsMax = 40;
 /**
- * If the schema lacks a minimum or a maximum for a number, masked values are chosen from a range of at least this many
- * steps.
+ * If the schema lacks a minimum or a maximum for a number, assume a range of at least this many increments, such as 0
+ * to 1000 for an integer.
  */
 const openRangeSteps = 1000;
 
@@ -27,7 +27,7 @@ export class JsonSchemaMasker {
   readonly #root: AnySchema;
   readonly #lookup: Record<string, AnySchema>;
 
-  /** Throws InvalidSchema if `schemaText` is not a valid JSON Schema. */
+  /** Throws InvalidSchema if `schemaText` cannot be parsed as a JSON Schema. */
   constructor(masks: ScalarMasker, schemaText: string) {
     this.#masks = masks;
     this.#root = JSON.parse(printJson(parseJsonSchemaDocument(schemaText))) as AnySchema;
@@ -107,12 +107,10 @@ function childSchemas(schema: Schema, name: string | number): readonly AnySchema
   return own.length > 0 ? own : [schema.additionalProperties ?? true];
 }
 
-/**
- * Yields alternative masked values, as JSON text, for a scalar whose first masked value (`usual`) the schemas reject.
- */
+/** Yields other masked values to try, as JSON text, when the schemas reject the default masked value `usual`. */
 function* candidatesFor(masks: ScalarMasker, schemas: readonly Schema[], usual: string): Generator<string> {
-  // First try masking the masked value repeatedly. Unlike a random value, the result rarely collides with the masked
-  // value of a different input.
+  // The first candidates come from applying the mask again to its own output. They are preferred to the random
+  // candidates below because they are less likely to collide with the masked value of another input.
   let repeated = usual;
   for (let attempt = 0; attempt < attemptsMax; attempt++) yield (repeated = maskJsonScalar(masks, repeated));
   const random = masks.permutation.random(`schema ${usual}`);

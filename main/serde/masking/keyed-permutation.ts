@@ -11,8 +11,8 @@ export type KeyedHash = (text: string) => Uint8Array;
 
 const feistelRounds = 6;
 /**
- * The largest range that uses a permutation. Larger ranges use a hash, which is faster. At that size, collisions are
- * too unlikely to matter.
+ * Integer ranges with more values than this are mapped with a hash instead of a permutation. Hashing is faster, and in
+ * such large ranges collisions are too unlikely to matter.
  */
 const permutedSizeMax = 1n << 72n;
 
@@ -27,8 +27,8 @@ export class KeyedPermutation {
    * Maps `value` to a different integer in [0, size), unless the size is 1. Each `domain` string selects an independent
    * mapping.
    *
-   * Up to `permutedSizeMax`, the range is arranged in one secret cycle, and the result is the value's successor in it.
-   * Repeated calls therefore visit the whole range.
+   * If `size` is at most `permutedSizeMax`, the mapping is a cyclic permutation: passing each result back in visits
+   * every integer in the range. Larger ranges are hashed, without that guarantee.
    */
   next(domain: string, value: bigint, size: bigint): bigint {
     if (size <= 1n) return value;
@@ -38,9 +38,10 @@ export class KeyedPermutation {
     }
     const side = BigInt(Math.ceil(Math.sqrt(Number(size)))) + 1n;
     const label = `${domain} ${size}`;
-    // Encrypt the value to get its rank in the secret order, and decrypt the next rank. The Feistel cipher permutes [0,
-    // side²), which is slightly larger than the range, so each step is repeated until its result is in range (cycle
-    // walking).
+    // Compute decrypt((encrypt(value) + 1) mod size). Unlike plain encryption, this never maps a value to itself.
+    //
+    // The Feistel cipher works on [0, side²), which is larger than [0, size), so encryption and decryption are each
+    // repeated until the result is in range (cycle walking).
     let rank = value;
     do rank = this.#encrypt(label, rank, side);
     while (rank >= size);

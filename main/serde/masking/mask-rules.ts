@@ -94,7 +94,7 @@ export function maskRulesProblem({ mode, paths }: MaskRules): string | null {
   return paths.map(parseMaskPath).find((path) => typeof path === 'string') ?? null;
 }
 
-/** Returns the valid paths that apply to a topic. */
+/** Returns the mask paths in the rules that apply to `topic`, skipping any that fail to parse. */
 export function maskPathsForTopic({ paths }: MaskRules, topic: string): readonly MaskPath[] {
   return paths
     .map(parseMaskPath)

@@ -1,8 +1,8 @@
 // Masks Protobuf binary data. It walks the bytes with the message type and re-encodes only the masked fields, so every
 // other field keeps its exact bytes. Pure.
 //
-// Masking paths name fields as the Messages screen shows them. Wrapper types, Struct, Value and Any therefore add no
-// path segment of their own.
+// Wrapper types, Struct, Value and Any add no segment to a masking path, because the Messages screen shows only their
+// contents. For example, a StringValue field is selected as `email`, not `email.value`.
 
 import { decodeUtf8 } from '../../core/bytes.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
@@ -41,7 +41,7 @@ export class ProtoMasker {
 
   /**
    * Masks a Protobuf payload, which must not include Confluent's framing. Throws SchemaDecodeError if the payload does
-   * not match the type, and Unmaskable if it cannot be masked safely.
+   * not match the type, and UnmaskableRecordError if it cannot be masked safely.
    */
   mask(payload: Uint8Array, type: MessageType, cursor: MaskPathCursor, depth = 0): Uint8Array {
     if (depth > depthMax) throw new UnmaskableRecordError('is nested too deeply');

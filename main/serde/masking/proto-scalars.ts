@@ -76,8 +76,8 @@ export const wellKnownTypeMaskers: Readonly<
     masks.time(seconds, 'timestamp', 1_000_000_000n),
     nanos,
   ],
-  // Keep the nanoseconds unless the seconds are 0. Masking preserves signs, so the two fields still have the same sign,
-  // as Duration requires.
+  // Mask the seconds. For a duration under one second, mask the nanoseconds instead. Masking preserves signs, so the
+  // two fields still have the same sign, as Duration requires.
   'google.protobuf.Duration': (masks, [seconds = 0n, nanos = 0n]) =>
     seconds === 0n ? [0n, masks.integer(nanos)] : [masks.integer(seconds) % 315_576_000_000n, nanos],
   'google.type.TimeOfDay': (masks, [hours = 0n, minutes = 0n, seconds = 0n, nanos = 0n]) => {

@@ -281,7 +281,7 @@ test('keeps text that only mentions the name of a masked field', () => {
   expect(maskPlain(maskerOf(only('**.email')), json)).toBe(json);
 });
 
-test('paths ignore case in the mode "only", but not in the mode "allExcept"', () => {
+test('paths of fields to mask ignore case, but paths of fields to leave unmasked are case-sensitive', () => {
   const json = '{"email":"first","Email":"second"}';
   expect(maskPlain(maskerOf(only('email')), json)).not.toMatch(/first|second/);
   expect(maskPlain(maskerOf(allExcept('email')), json)).toMatch(/"first","Email":"(?!second)/);

@@ -48,7 +48,7 @@ type SchemaMasker = (framed: Uint8Array, cursor: MaskPathCursor) => { from: numb
 const compiledMax = 200;
 
 export class RecordMasker {
-  /** The paths that have matched a field so far. */
+  /** The mask paths that have matched a field so far. */
   readonly matchedPaths = new Set<string>();
   readonly #topic: string;
   readonly #masks: ScalarMasker;
@@ -117,8 +117,8 @@ export class RecordMasker {
 
   /**
    * Masks a key, value or header that has no schema id. Binary data can be masked only as a whole, and only if
-   * `allowsBinary` is set. It is set for keys and headers, which are often plain binary ids. A binary value usually has
-   * a structure, which masking would destroy.
+   * `allowsBinary` is set. Callers set it for keys and headers, which are often plain binary ids. They do not set it
+   * for record values, whose internal structure masking would destroy.
    */
   #maskUnframed(bytes: Uint8Array, cursor: MaskPathCursor, allowsBinary: boolean): Uint8Array {
     if (bytes.length === 0) return bytes;
@@ -130,8 +130,8 @@ export class RecordMasker {
         isInteger && encodeFixedTwosComplement(this.#masks.integer(decodeTwosComplement(bytes)), bytes.length);
       return integer || this.#masks.bytes(bytes);
     }
-    // Check whether the text may be JSON in which a path can select fields. A bare number does not count, and is masked
-    // as plain text.
+    // Check whether the text may be JSON, so that its fields can be masked individually. A bare number does not count,
+    // and is masked as plain text.
     const hasFields = /^\s*(?:[[{]|null\s*$)/.test(text) || startsLikeJson(text);
     if ((hasFields || (cursor.masks && /^\s*["tf]/.test(text))) && isJson(text)) {
       return encodeUtf8(maskJson(this.#masks, text, cursor));

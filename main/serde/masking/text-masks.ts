@@ -16,8 +16,8 @@ const ipv4Pattern = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
 const timePattern =
   /^(?:(\d{4}-\d\d-\d\d)(?:$|([T ])))?(?:(\d\d:\d\d:\d\d)((?:\.\d{1,9})?(?:Z|[+-]\d\d(?::?\d\d)?)?))?$/;
 /**
- * Text longer than this gets pseudorandom characters, because permuting it as one huge integer would be slow. Shorter
- * text is normally masked with a permutation, which avoids collisions.
+ * The longest text that is masked with a permutation, which avoids collisions. Permuting longer text would be slow, so
+ * it is replaced with pseudorandom characters.
  */
 const permutedLengthMax = 24;
 
@@ -31,8 +31,8 @@ export function maskText(masks: ScalarMasker, text: string): string {
   if (hexPattern.test(text)) return maskHex(masks, text, () => false);
   const [scheme = ''] = /^(?:https?|s?ftp|wss?):\/\/(?=.)/.exec(text) ?? [];
   let masked = text.slice(scheme.length);
-  // Mask again while the result is a valid number. Otherwise text such as 007 could become 123, and collide with the
-  // number whose masked value is 123.
+  // Non-numeric text must not be masked to a valid number, because it could collide with the masked value of a real
+  // number. Repeat until the result is non-numeric.
   do masked = maskCharacters(masks, masked);
   while (numberPattern.test(masked));
   return scheme + masked;
@@ -87,9 +87,9 @@ const alphabetSizeMin = 10;
 const scriptAlphabets = new Map<string, string>();
 
 /**
- * Returns the letters that can replace a non-ASCII character. They are normally nearby Unicode letters of the same
- * case, with the Latin letters as a fallback. Always using the 26 Latin letters would make many short Chinese names,
- * for example, collide after masking.
+ * Returns the letters that can replace a non-ASCII character during masking. These are normally letters of the same
+ * case with nearby code points, or a to z as a fallback. Always using a to z would make many short Chinese names, for
+ * example, collide after masking.
  */
 function alphabetOf(character: string): string {
   const code = character.codePointAt(0) ?? 0;

@@ -1,4 +1,4 @@
-// The error that makes masking skip a record while a topic is copied. Pure.
+// The error for a record that cannot be masked. A topic copy skips such records. Pure.
 
 /**
  * Thrown if a record cannot be masked safely. The message completes a sentence such as "The value …". It is shown to

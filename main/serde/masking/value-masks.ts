@@ -9,15 +9,16 @@ import { formatDecimal } from '../schemas/decimals.ts';
 import type { KeyedPermutation } from './keyed-permutation.ts';
 
 /**
- * The range boundaries of 32-bit and 64-bit integers and of JavaScript's safe integers. A masked value stays between
- * the same two boundaries as the original, so it fits each of these types that the original fits.
+ * The range boundaries of 32-bit and 64-bit integers and of JavaScript's safe integers. A masked value stays on the
+ * same side of each boundary as the original, so an int32, for example, is still a valid int32 after masking.
  */
 const typeLimits = [-(2n ** 63n), -(2n ** 53n) + 1n, -(2n ** 31n), ...[31n, 32n, 53n, 63n, 64n].map((n) => 2n ** n)];
 const secondNanoseconds = 1_000_000_000n;
 const decadeDays = 3652n;
 /**
- * Boundaries that a masked date never crosses, in days since 1970: the starts of the years 1 and 10000, and both ends
- * of the range of a 64-bit nanosecond timestamp.
+ * Date boundaries, in days since 1970: the starts of the years 1 and 10000, and both ends of the range of a 64-bit
+ * nanosecond timestamp. Masking replaces a date with a nearby one on the same side of each boundary, so the result is
+ * still in range for its type.
  */
 const dayLimits = [-719_162n, -106_751n, 106_751n, 2_932_897n];
 const cachedIntegersMax = 50_000;
@@ -71,7 +72,8 @@ export class ScalarMasker {
 
   /**
    * Masks a date, a time of day or a timestamp. A date is in days since 1970, and the others are in units of
-   * `unitNanoseconds`. The fraction of a second is kept. A value that is out of range is masked as a plain integer.
+   * `unitNanoseconds`. The fraction of a second is kept. Falls back to masking a plain integer if a time of day is
+   * outside 0 to 24 hours, or if a masked timestamp would overflow 64 bits.
    */
   time(count: bigint, kind: 'date' | 'time' | 'timestamp', unitNanoseconds: bigint): bigint {
     if (kind === 'date') return this.day(count);

@@ -9,7 +9,7 @@ import type { RecordHeader } from './record-text.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 
 export type PackedRecord = {
-  /** The partition to write to, or null to choose the partition by key. */
+  /** The partition to write to, or null to let the producer choose one. */
   readonly partition: number | null;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;

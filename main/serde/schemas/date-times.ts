@@ -1,4 +1,4 @@
-// Converts between date and time strings and nanosecond counts. Pure.
+// Parses and formats dates, times and durations. Values are represented in nanoseconds. Pure.
 
 import { formatIsoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
 

@@ -18,8 +18,8 @@ export type WriterSchema = {
   /** The schema's id in the registry. Null or absent if messages are written without Confluent's schema id prefix. */
   readonly id?: number | null;
   /**
-   * Selects the main file when the Protobuf text holds several files. By default, the first file is the main one. If
-   * this is false, the main file is the last one whose messages no other file uses.
+   * Whether the first of several concatenated .proto files in `text` is the main file. Defaults to true. If false, the
+   * main file is inferred from the references between the files.
    */
   readonly isMainFirst?: boolean;
 };
@@ -43,8 +43,9 @@ export type MessageWriter = {
    */
   messageAt(messageIndexes: readonly number[]): string | null;
   /**
-   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. Returns null if the
-   * caller should use the ordinary decoder instead, for example for other formats.
+   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. Returns null for
+   * Protobuf, JSON Schema and payloads that it cannot decode. The caller then uses the text that it decoded for
+   * display.
    */
   toEdit(payload: Uint8Array): string | null;
 };

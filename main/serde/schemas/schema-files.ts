@@ -4,8 +4,8 @@ import { findJsonValueEnd } from '../json/json-extent.ts';
 import { isArray, isObject, JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
 
 /**
- * The maximum size of a schema or template file. Parsing needs up to 40 times the file's size in memory, and the
- * largest public schemas have only a few megabytes.
+ * The maximum size of a schema or template file. It is limited because parsing needs many times the file's size in
+ * memory.
  */
 export const schemaFileBytesMax = 8 * 1024 * 1024;
 export const schemaFileLimitMessage = `a schema or template can have at most ${schemaFileBytesMax / 1024 / 1024} MB`;

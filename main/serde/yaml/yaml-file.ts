@@ -26,7 +26,7 @@ export abstract class InvalidFileError extends Error {
 
 export type YamlFormat<Output> = {
   readonly schema: v.GenericSchema<unknown, Output>;
-  /** A phrase for what the file contains, such as "a drill". It is used in error messages. */
+  /** A phrase for what the file contains, such as "a drill" (a scripted failure test). It is used in error messages. */
   readonly subject: string;
   /** The maximum length of the file, which bounds parsing time. */
   readonly charactersMax: number;

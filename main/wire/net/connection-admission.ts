@@ -47,7 +47,9 @@ export type AdmissionCallbacks = {
 
 export type AdmissionOptions = {
   readonly clock: Clock;
-  /** The listener's connection limits. They can change at run time, so they are read on every use. */
+  /**
+   * The listener's connection limits. The count and rate limits can change at run time, so they are read on every use.
+   */
   readonly limits: AdmissionLimits;
   readonly quotas: ConnectionQuotas;
   /**

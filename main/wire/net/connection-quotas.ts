@@ -80,8 +80,8 @@ export class ConnectionQuotas {
   }
 
   /**
-   * Reverses the count that `throttleMs` added to the node's connection creation rate. Called when the connection is
-   * then throttled for its IP address.
+   * Removes one connection from the node's measured connection creation rate. Called when a connection that was already
+   * counted is rejected by the rate limit of its IP address.
    */
   undoConnectionCount(): void {
     if (this.#limits.connectionRateMax !== noConnectionLimit) this.#rate.record(-1, this.#clock.monotonicMs());

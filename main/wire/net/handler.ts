@@ -5,7 +5,7 @@ export type ListenerKind = 'client' | 'controller';
 
 export type ClientSoftware = { readonly name: string; readonly version: string };
 
-/** The principal of a client that has not authenticated, as on every plaintext listener. */
+/** The principal of a client that has not authenticated, such as any client on a PLAINTEXT listener. */
 export const anonymousPrincipal = 'User:ANONYMOUS';
 
 /** The identity and address of a client, as used by access control. */

@@ -8,8 +8,8 @@ const bucketsPerDoubling = 12;
  */
 const bucketCount = 31 * bucketsPerDoubling + 1;
 /**
- * The minimum length of a time window. Kafka's histograms give almost no weight to samples that are older than five
- * minutes.
+ * The minimum length of a time window. Five minutes is chosen to approximate Kafka's histograms, which give almost no
+ * weight to older samples.
  */
 const windowMs = 300_000;
 

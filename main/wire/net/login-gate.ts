@@ -17,8 +17,8 @@ const loginsPerBroker: RateLimit = { perSecond: 2, burst: 2 };
  */
 const transientBackoffMs = 1000;
 /**
- * How long a transient login failure is remembered. During this time, `admit` rethrows the failure if `failsFast` is
- * set. It exceeds `transientBackoffMs`, so that the failure is still remembered at the next retry.
+ * How long `admit` with `failsFast` keeps rethrowing a transient login failure. This period is longer than
+ * `transientBackoffMs`, so that the failure is still remembered at the next retry.
  */
 const recentFailureMs = 3000;
 const addressesMax = 1000;

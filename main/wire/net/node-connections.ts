@@ -36,7 +36,7 @@ export type NodeConnectionsOptions = {
    * on only one side.
    */
   readonly onRefused?: (nodeId: number, error: NetworkError) => void;
-  /** If set, logins are paced by this gate, and a failed login is thrown as LoginError instead of NetworkError. */
+  /** Rate-limits SASL login attempts. If set, a failed login is thrown as LoginError instead of NetworkError. */
   readonly loginGate?: LoginGate;
   /** How many times a login is attempted if it fails for a transient reason. Needs `loginGate`. */
   readonly loginAttempts?: number;
@@ -54,7 +54,7 @@ type NodeState = {
   open: RpcClient | null;
   failureCount: number;
   blockedUntilMs: number;
-  /** The number of `send` calls that are waiting for the connection or for a response. */
+  /** The number of `send` and `post` calls that are waiting for the connection or for a response. */
   pendingCount: number;
   closesWhenIdle: boolean;
 };
@@ -90,8 +90,8 @@ export class NodeConnections {
       let client = await this.#connected(nodeId, state);
       const renewal = this.#options.loginGate === undefined ? null : client.renewLoginIfDue();
       if (renewal !== null) {
-        // A failed re-authentication closes the connection. Reconnect without a backoff in that case, so that the
-        // caller gets the result of a new login. Otherwise the broker would merely look unreachable.
+        // A failed re-authentication closes the connection, which starts a reconnect backoff. Clear the backoff and log
+        // in again, so that the caller gets the login's result instead of an "unreachable" error.
         await renewal;
         if (!client.isOpen) state.blockedUntilMs = 0;
         client = await this.#connected(nodeId, state);
@@ -184,7 +184,7 @@ export class NodeConnections {
   }
 
   /**
-   * Connects and logs in once the login gate allows it. After a transient login failure it tries again, up to
+   * Connects and logs in as soon as the login rate limit allows. After a transient login failure it tries again, up to
    * `loginAttempts` attempts in total.
    */
   async #logIn(nodeId: number, state: NodeState, gate: LoginGate): Promise<RpcClient> {
@@ -199,8 +199,8 @@ export class NodeConnections {
         if (failure !== null) gate.noteFailure(address, failure);
         if (failure?.code === 'transient' && attempt < (this.#options.loginAttempts ?? 1)) continue;
         this.#noteFailedConnect(nodeId, state, error);
-        // Skip the reconnect backoff after a failed login. The login gate already delays the next attempt, and during a
-        // backoff callers would get a network error instead of the login error.
+        // Skip the reconnect backoff after a failed login. Login attempts are already rate-limited by `LoginGate`, and
+        // during a backoff callers would get a network error instead of the login error.
         if (failure !== null || error instanceof LoginError) state.blockedUntilMs = 0;
         throw failure ?? error;
       }

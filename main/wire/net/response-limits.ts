@@ -10,8 +10,8 @@ const mebibyte = 1024 * 1024;
 /** The size limit for responses that are always small, such as SaslHandshake and Heartbeat. */
 const smallResponseBytesMax = mebibyte;
 /**
- * The size limit for all APIs that are in neither set below. It is large enough for responses that grow with the
- * cluster, such as Metadata, where 200,000 partitions take about 20 MiB.
+ * The default response size limit, for APIs that are in neither `smallResponseApis` nor `dataResponseApis`. It is large
+ * enough for responses that grow with the cluster, such as Metadata, where 200,000 partitions take about 20 MiB.
  */
 const listBytesMax = 128 * mebibyte;
 /**

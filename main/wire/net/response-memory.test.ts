@@ -27,7 +27,7 @@ test('when unread responses exceed 128 MiB, closes the connection that has been 
   expect(lost).toEqual(['b']);
 });
 
-test('does not evict a connection for a single oversized response, and minimizes the record budget until the client reads it', () => {
+test('keeps a connection with one oversized response open, and shrinks fetch responses until it is read', () => {
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');

@@ -1,5 +1,5 @@
-// Tracks the memory held by responses that clients have not read yet, across all connections of a node. Without a
-// limit, a client that sends requests and never reads would exhaust the node's memory.
+// Tracks the memory held by responses that clients have not read yet. All client listeners of a node share one limit.
+// Without it, a client that sends requests and never reads would exhaust the node's memory.
 //
 // As memory fills, each fetch response gets fewer records, and clients fetch the rest later. Other responses cannot be
 // shortened, so the limit can still be exceeded. In that case the connection that has been stalled the longest is
@@ -9,8 +9,8 @@ const unreadBytesMax = 128 * 1024 * 1024;
 /** Fraction of the remaining memory that one response may use for records. */
 const recordBudgetFraction = 1 / 4;
 /**
- * A response may always contain at least this many record bytes. This lets well-behaved clients make progress even when
- * response memory is full.
+ * The size limit for the records in a fetch response never drops below this many bytes, so that well-behaved clients
+ * make progress even when response memory is full.
  */
 const recordBytesMin = 64 * 1024;
 
@@ -37,7 +37,8 @@ export class ResponseMemoryLimiter {
     else this.#holders.set(holder, bytes);
     while (this.#heldBytes > unreadBytesMax) {
       const [first] = this.#holders.keys();
-      // Stop if the next connection to close is `holder` itself. Its client has not had time to read the new response.
+      // Free memory by closing the longest-stalled connections, but stop at the one being updated (`holder`). Its
+      // client has not had time to read the new response.
       if (first === undefined || first === holder) return;
       this.hold(first, 0);
       first.evict();

@@ -51,7 +51,10 @@ export type ConnectionEnvironment = {
   readonly counters: ServerCounters;
   /** Limits the memory held by requests. It is shared by all connections of the listener. */
   readonly memory: RequestMemoryLimiter;
-  /** Limits the memory held by unread responses. It is shared by all connections of the node. */
+  /**
+   * Limits the memory held by unread responses. All client listeners of a node share one limiter, and the controller
+   * listener has its own.
+   */
   readonly answers: ResponseMemoryLimiter;
   /** The listener's SASL authentication, or null if it does not use SASL. */
   readonly authentication: ListenerAuthentication | null;

@@ -190,7 +190,7 @@ async function connectBystander(port: number): Promise<{ answer(): Promise<void>
 }
 
 describe('client disconnects', () => {
-  it('serves the requests that arrived before the disconnect in order, then closes the connection', async () => {
+  it('serves already received requests in order after the client disconnects, then closes the connection', async () => {
     const { handler, started, release } = gate();
     const { server } = await start({ heartbeat: handler });
     const bystander = await connectBystander(server.port);

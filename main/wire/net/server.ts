@@ -163,8 +163,8 @@ export class RpcServer {
   }
 
   /**
-   * Changes limits at run time. If the node now exceeds `max.connections`, this listener closes connections to meet the
-   * limit, unless `isProtected` is set.
+   * Changes limits at run time. If the node-wide connection count now exceeds `max.connections`, this listener closes
+   * its own connections to reduce it. A dedicated inter-broker listener closes none.
    */
   updateLimits(limits: Partial<ServerLimits>): void {
     Object.assign(this.#limits, limits);

@@ -16,8 +16,8 @@ import { buildBatch } from '../records/batch-builder.ts';
 export type CoordinatorKey = { readonly keyType: 0 | 1; readonly key: string };
 
 /**
- * Sends a transactional producer's requests. Each send is a single attempt, and resolves to null if no response
- * arrived.
+ * Sends a transactional producer's requests. Each send is a single attempt. If no response arrives, it resolves to null
+ * or throws.
  */
 export type TransactionTransport = {
   toCoordinator<Q, P>(to: CoordinatorKey, api: Api<Q, P>, request: Writable<Q>, version: number): Promise<P | null>;
@@ -28,8 +28,8 @@ export type TransactionTransport = {
     version: number,
   ): Promise<ProduceResponse | null>;
   /**
-   * Calls `attempt` until it returns the error code NONE. A null result means that no response arrived. Throws once
-   * retrying cannot succeed. `step` names the request in errors.
+   * Calls `attempt` until it returns the error code NONE. A null result means that no response arrived. Throws on a
+   * fatal error or when retries run out. `step` names the request in errors.
    */
   retry(step: string, attempt: () => Promise<number | null>): Promise<void>;
 };

@@ -145,7 +145,10 @@ export function int64(versions: string, options?: Options<number>): Field<number
   return field('int64', versions, options, null, 0);
 }
 
-/** Decodes to a number clamped to ±(2^53−1), for fields in which clients may legally send larger values. */
+/**
+ * Decodes to a number, for fields in which clients may legally send any 64-bit value. The value is clamped to
+ * ±(2^53−1), unless the reader has the `wide` option.
+ */
 export function int64Saturating(versions: string, options?: Options<number>): Field<number> {
   return field('int64Saturating', versions, options, null, 0);
 }

@@ -10,8 +10,8 @@ const ambiguousProduceErrors: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * A broker can return these errors either before or after the append. The second case occurs, for example, when it
- * loses leadership while an acks=all request waits for the followers. The base offset distinguishes the two cases.
+ * A broker can return these errors either before or after the append. For example, it can lose leadership while an
+ * appended acks=all batch waits for the followers. The response's base offset is -1 if the batch was not appended.
  */
 const leadershipErrors: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,

@@ -35,8 +35,8 @@ export type StructCodecSpec = {
   /** Reads the `count` tagged fields at the end of the struct. Null in versions without tagged fields. */
   readonly readTagged: ((reader: WireReader, values: StructValues, count: number) => void) | null;
   /**
-   * Writes the tagged fields, and validates fields that do not exist in this version. It is skipped if the value sets
-   * no field of either kind.
+   * Writes the tagged fields. Throws if the struct sets a field that this version cannot encode and that is not
+   * ignorable. The call is skipped if the struct sets only untagged fields of this version.
    */
   readonly writeRest: Write<StructValues>;
 };
@@ -88,8 +88,8 @@ export function compileStructWriter({ fields, readTagged, writeRest }: StructCod
 }
 
 /**
- * Converts a codec that names WireReader and WireWriter methods into one that has functions. Array elements and tagged
- * fields need this form.
+ * Returns a codec whose `read` and `write` can be called directly. A method name such as `'int32'` is replaced by a
+ * function that calls that method on the reader or writer.
  */
 export function toFunctionCodec(codec: ValueCodec): CallableValueCodec {
   const { bytesMin, read, write } = codec;

@@ -47,7 +47,9 @@ const parts =
  * compiling, because 300 such terms take seconds to compile.
  */
 function stepsOf(source: string): number {
-  /** A stack with the step count of the whole expression, followed by that of each open parenthesis. */
+  /**
+   * A stack of running size estimates: one for the whole expression, and one for each parenthesis that is still open.
+   */
   const groups = [0];
   let last = 0;
   const add = (steps: number): void => {

@@ -93,7 +93,9 @@ export class WireReader {
     return value < Number.MIN_SAFE_INTEGER ? Number.MIN_SAFE_INTEGER : value;
   }
 
-  /** Reads all 64 bits, for hashes and other values that are not quantities. */
+  /**
+   * Reads a 64-bit integer as a bigint. Use it for values such as hashes, which are too large for a JavaScript number.
+   */
   int64Exact(): bigint {
     return this.buffer.readBigInt64BE(this.take(8));
   }
@@ -107,7 +109,8 @@ export class WireReader {
   }
 
   // Implements `int64Saturating` when the `wide` option is set: large values are returned as bigints instead of being
-  // clamped. Even 2^53−1 becomes a bigint, because as a number it represents Kafka's default of 2^63−1.
+  // clamped. Exactly 2^53−1 also becomes a bigint. The schemas use that number in place of Kafka's default of 2^63−1,
+  // and the two must not be confused.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);

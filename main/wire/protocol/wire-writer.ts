@@ -30,7 +30,7 @@ export class WireWriter {
   readonly #chunks: Buffer[] = [];
   #chunksBytes = 0;
   #block: Buffer;
-  /** The position in the current block up to which its bytes have been added to `#chunks`. */
+  /** The start of the bytes in the current block that have not been added to `#chunks` yet. */
   #start = 0;
   #position = 0;
 

@@ -3,8 +3,8 @@
 import type { CompressionType } from './compression-type.ts';
 
 /**
- * The source of an append, which determines how its batches are validated. For example, only a client may not write
- * control records, and only a raft batch must already carry the current leader epoch.
+ * The source of an append, which determines how its batches are validated. For example, control records from a client
+ * are rejected, and a raft batch must already carry the current leader epoch.
  */
 export type AppendOrigin = 'client' | 'coordinator' | 'raft';
 

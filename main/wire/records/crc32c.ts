@@ -6,8 +6,8 @@ import { createNativeLibraryLoader } from './native-library.ts';
 
 const nativeFromBytes = 320;
 /**
- * The native library is loaded only after this many bytes of long ranges have been checksummed in JavaScript. Loading
- * takes 10 ms, whereas checksumming this many bytes takes only 1 to 2 ms.
+ * Loading the native library takes 10 ms, so a process that checksums little data should not load it. It is loaded once
+ * inputs of at least `nativeFromBytes` add up to this many bytes, which JavaScript checksums in 1 to 2 ms.
  */
 const loadAfterBytes = 512 * 1024;
 

@@ -124,10 +124,13 @@ export class RecordCursor {
     return this.at;
   }
 
-  /** The timestamp without rounding. */
+  /**
+   * The record's timestamp with every digit. The `timestamp` field is a JavaScript number, which rounds values beyond
+   * 2^53.
+   */
   get exactTimestamp(): Timestamp {
-    // `timestamp` is the sum of the base timestamp and the delta. It is inexact if either of them was rounded, even if
-    // the sum is a safe integer.
+    // JavaScript numbers round values beyond 2^53. If the base timestamp or the delta is that large, their sum in
+    // `timestamp` may be wrong, however small it is.
     const isRounded = this.exactBaseTimestamp !== null || !Number.isSafeInteger(this.timestampDelta);
     if (this.logAppendTime !== null || (!isRounded && Number.isSafeInteger(this.timestamp))) return this.timestamp;
     let at = this.position;

@@ -34,8 +34,8 @@ export const quotaLabels: Readonly<
 };
 
 /**
- * Returns the quota keys that an entity supports: only the connection rate for an IP address, and every other key for
- * users and client ids.
+ * Returns the quota keys that an entity supports. An IP address supports only the connection rate. Users and client ids
+ * support all the remaining keys.
  */
 export function quotaKeysForEntity({ ip }: QuotaEntityView): readonly QuotaKey[] {
   return ip === undefined

@@ -49,7 +49,7 @@ test('counts the partitions and records that losing a broker would affect', () =
   });
 });
 
-test('predicts that the quorum loses its majority when one of three voters is already down', () => {
+test('predicts that losing a second of three voters costs the quorum its majority', () => {
   const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
   expect(predictBrokerLossImpact(model, 3)).toMatchObject({ losesMajority: true, moved: 0, leaderless: 5 });
 });

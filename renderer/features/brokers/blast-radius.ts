@@ -17,7 +17,7 @@ export type BrokerLossImpact = {
   readonly mayBeLeaderless: number;
   /** Partitions that would keep a leader, but on which writes with acks=all would fail. */
   readonly writesRefused: number;
-  /** Partitions whose ISR would lose this broker, but that would still have a leader. */
+  /** Partitions that would lose an in-sync replica but still have a leader. */
   readonly shrunk: number;
   /**
    * The number of records above the high watermark in the partitions that the broker leads. Any of them that were

@@ -1,5 +1,4 @@
-// Builds the fault items of a broker's menu. The menu offers only the most common faults, whereas the command line and
-// drills support all types.
+// Builds the fault injection items of a broker's menu, which offers only the most common faults.
 
 import type { Component } from 'svelte';
 import CircleX from '@lucide/svelte/icons/circle-x';

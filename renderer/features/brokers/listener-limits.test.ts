@@ -14,7 +14,7 @@ test('finds the non-controller listeners and builds their Kafka config names', (
   expect(listenerLimitConfigName('PUBLIC', 'newPerSecond')).toBe('listener.name.public.max.connection.creation.rate');
 });
 
-test('planLimitChanges saves a changed value or scope, and deletes a per-broker override when the limit is set for all brokers', () => {
+test('planLimitChanges sets a limit per broker or cluster-wide, and deletes a broker override of a cluster-wide limit', () => {
   const onBroker: ConfigView = { ...config('limit', '10'), source: 'broker' };
   const onCluster: ConfigView = { ...onBroker, source: 'cluster' };
   const edit = { brokerId: 1, value: 10, forAllBrokers: false, isScopeChanged: false };

@@ -37,8 +37,8 @@ type LimitEdit = {
 };
 
 /**
- * Returns the config changes that save one limit, in the order in which to apply them. A change whose `brokerId` is
- * null applies to the cluster-wide default.
+ * Returns the config changes needed to apply an edit of a listener's connection limit, in order. A change whose
+ * `brokerId` is null sets the cluster-wide default.
  */
 export function planLimitChanges(current: ConfigView | undefined, edit: LimitEdit): readonly LimitChange[] {
   const { brokerId, forAllBrokers, isScopeChanged } = edit;

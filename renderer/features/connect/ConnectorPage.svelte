@@ -1,4 +1,4 @@
-<!-- One connector: its state and actions, with tabs for its tasks, config and offsets. -->
+<!-- The page of one connector. It shows the connector's state and actions, with Overview, Config and Offsets tabs. -->
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import { validateConnectorName, shortClassName, type ConnectorConfig } from '../../../main/contract/connect-views.ts';
@@ -51,8 +51,8 @@
   ];
   const tab = $derived(tabs.find(({ id }) => id === router.query('tab'))?.id ?? 'overview');
   /**
-   * A copy of the connector's config, taken when the editor opens. The editor computes its changes against this copy,
-   * so later polls do not affect them.
+   * The connector's config at the time the editor was opened, or null while the editor is closed. Later polls do not
+   * affect the edit.
    */
   let edited = $state.raw<ConnectorConfig | null>(null);
   let isDeleting = $state(false);

@@ -1,4 +1,4 @@
-<!-- A connector's state as a glyph and a word. -->
+<!-- Shows a connector's state as an icon and a label. -->
 <script lang="ts">
   import type { ConnectorState } from '../../../main/contract/connect-views.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';

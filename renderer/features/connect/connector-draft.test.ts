@@ -10,7 +10,7 @@ test("a draft's changes omit unchanged keys and masked passwords", () => {
   expect(draft.changes).toEqual({ topic: 'orders', fail: null });
 });
 
-test('a typed password is included in the changes but not in the JSON text, and clearing the field keeps the stored password', () => {
+test('a connector draft saves a typed password without showing it, and keeps the stored password when cleared', () => {
   const draft = new ConnectorDraft(stored);
   draft.setSecret('db.password', 'new secret');
   expect(draft.changes).toEqual({ 'db.password': 'new secret' });

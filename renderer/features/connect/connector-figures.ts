@@ -17,8 +17,7 @@ export function clusterModelIfUsedByWorkers(
 }
 
 /**
- * Returns the sink connector's consumer group, or null if this cluster has no such group. `lag` is null if it is
- * unknown.
+ * Returns the sink connector's consumer group, or null if it is not found in `model`. `lag` is null if it is unknown.
  */
 export function findSinkConsumerGroup(model: ClusterModel | null, { groupId }: ConnectorView) {
   const group = model?.groups.find((each) => each.groupId === groupId);
@@ -26,8 +25,8 @@ export function findSinkConsumerGroup(model: ClusterModel | null, { groupId }: C
 }
 
 /**
- * Returns a summary of the connector's dead letter topic, or null if this cluster has no such topic. `records` is
- * estimated from offsets, and is null if they are unknown.
+ * Returns a summary of the connector's dead letter topic, or null if it has none or the topic is not found in `model`.
+ * `records` is estimated from offsets, and is null if they are unknown.
  */
 export function summarizeDeadLetterTopic(model: ClusterModel | null, { deadLetterTopic: topic }: ConnectorView) {
   const partitions = topic === null ? undefined : model?.partitions.get(topic);

@@ -8,8 +8,8 @@ const debounceMs = 400;
 
 export class LiveConnectorValidation extends RequestState<ConfigValidation> {
   /**
-   * The config that was validated last. The validation result in `value`, or the error in `refusal`, belongs to this
-   * config.
+   * The config that was validated last, or null if it is still to be validated. The result is in `value`, or the error
+   * in `refusal`.
    */
   checked = $state.raw<ConnectorConfig | null>(null);
 

@@ -14,7 +14,7 @@ export type SinkOffset = {
   readonly partition: number;
   /** The committed offset as text, or an empty string if none is committed. */
   readonly offset: string;
-  /** The partition's log end offset, or null if the cluster does not report it. */
+  /** The partition's log end offset, or null if it is unknown. */
   readonly logEndOffset: number | null;
 };
 

@@ -11,7 +11,8 @@
 
   const page = getPage();
 
-  // The page cannot read files, so the desktop shell passes the content of an opened project file in the URL.
+  // When the user opens a project file, the desktop shell passes its text in the URL, because the page has no file
+  // system access.
   $effect(() => {
     const fileName = page.router.query('projectFile');
     if (fileName === '') return;

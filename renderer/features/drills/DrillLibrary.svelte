@@ -61,10 +61,7 @@
   const lastRunOf = (of: string): DrillRunSummary | undefined => runs.find((run) => run.drill === of);
   const lastRun = $derived(drill === undefined ? undefined : lastRunOf(drill.name));
   const problems = $derived(draft?.problems ?? []);
-  /**
-   * Show the editor if the URL requests it. Also show it for a file that has never parsed as a drill, because there is
-   * no description to show instead.
-   */
+  /** Show the editor if the URL requests it, or if the file is not a valid drill yet. */
   const editing = $derived(router.query('edit') !== '' || drill === undefined);
   let answers = $state.raw<ReadonlyMap<string, string>>(new Map());
   let refusal = $state.raw<ErrorResponse | null>(null);
@@ -117,7 +114,7 @@
    * Starts the drill. If it would run programs on this computer, first shows their commands and asks for confirmation.
    */
   async function confirmOrRun(): Promise<void> {
-    // Validate the latest text, because the editor's own check lags behind typing.
+    // `drafts.write` also parses the source. Call it now so that `drill.programs` reflects the latest edits.
     if (draft && name !== undefined) await feed.drafts.write(name, draft.source);
     if (drill && drill.programs.length > 0) isConfirmingRun = true;
     else await run();

@@ -1,6 +1,6 @@
 <!--
-  The timeline of a drill run. It has a cursor, and a row (a lane) for each broker, client or other participant. Point
-  events are also listed as text for screen readers.
+  A timeline with one row (a lane) for each broker, client or other participant, and an optional cursor. Point events
+  are also listed as text for screen readers.
 -->
 <script lang="ts">
   import { timelineSymbolSvgPaths, placeBarLabel } from '../../../main/rehearsal/timeline/lane-legend.ts';

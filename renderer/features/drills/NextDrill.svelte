@@ -1,6 +1,6 @@
 <!--
-  The last section of a finished run's page. It links to the next drill of the course. If there is no next drill, it
-  suggests an on-call incident.
+  Suggests what to do after a drill (a scripted failure scenario) has finished: the next drill in the tutorial or, if
+  there is none, a troubleshooting exercise.
 -->
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';

@@ -13,7 +13,8 @@
   type Props = {
     samples: readonly DrillSample[];
     /**
-     * The outages from the run's verdict. If this is null, as during a live run, they are estimated from the samples.
+     * The client outages measured when the run ended. If null, as during a live run, they are estimated from the
+     * samples.
      */
     gaps?: readonly ClientOutage[] | null;
     /** Selects the charts to draw. */
@@ -91,8 +92,8 @@
       <section>
         <h2 class:main={isMain}>{chart.title}</h2>
         <!--
-          The legend of the offsets chart shows no values. Its samples can be 100 ms older than the cluster diagram on
-          the same page, so the two would show different high watermarks.
+          Hide the values in the legend of the offsets chart. Its samples can lag behind the cluster diagram on the
+          same page, so the two could show different high watermarks.
         -->
         <TimeChart
           {times}

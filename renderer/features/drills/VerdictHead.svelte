@@ -1,6 +1,6 @@
 <!--
-  The summary at the top of a drill's verdict: its status, one sentence on what happened, any unmet expectations, and
-  the drill's lesson.
+  Summarizes the result of a drill (a scripted failure scenario): its status, what happened, any failed checks, and
+  what it teaches.
 -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
@@ -10,8 +10,8 @@
 
   const { status, parts, unmet } = $derived(buildVerdictHeadline(verdict));
   /**
-   * Show the drill's lesson only if the drill passed. An incident shows no lesson here, because `IncidentReport` shows
-   * it further down the page.
+   * Show what the run teaches only if it passed. For a simulated on-call incident, `IncidentReport` shows the lesson
+   * instead.
    */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>

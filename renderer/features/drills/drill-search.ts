@@ -1,4 +1,4 @@
-// Searches the drill library.
+// Text search over the available drills (scripted failure scenarios).
 
 import type { DrillSummary } from '../../../main/contract/drill-views.ts';
 import { containsEveryWord } from '../../text/word-search.ts';

@@ -1,4 +1,4 @@
-// Labels for run states and drill levels.
+// Labels for the run states and difficulty levels of drills (scripted failure scenarios).
 
 import type { DrillRunState } from '../../../main/contract/drill-views.ts';
 

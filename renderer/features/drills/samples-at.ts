@@ -2,10 +2,7 @@
 
 import type { DrillSample } from '../../../main/contract/drill-views.ts';
 
-/**
- * A sample counts as missing if it is more than this much older than the requested time. Samples are normally 100 ms
- * apart.
- */
+/** A sample counts as missing if it is more than this much older than the requested time. */
 const ageMsMax = 300;
 
 /**

@@ -21,7 +21,7 @@ test('keeps the anchor point in place when zooming', () => {
   expect(zoomTimeWindow(closer, 2, 2000, 10_000)).toEqual(whole);
 });
 
-test('limits zooming to the minimum width and to the length of the run', () => {
+test('zooms in to no less than 20 ms, and out to no more than the whole run', () => {
   const closest = zoomTimeWindow(whole, 0.000_01, 10_000, 10_000);
   expect(closest.toMs - closest.fromMs).toBe(20);
   expect(closest.toMs).toBe(10_000);

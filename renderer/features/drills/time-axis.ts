@@ -11,7 +11,10 @@ export type TimeWindow = { readonly fromMs: number; readonly toMs: number };
 /** Width of the window at maximum zoom. */
 const narrowestMs = 20;
 
-/** Parses the `from` and `to` URL parameters. Returns the whole run if they are missing or invalid. */
+/**
+ * Parses the `from` and `to` URL parameters, which default to the start and end of the run. Returns the whole run if
+ * the range is invalid.
+ */
 export function parseTimeWindow(from: string, to: string, lengthMs: number): TimeWindow {
   const fromMs = Number(from || 0);
   const toMs = Math.min(Number(to || lengthMs), lengthMs);

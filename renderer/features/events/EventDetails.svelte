@@ -1,6 +1,5 @@
 <!--
-  Details of the selected burst (related events shown as one row): each event's description and id, and a link to the
-  cause.
+  Details of the selected burst (related events shown as one row): the events' descriptions and a link to the cause.
 -->
 <script lang="ts">
   import CornerLeftUp from '@lucide/svelte/icons/corner-left-up';

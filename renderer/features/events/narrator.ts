@@ -49,8 +49,7 @@ function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: rea
   const delay = formatDuration(since);
   const afterFault = `${delay} after ${describeFaultAsClause(fault.entry)}`;
   if (event.entry.kind !== 'client.recovered') return `${sentence.replace(/\.$/, '')}, ${afterFault}.`;
-  // Replace the sentence instead of extending it. The original already ends with the outage's duration, which usually
-  // equals the time since the fault.
+  // The outage usually lasted as long as the time since the fault. Mention its duration only if the two differ.
   const outage = formatDuration(event.entry.unavailableMs);
   return `Writes resumed ${afterFault}.${outage === delay ? '' : ` They were blocked for ${outage}.`}`;
 }

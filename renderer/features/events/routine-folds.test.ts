@@ -8,8 +8,8 @@ const frozen: JournalEntry = { kind: 'process.paused', brokerId: 1, pid: 7 };
 const minor: JournalEntry = { kind: 'broker.registered', brokerId: 1, brokerEpoch: 4 };
 
 /**
- * Returns the keys of the rows that `foldRoutineEvents` builds, newest first. Each event uses its index in `entries` as
- * its key and its timestamp.
+ * Returns the keys of the rows that `foldRoutineEvents` builds, newest first. The event for `entries[i]` has key `i`
+ * and timestamp `i`.
  */
 function rowsOf(entries: readonly JournalEntry[], readyWallMs = -1, opened: string[] = []): string[] {
   const bursts = entries.map((entry, at): EventBurst => {
@@ -35,6 +35,6 @@ test('collapses the events of cluster startup, except for failures', () => {
   expect(rowsOf([started, started, frozen, started], 2)).toEqual(['3', '2', 'fold-0']);
 });
 
-test('an expanded row of routine events stays expanded when a newer event joins the row', () => {
+test('a collapsible group of events stays expanded when a newer event is added to it', () => {
   expect(rowsOf([minor, minor, minor], -1, ['1'])).toEqual(['fold-0', '2', '1', '0']);
 });

@@ -16,7 +16,10 @@ import {
 
 export type NetworkLink = { readonly from: LinkEnd; readonly to: LinkEnd };
 
-/** Desired conditions, keyed by `linkKey`. Links that are absent stay unchanged. */
+/**
+ * The state that the user wants for each edited network link (cut, delayed and so on), keyed by `linkKey`. Links
+ * without an entry stay unchanged.
+ */
 export type DraftLinkConditions = ReadonlyMap<string, LinkCondition>;
 
 export type FaultsToClearAndAdd = { readonly clear: string[]; readonly add: Fault[] };
@@ -42,15 +45,15 @@ export function draftedLinkCondition(
   return draft.get(linkKey(link)) ?? computeLinkCondition(faults, link.from, link.to);
 }
 
-/** Compares two link conditions, ignoring the time at which flapping started. */
+/** Whether two network links have the same faults, such as cuts and delays. Ignores when a link started flapping. */
 export function isSameCondition(one: LinkCondition, other: LinkCondition): boolean {
-  // Round numbers, because computed fractions can differ in their last digits.
+  // Compare to nine decimal places, to ignore floating-point errors.
   const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toFixed(9)) : value);
   const text = (link: LinkCondition) => JSON.stringify(linkConditionToFaults(link), rounded);
   return text(one) === text(other);
 }
 
-/** Returns the links whose drafted condition differs from their current one. */
+/** Returns the network links whose faults would change if the user's edits in `draft` were applied. */
 export function findChangedLinks(
   faults: readonly ActiveFault[],
   draft: DraftLinkConditions,
@@ -78,8 +81,8 @@ export function planFaults(
       wanted.push(...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
-    // This link was not edited, but a fault that also covers an edited link is about to be cleared. Add that fault
-    // again for this link alone.
+    // One fault can cover many network links. The faults in `touched` will be cleared, so re-create them on the links
+    // that the user did not change, such as this one.
     for (const { fault } of touched) {
       if (!affectsLink(fault, link.from, link.to)) continue;
       const { brokerId: _, peer: __, direction: ___, ...what } = fault;
@@ -114,7 +117,7 @@ function faultEndpointsOf(
   isBoth: boolean,
 ): Pick<NetworkFault, 'brokerId' | 'peer' | 'direction'> {
   if (from !== 'clients') return { brokerId: from, peer: to, direction: isBoth ? 'both' : 'out' };
-  // Every fault belongs to a broker. A fault on the link from the clients to a broker is therefore an inbound fault of
-  // that broker.
+  // A network fault is defined relative to a broker, so a fault from the clients to a broker becomes an inbound fault
+  // of that broker.
   return { brokerId: Number(to), peer: 'clients', direction: isBoth ? 'both' : 'in' };
 }

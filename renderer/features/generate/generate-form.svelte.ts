@@ -26,8 +26,8 @@ export class GenerateForm {
   problem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry: () => unknown } | null>(null);
   #isLoading = $state(false);
   /**
-   * Whether the key schema and the value schema are unavailable. A flag is set before a schema is looked up or when
-   * loading it fails, and is cleared on success.
+   * Whether the key schema and the value schema could not be loaded. `load` sets a flag in advance and clears it on
+   * success, so that the flag stays set if a request throws.
    */
   #failed = $state({ key: false, value: false });
   #value = $state.raw<SchemaWriter | null>(null);

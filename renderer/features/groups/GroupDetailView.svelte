@@ -34,8 +34,8 @@
   const active = $derived(group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null);
   const groupId = $derived(group.groupId);
   /**
-   * When this string changes, the Undo button checks again whether an undo is possible. It normally holds the committed
-   * offsets. While the group has members, it holds only their count, because an active group commits constantly.
+   * A change in this string makes the Undo button check again whether an undo is possible. For an empty group, the
+   * string is the committed offsets. For an active group, which commits constantly, it is the member count.
    */
   const committed = $derived(
     group.members.length > 0

@@ -44,8 +44,8 @@
     },
   ]);
   const warnings = $derived.by(() => {
-    // Ignore time-lag errors for partitions whose lag is unknown, because `listLagWarnings` already warns about those
-    // partitions.
+    // Skip partitions whose offset lag is unknown. Their lag in time cannot be measured either, and `listLagWarnings`
+    // already warns about them.
     const measured = times?.partitions.filter((_, index) => times.group.partitions[index]?.lag !== null);
     const problem = failure ?? measured?.find((each) => each.problem !== null)?.problem ?? null;
     return [...listLagWarnings(group), ...(problem === null ? [] : [`Some times are unknown: ${problem}.`])];

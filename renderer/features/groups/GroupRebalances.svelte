@@ -1,4 +1,6 @@
-<!-- A table of a group's rebalances from the journal, with a timeline of the selected one. -->
+<!--
+  A table of a group's rebalances, built from the cluster's recorded events, with a timeline of the selected rebalance.
+-->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { formatTimestamp } from '../../text/date-time.ts';

@@ -1,4 +1,4 @@
-<!-- Consumer groups: state, members, and lag in total and per partition. -->
+<!-- A panel that lists the consumer groups with their state, members, and total and per-partition lag. -->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { GroupView } from '../../../main/contract/views.ts';

@@ -1,6 +1,6 @@
 <!--
-  The "Not checked" tab. It lists the cluster data that could not be read, the health checks that are incomplete as a
-  result, and the checks that passed.
+  Shows how complete the health check was: which cluster data could not be read, which checks are incomplete as a
+  result, and which checks passed.
 -->
 <script lang="ts">
   import { healthCheckNames, type HealthCheckReport } from '../../../main/contract/findings.ts';

@@ -5,8 +5,8 @@ import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
 /**
- * Hashes the state that outage predictions depend on, such as live brokers, leaders, replicas and ISRs. Offsets and
- * rates are left out, because they change constantly and do not affect a prediction.
+ * Hashes the main inputs of an outage prediction, such as live brokers, leaders, replicas and ISRs. Offsets and rates
+ * are left out, because they change constantly.
  */
 export function replicationFingerprint({ brokers, facts, groups, partitions }: ClusterModel): number {
   let hash = 0;

@@ -13,7 +13,8 @@ export class HealthState {
   readonly check = new RequestState<Snapshot<HealthCheckReport>>();
   /**
    * The cluster layout from which outages are predicted. It has its own request, so that it can be refreshed after
-   * every cluster change. The full health check is too slow for that, because it waits between two samples.
+   * every cluster change. The full health check is too slow for that, because it may wait several seconds for a second
+   * sample.
    */
   readonly shape = new RequestState<Snapshot<ClusterShape>>();
   readonly #bridge: Bridge;

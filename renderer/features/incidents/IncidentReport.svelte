@@ -1,6 +1,6 @@
 <!--
-  The report of a finished incident. It shows how long the user took to notice, diagnose and fix the problem, and
-  explains the cause and its symptoms.
+  The report of a simulated incident (a troubleshooting exercise). It shows how long the user took to notice, diagnose
+  and fix the problem, and explains the cause and its symptoms.
 -->
 <script lang="ts">
   import { incidentCauses, formatCauseOrRepair, type IncidentReport } from '../../../main/contract/incident-views.ts';

@@ -1,7 +1,6 @@
 <!--
-  The delivery semantics lab. Its table has a row for each client configuration and a column for each fault. Running a
-  column starts one drill, which applies that fault to all seven clients. Each cell shows how many of the client's
-  records were lost or duplicated.
+  The delivery semantics lab. Its table has a row for each client configuration and a column for each fault. One run
+  injects a fault while all of these clients are running, and each cell shows how many records were lost or duplicated.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -50,7 +49,7 @@
   const isRunning = ({ name }: DeliveryFault): boolean => running?.drill === deliveryDrillName(name);
 
   $effect(() => {
-    // Whenever no drill is running, reload the results and start the next queued fault.
+    // Faults are tested one at a time. When no test is running, reload the results and start the next one in `waiting`.
     if (running !== null) return;
     void runs.load(cluster.bridge.request('drill.runs', {}).then((response) => response.runs));
     const [next, ...others] = untrack(() => waiting);

@@ -37,8 +37,8 @@
   const after = $derived(computeKeyLoad(setup, keys, fixedLayout));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
-   * If the proposed fix splits hot keys, which breaks their ordering, this suggests adding consumers instead. It is
-   * null if more consumers would not be enough, and in the scenario where a broker is the bottleneck.
+   * A suggestion to add consumers instead of splitting hot keys, which would break their ordering. Null unless the
+   * proposed fix splits keys, consumers are the bottleneck, and adding some would be enough.
    */
   const cheaper = $derived.by(() => {
     const fix =

@@ -41,8 +41,8 @@
   const measured = $derived(buildMeasuredFlowData(run, load));
   const skew = $derived(computeSkew(run.partitions.map(({ perSecond }) => perSecond)));
   /**
-   * The scale of the bars: a partition that receives this fraction of all records gets a full bar. It comes from the
-   * computed loads instead of the measured ones, so that the scale does not change with every sample.
+   * The scale of the bars: a partition that receives this fraction of all records gets a full bar. It is predicted from
+   * the key distribution instead of measured, so that it stays constant between samples.
    */
   const most = $derived(
     Math.max(

@@ -38,8 +38,8 @@
   const running = $derived(feed.isRunning ? feed.run : null);
 
   $effect(() => {
-    // Load the latest run of the selected event. This effect runs again when a drill ends or the user selects another
-    // event.
+    // Load the latest results for the selected scenario, such as a member joining. This effect runs again when a run
+    // ends or the selection changes.
     const name = event?.name;
     if (running !== null || name === undefined) return;
     untrack(() => void last.load(newestOf(name), { forget: true }));

@@ -13,13 +13,13 @@ const setup: KeyLabSetup = {
 };
 const load = computeKeyLoad(setup, expandKeyStream(setup.stream));
 
-test("layOutFlowDiagram stacks the keys vertically, and fills the busiest partition's row with bands", () => {
+test("layOutFlowDiagram stacks record keys vertically, and scales their flows to fill the busiest partition's row", () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
   const { keys, bands, height, rowHeight } = layOutFlowDiagram(load.flows, 4, most);
   expect(keys.map(({ key }) => key)).toEqual(['shoes', null]);
   expect(keys[1]?.top).toBeGreaterThan((keys[0]?.top ?? 0) + (keys[0]?.height ?? 0));
   expect((keys[1]?.top ?? 0) + (keys[1]?.height ?? 0)).toBeCloseTo(height, 5);
-  // The top and bottom of each band where it meets the partition.
+  // The top and bottom y coordinates at which each key's flow reaches the busiest partition.
   const ends = bands
     .filter(({ partition }) => partition === load.skew.hottestPartition)
     .map(({ path }) => /100 ([\d.]+)V([\d.]+)/.exec(path)?.slice(1).map(Number) ?? []);

@@ -1,5 +1,5 @@
-// Computes the geometry of the key flow diagram: partition rows of equal height, and bands whose width is proportional
-// to their share of the records. Computed and measured loads use the same layout.
+// Computes the geometry of the Sankey diagram that shows how records flow from keys to partitions. Predicted and
+// measured loads use the same layout.
 
 import type { KeyLabRunView, KeyLabSetup, MeasuredBroker } from '../../../main/contract/lab-views.ts';
 import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
@@ -10,9 +10,9 @@ export type PartitionFlowRow = {
   readonly perSecond: number;
   /** Fraction of all records. */
   readonly share: number;
-  /** The partition's leader. It is null in a predicted load that does not model the brokers' bandwidth. */
+  /** The partition's leader, or null if the diagram shows a prediction that ignores brokers. */
   readonly leader: number | null;
-  /** The measured consumer lag, or null in a predicted load. */
+  /** The measured consumer lag, or null if the diagram shows a prediction instead of a live run. */
   readonly lag: number | null;
 };
 
@@ -20,8 +20,8 @@ export type PartitionFlowRow = {
 export type FlowDiagramConsumerOrBroker = {
   readonly name: string;
   /**
-   * The load as a fraction of the capacity, or null if the broker's bandwidth is unlimited or unknown. A computed load
-   * can exceed 1.
+   * The load as a fraction of the capacity, or null if the broker's bandwidth is unlimited or unknown. A predicted
+   * value can exceed 1, which means overload.
    */
   readonly busyShare: number | null;
   readonly perSecond: number;
@@ -38,7 +38,7 @@ export type FlowDiagramData = {
   readonly flows: KeyLoadDistribution['flows'];
   /** The partitions in display order. */
   readonly rows: readonly PartitionFlowRow[];
-  /** Whether the blocks represent the partitions' consumers or the brokers that lead them. */
+  /** Whether the diagram shows consumers or partition leaders beside the partitions. */
   readonly side: 'Consumers' | 'Brokers';
   readonly blocks: readonly FlowDiagramConsumerOrBroker[];
 };
@@ -66,8 +66,8 @@ export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoadDistribu
 }
 
 /**
- * Builds the diagram data for a live run. The loads of partitions, consumers and brokers are measured. The flows from
- * keys to partitions are computed, and come from `load`.
+ * Builds the diagram data for a live run. Rates and lag are measured in `run`. Only the flows from keys to partitions
+ * come from the prediction in `load`.
  */
 export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribution): FlowDiagramData {
   const total = run.partitions.reduce((sum, { perSecond }) => sum + perSecond, 0);
@@ -98,7 +98,10 @@ export function brokerBandwidthUtilization({ bytesPerSecond, bytesPerSecondMax }
   return bytesPerSecondMax === null ? null : Math.min(1, bytesPerSecond / bytesPerSecondMax);
 }
 
-/** Orders the partitions by leader, with one block for each broker in `busyShares`. */
+/**
+ * Builds the diagram data with the partitions grouped by leader. `busyShares` maps each broker id to the fraction of
+ * its bandwidth in use.
+ */
 function groupByLeader(
   { flows }: KeyLoadDistribution,
   partitions: readonly PartitionFlowRow[],
@@ -150,13 +153,13 @@ const rowHeightMin = 14;
 const rowHeightMax = 48;
 const keyGap = 6;
 const keyHeightMin = 18;
-/** Width of the SVG view box for the bands, which is stretched to fit. */
+/** Width of the SVG view box that holds the curves from keys to partitions. The SVG is stretched to fit. */
 export const bandViewBoxWidth = 100;
 
 /**
- * Computes the positions of the keys, bands and partition rows in the key flow diagram.
+ * Lays out the Sankey diagram of records flowing from keys to partitions.
  *
- * `most` sets the scale: a partition that receives this fraction of all records has its row filled with bands. `rowOf`
+ * `most` sets the scale: the flows into a partition fill its row if it receives this fraction of all records. `rowOf`
  * returns the row index of a partition.
  */
 export function layOutFlowDiagram(

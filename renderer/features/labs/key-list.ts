@@ -32,7 +32,10 @@ export type ParsedKeyList = {
   readonly lines: number;
   /** Number of distinct keys dropped after the first `keyListLengthMax`. */
   readonly leftOut: number;
-  /** Number of lines without a readable count in a list that has counts. Each is counted as one record. */
+  /**
+   * Number of lines whose record count could not be parsed. Each gets a weight of 1. This is 0 if the input has no
+   * count column.
+   */
   readonly uncounted: number;
 };
 

@@ -14,13 +14,13 @@ export type KeyDistributionKind = KeyDistribution['kind'];
 /** These keys hash to partitions 0, 1 and 2 of 12, which the range assignor gives to one consumer. */
 const hotConsumerKeys = 'shoes 20, games 20, phones 20';
 /**
- * These keys hash to partitions 0, 3 and 6 of 12. With three brokers, those partitions have the same leader, but are
- * assigned to three different consumers.
+ * These keys hash to partitions 0, 3 and 6 of 12. With three brokers and four consumers, those partitions share one
+ * leader but have different consumers.
  */
 const hotBrokerKeys = 'shoes 20, watches 20, toys 20';
 /**
- * The parameter defaults for `case=broker`. Large records and no processing time make the broker's bandwidth the
- * bottleneck instead of the consumers.
+ * The parameter defaults for the scenario in which a broker is overloaded. Large records and no processing time make
+ * its bandwidth the bottleneck instead of the consumers.
  */
 const hotBrokerDefaults: Partial<Record<NumericParameterName, number>> = { bytes: 2000, work: 0 };
 const brokersMax = 3;
@@ -50,7 +50,8 @@ export function readHotKeysText(query: Query): string {
 }
 
 /**
- * Returns the ids of up to three active brokers for the lab's topic. If no broker is active, it picks from all brokers.
+ * Returns the ids of up to three active brokers to use in the key-skew experiment. If no broker is active, it picks
+ * from all brokers.
  */
 export function usableBrokerIds({ brokers }: Pick<ClusterModel, 'brokers'>): readonly number[] {
   const active = brokers.filter(({ registration }) => registration === 'active');
@@ -71,8 +72,8 @@ export function readKeyDistributionKind(query: Query): KeyDistributionKind {
 }
 
 /**
- * Reads the lab's setup from the URL parameters. `list` holds the user's own keys, which are too long to store in the
- * URL.
+ * Reads the settings of the key-skew experiment from the URL parameters. `list` is the text of the record keys that the
+ * user pasted, which is too long for the URL.
  */
 export function readKeyLabSetup(query: Query, list: string, brokerIds: readonly number[]): KeyLabSetup {
   const brokers = { ids: brokerIds, bytesPerSecond: readNumericParameter(query, 'link') * 1000 };

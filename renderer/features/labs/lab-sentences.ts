@@ -90,7 +90,10 @@ export function describeLayoutDrawbacks(
   return sentences.length === 0 ? null : sentences.join(' ');
 }
 
-/** Suggests adding consumers, which preserves per-key ordering, as an alternative to splitting keys. */
+/**
+ * Returns a sentence that suggests adding consumers. Unlike spreading a hot key over several partitions, this preserves
+ * per-key ordering.
+ */
 export function suggestMoreConsumers({ members, busiest }: RequiredConsumerCount): string {
   return `Or keep the plain keys and their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
 }

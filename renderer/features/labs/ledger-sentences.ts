@@ -1,4 +1,4 @@
-// Formats the outcomes of one client's records, as an equation or a short summary.
+// Formats how many of a client's records were delivered once, duplicated or lost.
 
 import type { LedgerOutcome, LedgerCounts } from '../../../main/contract/drill-views.ts';
 import { formatCount } from '../../text/format.ts';

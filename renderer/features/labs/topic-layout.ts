@@ -7,15 +7,15 @@ import { keyLabParameterRanges } from './key-setup.ts';
 /** Maximum length of the topic list, because a cluster may have thousands of topics. */
 const topicsMax = 500;
 
-/** Returns up to `topicsMax` non-internal topics whose partition count the lab supports. */
+/** Returns up to `topicsMax` non-internal topics that have few enough partitions for the key-skew experiment. */
 export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): readonly TopicView[] {
   const [, most] = keyLabParameterRanges.partitions;
   return topics.filter(({ internal, partitionCount }) => !internal && partitionCount <= most).slice(0, topicsMax);
 }
 
 /**
- * Returns a topic's partition count, and the number of consumers in the largest group that reads it. `members` is
- * capped at the lab's maximum, and is null if the topic has no consumers.
+ * Returns a topic's partition count, and the number of members that read it in its largest consumer group. `members` is
+ * capped at the limit of the key-skew experiment, and is null if the topic has no consumers.
  */
 export function countPartitionsAndConsumers(
   { topics, groups }: Pick<ClusterModel, 'topics' | 'groups'>,

@@ -14,8 +14,8 @@
   const { preferences, router } = page;
 
   function mark(id: string, isDone: boolean): void {
-    // Pin this lesson in the URL. Otherwise the page may be showing it only as the first unfinished lesson, and would
-    // switch to another when the user marks the last step as done.
+    // Pin this lesson in the URL. Without that, the page can default to the first unfinished lesson, and would jump to
+    // another one when the last step is marked as done.
     router.setQuery({ lesson: lesson.id });
     preferences.setCourseStepDone(id, isDone);
   }

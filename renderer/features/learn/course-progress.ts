@@ -41,14 +41,14 @@ export function describeCourseStep(step: CourseStep, drills: readonly DrillSumma
   return { title: drill?.title ?? step.id, task: drill === undefined ? '' : drillPreviewText(drill) };
 }
 
-/** Opens the step's screen and shows its task above it. */
+/** Makes `step` the current step of the course, and navigates to the screen where the user performs it. */
 export function beginCourseStep(
   { preferences, router }: Pick<ClusterPageState, 'preferences' | 'router'>,
   step: CourseStep,
 ): void {
   const { screen, path, query } = routeForCourseStep(step);
   preferences.courseStep = step.id;
-  // Dismiss the welcome message that suggests a first drill, because the user has started the course instead.
+  // Dismiss the first-run welcome message, because the user has already started the tutorial.
   preferences.welcomed = true;
   router.go(screen, path, query);
 }

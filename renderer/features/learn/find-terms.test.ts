@@ -26,7 +26,7 @@ test('every explanation is one sentence', () => {
   expect(glossary.filter(({ explanation }) => /\. /.test(explanation) || !explanation.endsWith('.'))).toEqual([]);
 });
 
-test('every drill that the glossary links to is part of the course', () => {
+test('every failure scenario that the glossary links to also appears in a lesson', () => {
   const drills = lessons.flatMap(({ steps, furtherDrills }) => [...steps.map(({ id }) => id), ...furtherDrills]);
   const linked = glossary.flatMap(({ place }) =>
     'screen' in place && place.screen === 'drills' ? (place.path ?? []) : [],

@@ -11,8 +11,8 @@ import type { GlossaryTerm } from './glossary-term.ts';
 /** A selector for labels and headings. Very common terms such as "topic" get a tooltip only in these elements. */
 const labels = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
 /**
- * A selector for elements whose text is not searched for glossary terms, such as elements with the user's own data, and
- * menus that a tooltip would cover.
+ * A selector for elements that are not searched for glossary terms. It covers the user's own data, and also menus,
+ * which a tooltip would hide.
  */
 const excluded = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
 
@@ -21,8 +21,8 @@ const explain = ({ name, explanation }: GlossaryTerm, box: DOMRect): TermExplana
 };
 
 /**
- * Whether the text looks like a dotted config name. Monospace text is normally skipped as user data, but config names
- * in it are still explained.
+ * Whether the text looks like a dotted config name, such as `retention.ms`. Config names are the only monospace text
+ * that gets glossary tooltips.
  */
 const isConfigName = (text: string): boolean => /^[a-z]+(\.[a-z]+)+$/.test(text.trim());
 

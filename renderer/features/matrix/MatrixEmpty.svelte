@@ -14,8 +14,7 @@
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
   /**
-   * Whether internal topics exist but were left out of the search. The "Under-replicated" and "No leader" filters
-   * always include them.
+   * Whether internal topics exist and are hidden. The "Under-replicated" and "No leader" filters always include them.
    */
   const excludesInternal = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const searchedCount = $derived(

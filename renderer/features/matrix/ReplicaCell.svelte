@@ -25,7 +25,7 @@
     active: boolean;
     columnIndex: number;
     preferred: boolean;
-    /** Whether the broker's process is paused with SIGSTOP. */
+    /** Whether the broker's process is suspended, as with SIGSTOP. */
     frozen: boolean;
     onopen: (element: HTMLElement) => void;
   };

@@ -1,6 +1,6 @@
 <!--
-  Imports records from a file or pasted text into a topic. Before writing, it shows a preview and asks about an
-  ambiguous format. Afterwards it shows the results of the previewed records and the errors of rejected ones.
+  Imports records from a file or pasted text into a topic. It first previews the parsed records, and asks the user to
+  clarify an ambiguous format. After writing, the preview shows offsets and errors.
 -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
@@ -87,8 +87,7 @@
   }
 
   function stateOf({ index, problem }: PreviewRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
-    // Do not highlight a parse error while questions about the file's format are open, because the user's answers may
-    // fix it.
+    // Do not highlight a parse error until the user has clarified the file's format, because that may resolve it.
     if (problem !== null && hasOpenQuestions) return { word: problem, tone: 'quiet' };
     if (problem !== null) return { word: `skipped: ${problem}`, tone: 'lost' };
     const outcome = job.outcomes.get(index);

@@ -120,8 +120,8 @@
   });
   untrack(() => feed.restoreFromCache(feedQuery));
   /**
-   * The query as JSON, so that an equal query does not restart the read. A restart would drop live rows, end a pause
-   * and repeat a search.
+   * The query as JSON, so that it is compared by value. Otherwise an equal query would restart the read and discard the
+   * messages already loaded.
    */
   const serializedQuery = $derived(JSON.stringify(feedQuery));
 
@@ -137,7 +137,8 @@
   let place: TableScrollAnchor | null = null;
   onDestroy(() => {
     const lastShown = lastSeen === undefined ? null : { partition: lastSeen.partition, offset: lastSeen.offset };
-    // Take the query from the feed and not from the URL, because the URL already points to the next screen.
+    // Save the scroll position with the query that was last run. The URL cannot supply that query, because it already
+    // points to the next screen when this component is destroyed.
     work.scrolled = place && { query: JSON.stringify(feed.question), place, lastShown };
   });
   $effect(() => {
@@ -232,7 +233,8 @@
   async function produceAgain(message: MessageView): Promise<void> {
     const [read] = await loadInFull([message]);
     if (read === undefined) return;
-    // Resolves a schema, or returns null on failure. The form then shows and sends the original bytes.
+    // Resolves a schema. Returns null if the request fails, in which case the produce form shows and sends the original
+    // bytes.
     const find = (part: KeyOrValue, reference: number | string) =>
       cluster.bridge.request('schemas.resolve', { subject: `${topic}-${part}`, reference }).catch(() => null);
     draft = await decodeRecordToDraft(draftFromRecord(messageToRecord(read)), find, {

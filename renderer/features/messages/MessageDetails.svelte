@@ -57,7 +57,6 @@
   const bytes = $derived(part === null ? new Uint8Array() : decodeBase64(part));
   const cut = $derived(bytes.length < partBytes);
   const decoded = $derived(tab === 'key' ? shown.decoded.key : shown.decoded.value);
-  /** Fall back to hex if there is no decoded text. */
   const rawText = $derived(decoded?.text ?? encodeHex(bytes));
   /** Only the display is pretty-printed. The Copy button uses the raw text. */
   const isPretty = $derived(look === 'pretty' && decoded?.kind === 'json');

@@ -35,7 +35,10 @@
     const ends = new Map(feed.positions.map(({ partition, offset }) => [partition, offset]));
     return feed.bounds.map((each) => ({ ...each, endOffset: ends.get(each.partition) ?? each.endOffset }));
   });
-  /** True while a non-live read has not scanned any records yet. The footer then shows "Reading…" instead of counts. */
+  /**
+   * True while loading and no records have been scanned yet, except in a live view. The footer shows "Reading…" instead
+   * of counts.
+   */
   const isAwaitingFirstResponse = $derived(feed.loading && !live && feed.scanned === 0);
   /**
    * True if the read failed and the list is empty. The footer then hides its counts, which may be from an earlier read.

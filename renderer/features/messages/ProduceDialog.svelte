@@ -151,8 +151,8 @@
       if (!isWanted(form[part])) return;
       form[part].schema = schema;
       form[part].message = null;
-      // Do not clear an earlier error while the key and value schemas are being preselected. Otherwise a success for
-      // the value would hide a failure for the key.
+      // Keep an earlier error while `findSchemas` is running. It loads the key schema and then the value schema, and a
+      // successful second load must not hide a failed first one.
       if (lookup !== 'running') schemaProblem = null;
     } catch (error) {
       const refusal = toRefusal(error);
@@ -187,8 +187,8 @@
     part.schema !== null && !part.isNull && part.text.trim() === '';
 
   /**
-   * Returns the error from encoding a key, value or header value, or null. A schema's JSON that has not been typed yet
-   * is not reported as an error.
+   * Returns the error from encoding a key, value or header value, or null. If a schema is selected, an empty input
+   * field is not reported as an error.
    */
   function problemOf(part: KeyOrValueDraft): string | null {
     if (part.isNull || isTooLargeToEdit(part) || isMissingJson(part)) return null;

@@ -1,4 +1,4 @@
-<!-- The start position and filters of the message list. Every choice is stored in the URL. -->
+<!-- The start position and filters of the message list, which are stored in the URL. -->
 <script lang="ts" module>
   export type StartPositionKind = 'last' | 'oldest' | 'offset' | 'time' | 'live' | 'latest';
 </script>
@@ -23,7 +23,7 @@
     offset: number;
     timeMs: number;
     lastCount: number;
-    /** The filter expression from a link while it awaits the user's confirmation, or '' if there is none. */
+    /** A filter expression that came from a link and that the user has not confirmed yet, or '' if there is none. */
     linked: string;
     committed: boolean;
     control: boolean;

@@ -17,8 +17,8 @@
   const obstacles = $derived(formatReadWarnings(feed.obstacles));
 
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
-  // A message whose schema lookup failed. It is requested again periodically, to detect when the registry is back. A
-  // live view is never polled, because reloading the list would drop its rows.
+  // A record whose schema lookup failed. The effect below fetches it periodically and reloads the list once the lookup
+  // succeeds. Always undefined in a live view, where a reload would discard the rows received so far.
   const messageAwaitingSchema = $derived(feed.question?.live ? undefined : feed.messages.find(awaitsRegistry));
   $effect(() => {
     if (messageAwaitingSchema === undefined || feed.question === null) return;
@@ -26,7 +26,7 @@
     const input = { topic, partition: messageAwaitingSchema.partition, offset: messageAwaitingSchema.offset, decoders };
     let isActive = true;
     const check = async (): Promise<void> => {
-      // Ignore errors and check again later. The notice already reports that the lookup failed.
+      // Ignore request errors, because the next poll tries again.
       const message = await cluster.bridge.request('messages.one', input).catch(() => null);
       if (!isActive) return;
       if (message !== null && !awaitsRegistry(message)) onagain();

@@ -25,8 +25,8 @@
      */
     isChecking: boolean;
     /**
-     * The connection to the topic's cluster, or null for the displayed cluster. It must not change after the component
-     * is created.
+     * The connection to use if `topic` is in another cluster, or null for the displayed cluster. Recreate the component
+     * to switch clusters, because the registry's subjects are not reloaded.
      */
     other?: { readonly request: Bridge['request']; readonly hasRegistry: boolean } | null;
   };

@@ -28,7 +28,7 @@ export type ExportProgress = {
   readonly scanned: number;
   readonly of: number;
   readonly bytes: number;
-  /** The number of records on which the filter threw an error, and the first such error. */
+  /** The number of records on which the filter threw an error. `failedReason` holds the first of these errors. */
   readonly failed: number;
   readonly failedReason?: string | undefined;
   readonly undecoded: readonly UndecodedCountByReason[];

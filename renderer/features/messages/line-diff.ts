@@ -4,7 +4,10 @@ export type DiffLine = { readonly side: 'both' | 'left' | 'right'; readonly text
 
 export type LineDiffResult = {
   readonly lines: readonly DiffLine[];
-  /** The number of equal lines omitted at the start and at the end. */
+  /**
+   * The number of equal lines omitted before the first entry of `lines`. `after` counts those omitted after the last
+   * entry.
+   */
   readonly before: number;
   readonly after: number;
   /** False if the differing part exceeds `comparedLinesMax`, so that the rest of the texts was not compared. */

@@ -23,7 +23,10 @@ import type { ResponseCache } from '../../state/response-cache.ts';
 
 export type MessageFeedStartPosition =
   | { readonly kind: 'oldest' }
-  /** Reads the newest `count` messages. A search scans at most `back` offsets, counted from the log end. */
+  /**
+   * Reads the newest `count` messages. `back` limits a search to about that many of the newest offsets, summed over all
+   * partitions.
+   */
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
   | { readonly kind: 'offset'; readonly offset: number }
   | { readonly kind: 'time'; readonly wallMs: number }
@@ -114,9 +117,8 @@ export class MessageFeed {
   }
 
   /**
-   * Runs a query. If it repeats the previous search with a longer range, only the additional offsets are scanned.
-   * `wanted` lists positions to restore, such as the selected message: a forward read loads further pages to reach
-   * them.
+   * Runs a query. If it repeats the previous search with a longer range, only the additional offsets are scanned. When
+   * paging forward, it keeps loading pages to reach the offsets in `wanted`, such as that of the selected message.
    */
   async ask(question: FeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#generation;
@@ -311,8 +313,8 @@ export class MessageFeed {
   }
 
   /**
-   * Requests start positions again for the partitions whose leaders did not respond, and adds those that respond now to
-   * the live view.
+   * Retries the start offset lookup for partitions whose leader did not respond. Each partition whose lookup now
+   * succeeds is added to the live view.
    */
   async #retryLeaderlessPartitions(number: number): Promise<void> {
     const { question } = this;
@@ -326,8 +328,8 @@ export class MessageFeed {
   }
 
   /**
-   * Sends one read request and applies the response. Returns false if the request failed, or if a non-live read made no
-   * progress.
+   * Sends one read request and applies the response. Returns false if the request failed or made no progress. When
+   * tailing the topic (`question.live`), an empty response counts as success.
    */
   async #read(number: number, limit: number, waitMs: number): Promise<boolean> {
     const { question } = this;

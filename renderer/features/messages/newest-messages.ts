@@ -15,7 +15,7 @@ type Read = MessageOutputs['messages.read'];
 
 export type NewestMessagesQuery = {
   readonly count: number;
-  /** The maximum number of offsets to scan. */
+  /** The search limit: roughly how many of the newest offsets to scan, summed over all partitions. */
   readonly backMax: number;
   positions(count: number): Promise<MessageOutputs['messages.positions']>;
   read(positions: readonly PartitionOffset[], until: readonly PartitionOffset[]): Promise<Read>;
@@ -28,7 +28,10 @@ export type NewestMessagesState = {
   readonly older: number;
   readonly bounds: readonly PartitionBounds[];
   readonly unanswered: readonly number[];
-  /** The offset at which the completely scanned range starts in each partition. The range extends to `ends`. */
+  /**
+   * The lowest scanned offset of each partition. Every offset from there up to the partition's offset in `ends` has
+   * been scanned.
+   */
   readonly started: readonly PartitionOffset[];
   readonly ends: readonly PartitionOffset[];
   readonly problems: Read['problems'];
@@ -46,7 +49,10 @@ export type NewestMessagesState = {
 /** The factor by which the scanned range grows in each round. */
 const growth = 8;
 
-/** Yields the state after each response. Pass `known` to continue an earlier search and add to its results. */
+/**
+ * Searches backwards for the newest messages, and yields the results so far after each read response. Pass `known` to
+ * continue an earlier search and add to its results.
+ */
 export async function* readNewestMessages(
   query: NewestMessagesQuery,
   known: NewestMessagesState | null = null,

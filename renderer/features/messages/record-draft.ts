@@ -18,8 +18,9 @@ export type KeyOrValueDraft = {
   /** Whether the schema is identified by a payload prefix or a header. */
   naming: SchemaIdLocation;
   /**
-   * The original bytes of an existing record or file, and the text and format in which they were first shown. `text` is
-   * null if the bytes are too large to edit.
+   * The original bytes from an existing record or file, with the form's initial text and format for them, which are
+   * used to detect edits. Null for a value that the user typed from scratch. `given.text` is null if the bytes are too
+   * large to edit.
    */
   readonly given: ({ readonly text: string | null } & GivenBytes & ShownBy) | null;
 };
@@ -32,8 +33,8 @@ export type HeaderDraft = {
   key: string;
   value: KeyOrValueDraft;
   /**
-   * Set if this header identifies the schema that the key or the value was decoded with. Such a header is regenerated
-   * when the record is sent.
+   * For a header that carries a schema id, whether it belongs to the key or the value. Such a header is regenerated
+   * when the record is sent. Undefined for other headers, and if decoding with that schema failed.
    */
   names?: 'key' | 'value';
 };
@@ -146,7 +147,10 @@ function normalizeLineEndings(text: string): string {
 /** Ignore header rows that were added but left empty. */
 const isFilled = ({ key, value }: HeaderDraft): boolean => key !== '' || value.text !== '' || value.given !== null;
 
-/** Builds the headers to send. Existing schema headers keep their position, and new ones are appended. */
+/**
+ * Builds the headers to send, in the order of the form. A header that carries the key's or value's schema id is
+ * regenerated in place, or appended if the draft has none.
+ */
 export function buildRecordHeaders(
   { headers }: RecordDraft,
   named: Readonly<Record<'key' | 'value', EncodedKeyOrValue>>,

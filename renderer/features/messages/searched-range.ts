@@ -1,5 +1,5 @@
 // Describes which part of a topic was searched, so that an empty result is not mistaken for a search of the whole
-// topic. Pure.
+// topic.
 
 import type { PartitionBounds, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { formatCount } from '../../text/format.ts';

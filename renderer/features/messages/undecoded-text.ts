@@ -1,4 +1,4 @@
-// Describes the records that could not be decoded or evaluated. Pure.
+// Builds the warnings about records that could not be decoded, or on which the filter expression failed.
 
 import { type UndecodedCountByReason, sumUndecodedCounts } from '../../../main/contract/undecoded.ts';
 import { formatCount, plural } from '../../text/format.ts';

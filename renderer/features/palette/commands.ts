@@ -34,14 +34,15 @@ import { buildCommandsForScreenButtons } from './screen-buttons.ts';
 import { buildWorkspaceCommands } from './workspace-commands.ts';
 
 /**
- * The maximum number of commands of one kind for topics, partitions or groups, such as "Open topic". The user finds the
- * others by typing their name.
+ * The palette lists a command such as "Open topic" for at most this many topics, partitions or groups. The user reaches
+ * the others by typing the topic or group name.
  */
 export const topicCommandsMax = 250;
 
 /**
  * Returns the palette's commands, except message searches and help. If `model` is null, commands that need a running
- * cluster are omitted. `named` is `model` narrowed by `filterModelByName`.
+ * cluster are omitted. The `named` argument holds the topics and groups that match the typed text (see
+ * `filterModelByName`).
  */
 export function buildPaletteCommands(
   page: ClusterPageState,

@@ -18,12 +18,12 @@ test('keeps only the matching topics if the cluster has more topics than the lim
   expect([...filterModelByName(model, 'zebra', 2).partitions.keys()]).toEqual(['zebra', 'zebra-2']);
 });
 
-test('keeps all topics when no name is typed or the limit is not exceeded', () => {
+test('keeps all topics if the search contains no topic name, or if the topic count is within the limit', () => {
   expect(found('open topic')).toEqual(names);
   expect(filterModelByName(model, 'zebra', 10)).toBe(model);
 });
 
-test('finds topics named "topic-7" and "messages", although command labels contain the same words', () => {
+test('finds a topic whose name contains a palette command word, such as "topic" or "messages"', () => {
   const many = [...Array.from({ length: 9 }, (_, index) => `topic-${index}`), 'messages'];
   const found = (typed: string): string | undefined =>
     filterModelByName(buildClusterModel(testClusterView({ topics: many.map((name) => testTopic(name, 1)) })), typed, 2)

@@ -25,7 +25,7 @@ test.each(['customer-911', 'kil', 'sigkill', 'kill-switch', 'kill the lights', '
   },
 );
 
-test('a command that contains every typed word comes before the message search', () => {
+test('ranks a command containing every typed word above the offer to search a topic for that text', () => {
   expect(labelsFor('broker 2')).toEqual(['Open broker 2', 'Search orders']);
 });
 

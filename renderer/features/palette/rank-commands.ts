@@ -12,8 +12,8 @@ const destructiveVerbs: ReadonlySet<string> = new Set(
 );
 
 /**
- * The base score of a command that contains every typed word. Its fuzzy score (0 to 1) is added, so it ranks above the
- * message search and above purely fuzzy matches.
+ * The base score of a command that contains every typed word. Such a command outranks purely fuzzy matches and the
+ * "Search <topic> for …" entries.
  */
 const wordMatchScore = 1;
 /**

@@ -37,8 +37,9 @@ export function forecastRetention(
 }
 
 /**
- * Returns the number of offsets in a segment, or null if `endOffset` is too outdated to cover any of the active
- * segment's records.
+ * Returns the number of offsets in a segment. The active segment is counted up to `endOffset`, the last known log end
+ * offset. Returns null if that offset is clearly stale, because the count would be negative, or zero for a segment with
+ * data.
  */
 export function countSegmentOffsets(
   { baseOffset, nextBaseOffset, logBytes }: SegmentView,

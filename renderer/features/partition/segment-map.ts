@@ -2,7 +2,10 @@
 
 import type { IndexEntryView, TimeIndexEntryView } from '../../../main/contract/endpoints/segments.ts';
 
-/** A line from an index entry (`at`) to a position in the log (`to`). */
+/**
+ * A connector line in the segment diagram, drawn from an index entry (`at`) to its position in the log (`to`). Both are
+ * fractions of the diagram's width.
+ */
 export type IndexPointer = {
   readonly at: number;
   readonly to: number;
@@ -14,7 +17,7 @@ export type IndexPointer = {
 /** The approximate maximum number of lines drawn per index. More lines would merge into a gray area. */
 const pointersMax = 120;
 
-/** Returns the lines for offset index entries, which store their file position directly. */
+/** Builds the diagram's connector lines from offset index entries to the file positions that they store. */
 export function offsetIndexPointers(entries: readonly IndexEntryView[], logBytes: number): readonly IndexPointer[] {
   return downsample(entries).map(({ item, share }) => ({
     at: share,
@@ -26,8 +29,8 @@ export function offsetIndexPointers(entries: readonly IndexEntryView[], logBytes
 }
 
 /**
- * Returns the lines for time index entries. Such an entry has no file position, so the position is interpolated from
- * the offset index.
+ * Builds the diagram's connector lines from time index entries to the log. Such an entry has no file position, so the
+ * position is interpolated from the offset index.
  */
 export function timeIndexPointers(
   timeEntries: readonly TimeIndexEntryView[],

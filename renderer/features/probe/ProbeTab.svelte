@@ -13,8 +13,8 @@
 
   const { probes, router } = getPage();
   /**
-   * The id of the probe that was running while this tab was open. Its report opens automatically when it ends, unless
-   * the probe itself could not be carried out (`failure`).
+   * The id of the fault injection test (probe) that was running while this tab was open. When the test ends, its report
+   * opens automatically, unless the test could not be carried out (`failure`).
    */
   let watched = $state<string | null>(null);
   $effect(() => {

@@ -64,12 +64,12 @@ it('a noisy benchmark with overlapping preset results gets a warning and no winn
   expect(noisyMachineWarning(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);
 });
 
-it('a leader kill test that loses a single record is reported as "lost"', () => {
+it('uses the "lost" tone if even one record is lost after a leader is killed', () => {
   expect(describeLeaderKillOutcome(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
   expect(describeLeaderKillOutcome(result('a', 1), true)?.tone).toBe('ok');
 });
 
-it('a leader kill test that an unsafe preset passes is reported as passed "by chance"', () => {
+it('says "by chance" if an unsafe producer preset loses nothing after a leader is killed', () => {
   expect(describeLeaderKillOutcome(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',

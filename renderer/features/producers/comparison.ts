@@ -26,7 +26,7 @@ export type MetricRow = {
   readonly ofRound?: (round: PresetBenchmarkRound) => number | null;
   /** Which direction is better, or null if neither is. */
   readonly better: 'more' | 'less' | null;
-  /** Marks a metric for which any value above zero is bad, regardless of the other presets. */
+  /** Set for metrics that should be zero, such as lost records. Any value above zero is highlighted as a problem. */
   readonly isHarm?: true;
 };
 
@@ -141,7 +141,10 @@ export const leaderKillMetricRows: readonly MetricRow[] = [
 
 export type MetricRange = { readonly least: number; readonly most: number };
 
-/** Returns the minimum and maximum over a preset's rounds, or null if fewer than two rounds have a value. */
+/**
+ * Returns the minimum and maximum of a metric across the repeated rounds of one benchmark, or null if fewer than two
+ * rounds have a value.
+ */
 export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: PresetBenchmarkResult): MetricRange | null {
   const values = rounds.flatMap((round) => ofRound?.(round) ?? []);
   return values.length < 2 ? null : { least: Math.min(...values), most: Math.max(...values) };
@@ -170,9 +173,9 @@ export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): 
 }
 
 /**
- * Returns the presets with the best value in a row. To win, their worst round must beat the best round of every
- * remaining preset by more than `winningMarginMin`. The set is empty if there is no clear winner or the row is not
- * ranked.
+ * Returns the producer presets with the best value for one metric. Each benchmark is repeated in rounds, and a winner's
+ * worst round must beat the best round of every losing preset by more than `winningMarginMin`. The set is empty if
+ * there is no clear winner or the metric is not ranked.
  */
 export function findBestPresets(row: MetricRow, results: readonly PresetBenchmarkResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
@@ -224,8 +227,9 @@ export function formatProducerSetting(name: string, value: string): string {
 }
 
 /**
- * Summarizes a preset's leader kill test, or returns null if the test was not run. If an unsafe preset passes, the
- * summary says that it passed by chance.
+ * Summarizes what happened to a producer's records when a leader was killed, or returns null if that test was not run.
+ * `isSafe` is false if the producer's settings allow loss, duplicates or reordering. A clean result is then attributed
+ * to chance.
  */
 export function describeLeaderKillOutcome(
   result: PresetBenchmarkResult,

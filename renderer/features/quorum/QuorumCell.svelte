@@ -15,8 +15,8 @@
   const { cluster } = getPage();
   const model = getModel();
 
-  // True if the node is not running. Its last reported role is then ignored, because a frozen leader would still appear
-  // as the leader.
+  // True if the node's process is in any state other than `running`, such as stopped or frozen. Its last reported role
+  // is then ignored, because a frozen leader would still appear as the leader.
   const silent = $derived(
     model.current.brokers.some((broker) => broker.id === node.id && broker.process !== 'running'),
   );

@@ -18,7 +18,6 @@
   const described = new RequestState<QuorumDescription>();
   $effect(() => {
     const reload = (): void => {
-      // Do not refresh while the view is paused or the page is hidden.
       if (!cluster.paused && !document.hidden) void described.load(cluster.responses.request('quorum.describe', {}));
     };
     reload();

@@ -45,7 +45,7 @@ it('groups the messages of one election and reports its winner and duration', ()
   );
 });
 
-it('separates two elections after a quiet period', () => {
+it('groups events into separate elections when a long pause lies between them', () => {
   const elections = groupEventsIntoElections(
     journal(
       [100, 'broker-1', { kind: 'quorum.leaderElected', epoch: 1, leader: 1 }],
@@ -59,7 +59,7 @@ it('separates two elections after a quiet period', () => {
   ]);
 });
 
-it('a node that rediscovers the existing leader does not count as a won election', () => {
+it('reports no winner when a node goes back to following the existing leader', () => {
   const elections = groupEventsIntoElections(
     journal(
       [100, 'broker-2', { kind: 'quorum.following', epoch: 5, leader: 1 }],

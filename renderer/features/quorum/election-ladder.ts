@@ -39,7 +39,7 @@ export type Election = {
   readonly tookMs: number | null;
 };
 
-/** A gap longer than this between quorum events always starts a new election. */
+/** Quorum events that are more than this far apart are shown as separate elections. */
 const quietMs = 3000;
 
 /** Returns the elections in `events`, newest first. */
@@ -71,8 +71,8 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // Whether the node follows an existing leader: the leader of the epoch in which this election began, or the winner
-    // of an earlier election. Any other leader is new, and the journal lacks its election.
+    // Whether the node follows a leader that predates the current election. This is the case if the leader's epoch is
+    // the one in which the current election began, or one for which a `leaderElected` event was already seen.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (isCandidacy) current.followed = null;
@@ -82,7 +82,7 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
       current.wonMs = atMs;
     }
   }
-  // Drop the groups whose only steps are nodes becoming followers, as happens after a restart. They are not elections.
+  // Drop the entries in which nodes only became followers, as happens after a restart. No election took place there.
   return elections
     .filter(({ steps }) => steps.some(({ shape }) => shape.type === 'message' || shape.look !== 'follows'))
     .map(({ steps, epoch, winner, followed, wonMs }) => {

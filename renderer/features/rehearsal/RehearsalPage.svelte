@@ -28,7 +28,10 @@
 
   const loaded = new RequestState<RehearsalView | null>();
   const action = new RequestState<unknown>();
-  /** The latest progress event of the running rehearsal. It is cleared once the final result has been loaded. */
+  /**
+   * The latest progress event of the running outage test (a rehearsal on a temporary clone of the cluster). It is
+   * cleared once the final result has been loaded.
+   */
   let pushed = $state.raw<RehearsalProgress | null>(null);
   let wanted = $state<'original' | 'fixed'>('fixed');
 
@@ -51,7 +54,7 @@
       else pushed = progress;
     }),
   );
-  // A rehearsal may end while the page is disconnected, so the result is requested after every reconnection.
+  // Reload after every reconnection, because the run may have ended while the page was disconnected.
   $effect(() => {
     if (cluster.connection.phase === 'connected') untrack(() => void load());
   });

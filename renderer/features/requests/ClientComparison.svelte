@@ -56,7 +56,10 @@
   const nowMs = $derived(Math.floor((cluster.engineNowMs - reportDelayMs) / pushMs) * pushMs);
   const fromMs = $derived(since !== null ? eventTimeMs(since) : Math.min(firstMs, nowMs - spanMsMin));
   const outages = $derived(own.map((each) => findOutage(each, fromMs, nowMs)));
-  /** The displayed time range. For a selected fault, it ends shortly after both clients have recovered. */
+  /**
+   * The displayed time range. If a fault is selected, the range ends shortly after the two compared clients have
+   * recovered from it.
+   */
   const span = $derived.by(() => {
     const ends = outages.map((outage) => (outage === null ? fromMs : (outage.toMs ?? nowMs)));
     const tookMs = since === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + trailingFraction);

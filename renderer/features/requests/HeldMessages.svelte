@@ -37,7 +37,10 @@
   const isCaught = (hold: (typeof holds)[number]): hold is Caught => hold.held !== null;
   const caught = $derived(holds.findLast(isCaught) ?? null);
   let closedId = $state<string | null>(null);
-  /** The latest message that was released or dropped while this screen was open. */
+  /**
+   * The last intercepted message that was released or dropped while this screen was open. Null if there is none, or if
+   * the user has closed it.
+   */
   const ended = $derived.by(() => {
     const event = model.current.events.findLast(({ entry }) => endOf(entry) !== null);
     const end = event === undefined ? null : endOf(event.entry);
@@ -51,8 +54,8 @@
 
   const message = new RequestState<Message | null>();
   /**
-   * The id of the hold whose message was last requested. A message can be loaded only while it is held, so its fields
-   * are unavailable if the hold ended before it was displayed.
+   * The id of the `hold` fault whose intercepted message was last fetched. A message can be fetched only while it is
+   * being held, so its fields are unavailable if it was released or dropped before it was displayed.
    */
   let requestedId = $state<string | null>(null);
   const limits = new RequestState<ReadonlyMap<string, number>>();
@@ -75,8 +78,8 @@
   }
   let region = $state<HTMLElement>();
   /**
-   * Waits for a release, drop or cancellation, then focuses the section. The clicked button is removed, so focus would
-   * otherwise be lost.
+   * Waits for the action of the clicked button (Release, Drop or Cancel), then focuses the section. The action removes
+   * that button, so focus would otherwise be lost.
    */
   async function decide(pendingAction: Promise<void>): Promise<void> {
     await pendingAction;
@@ -97,7 +100,9 @@
           })
           .slice(-sentencesMax),
   );
-  /** A summary of the latest requests that the same client has sent since the message was held. */
+  /**
+   * A summary of the latest requests that the client has sent since a `hold` fault intercepted its request or response.
+   */
   const requested = $derived.by(() => {
     if (shown === null || shown.held.from !== 'clients') return [];
     const { clientId, sinceWallMs } = shown.held;

@@ -32,7 +32,8 @@
   const clientIds = $derived([
     ...new Set(clients.flatMap(({ kind, clientId }) => (kind === 'client' && clientId !== null ? [clientId] : []))),
   ]);
-  // Brokers send no requests to clients, so a link such as `1:clients` preselects the response from broker 1.
+  // `link` is a network link in the form `from:to`. Brokers send no requests to clients, so for `1:clients` the form
+  // preselects the response to a client's request to broker 1.
   const [source = 'clients', target = ''] = untrack(() => link).split(':');
   const isToClients = target === 'clients';
   /** The sender: `clients`, a broker id, or `client ` followed by a client id. */

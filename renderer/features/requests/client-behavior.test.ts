@@ -76,7 +76,7 @@ test('findOutage treats a long silence of a busy client as an outage, even witho
   ]);
 });
 
-test('reports no retries or steps when nothing failed', () => {
+test('reports no retries or recovery steps when no request failed', () => {
   const calm = behaviorOf([request(1, 10), request(2, 30)], { fromMs: 0, toMs: 100 });
   expect(calm).toMatchObject({ failed: 0, retries: 0, pauseMs: null, staleMs: null, steps: [], gap: { ms: 60 } });
 });

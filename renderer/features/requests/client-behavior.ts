@@ -19,8 +19,7 @@ export type SimilarRequestGroup = {
   readonly isFailed: boolean;
   readonly count: number;
   /**
-   * The duration of the group's slowest request. In groups from `summarizeRequests`, it is the duration of the first
-   * request.
+   * The longest duration among the merged requests. Exception: `summarizeRequests` keeps the first request's duration.
    */
   readonly tookMs: number;
 };
@@ -40,9 +39,9 @@ export type ClientBehavior = {
   /** Time from the end of a failed attempt to its retry, or null if nothing was retried. */
   readonly pauseMs: { readonly median: number; readonly max: number } | null;
   /**
-   * The total time that the client had stale metadata, or null if it never did. A period starts with a lost request or
-   * an error that requires a metadata refresh. It ends with the next successful Metadata request or request of the
-   * client's main API.
+   * The total time during which the client had stale metadata, or null if it never did. Metadata counts as stale after
+   * a lost request or an error that requires a refresh. It is current again after the next successful Metadata request,
+   * produce (for a producer) or fetch (for a consumer).
    */
   readonly staleMs: number | null;
   /**
@@ -61,8 +60,8 @@ export const recoveryStepsMax = 60;
 /** The number of time slots across one timeline row. Narrower slots could not be distinguished on screen. */
 const timelineSlots = 400;
 /**
- * The minimum gap between successful requests that counts as an outage even without errors. The gap must also be at
- * least `silencePausesMin` times the median gap.
+ * A pause between successful requests counts as an outage if it lasts at least this long and at least
+ * `silencePausesMin` times the median pause.
  */
 const silenceMsMin = 250;
 const silencePausesMin = 4;
@@ -157,8 +156,8 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
   for (const request of requests.toSorted((a, b) => endOf(a) - endOf(b))) {
     const isWrong = request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
     if (isWrong) sinceMs ??= endOf(request);
-    // A success of the client's main API, such as Produce, also ends the stale period. A client can learn the new
-    // leader without a Metadata request (KIP-951).
+    // The metadata also counts as current again once a produce or fetch (`work`) succeeds, because a client can learn
+    // the new leader without a Metadata request (KIP-951).
     else if (sinceMs !== null && isDone(request) && (request.api === 'Metadata' || request.api === work)) {
       sum = (sum ?? 0) + endOf(request) - sinceMs;
       sinceMs = null;
@@ -211,7 +210,10 @@ function lanesOf(requests: readonly RequestView[], work: string | null, span: Ti
   ];
 }
 
-/** Converts requests to bars, merging adjacent ones. A failure takes precedence over a success in the same slot. */
+/**
+ * Converts requests to timeline bars. The time range is divided into `timelineSlots` slots, and adjacent slots with the
+ * same state form one bar. If a failure and a success share a slot, the failure is shown.
+ */
 function marksOf(requests: readonly RequestView[], { fromMs, toMs }: TimeRange): readonly TimelineBar[] {
   const states = new Array<TimelineBar['state'] | null>(timelineSlots).fill(null);
   const slotOf = (ms: number): number =>

@@ -10,7 +10,7 @@ export type HeldMessageEffect = {
 
 type EffectsByApi = Readonly<Record<string, readonly [says: string, limit?: string]>>;
 
-/** Effects of holding a request sent by a metadata quorum node. */
+/** By API, what happens while a `hold` fault delays a request from a metadata quorum node. */
 const voters: EffectsByApi = {
   Fetch: [
     'It gets neither metadata nor fetch responses from the quorum leader. After the timeout it starts an election.',

@@ -20,7 +20,7 @@ test('expands short lists and collapses long ones by default, and toggling rever
   expect(paths(['partitions'])).toHaveLength(54);
 });
 
-test('restores captured bytes to their positions in the frame and marks the gaps', () => {
+test('rebuilds a partly captured frame with each byte in its original position, and marks the missing bytes', () => {
   const frame = { size: 10, bytes: btoa('abcdef'), gaps: [2, 3, 8, 1] };
   const { bytes, isMissing } = rebuildFrameBytes(frame, 100);
   expect(new TextDecoder().decode(bytes).replaceAll('\0', '·')).toBe('ab···cde·f');

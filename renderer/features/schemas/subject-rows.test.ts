@@ -37,7 +37,7 @@ test('requests details only for the subjects on screen, and only once for each',
   });
 });
 
-test('requests no details for a subject whose latest version and level are already known', async () => {
+test('does not fetch a subject whose latest version and compatibility level are already known', async () => {
   const ask = vi.fn();
   new SubjectRows(ask).setVisible([{ subject: 'a', latest, level: null }]);
   await vi.runAllTimersAsync();

@@ -289,7 +289,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
   ].join('\n');
 }
 
-/** Returns the schema registry code that follows the client code, if there is a registry. */
+/** Returns a snippet's schema registry code, preceded by a blank line. Returns no lines if there is no registry. */
 export function registryLines(
   registry: RegistrySnippetOptions | null,
   linesOf: (registry: RegistrySnippetOptions) => readonly string[],

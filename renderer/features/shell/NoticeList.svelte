@@ -18,7 +18,10 @@
     notices.hold(isInside || section?.matches(':hover, :has(:focus-visible)') === true);
   }
 
-  /** Removing the hovered notice fires no `pointerleave` event, so let the other notices time out again here. */
+  /**
+   * Hovering over a notice suspends automatic dismissal. Removing that notice fires no `pointerleave` event, so resume
+   * automatic dismissal here.
+   */
   function dismiss(id: number): void {
     notices.dismiss(id);
     notices.hold(false);

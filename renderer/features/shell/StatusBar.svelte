@@ -31,7 +31,7 @@
   const external = $derived(model.current.facts.external);
   const residentBytes = $derived(brokers.reduce((sum, broker) => sum + (broker.residentBytes ?? 0), 0));
   const freshness = $derived(cluster.freshness);
-  /** The last time that any broker responded. */
+  /** Wall-clock time of the latest response from any broker that is now unresponsive, or 0 if unknown. */
   const lastSeenMs = $derived(Math.max(0, ...brokers.map(({ lastSeenWallMs }) => lastSeenWallMs ?? 0)));
 </script>
 

@@ -1,7 +1,7 @@
 <!--
   The cluster diagram, called the stage in this code. It shows one topic with its producers on the left, the brokers in
-  the middle and its consumer groups on the right. It only draws a `StageState` and uses no page context, so that the
-  HTML report can include it.
+  the middle and its consumer groups on the right. It only draws a `ClusterDiagramState` and uses no page context, so
+  that the HTML report can include it.
 -->
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
@@ -17,7 +17,7 @@
 
   type Props = {
     stage: ClusterDiagramState;
-    /** The picture's preferred height. If undefined, the stage fills its flex container. */
+    /** The preferred height of the cluster diagram, in pixels. If undefined, the diagram fills its flex container. */
     height?: number;
     /** The playback time of a replay. If undefined, the diagram shows a live cluster. */
     clockMs?: number;
@@ -36,8 +36,9 @@
   let visibility = $state<DocumentVisibilityState>('visible');
   const isSeen = $derived(isInView && visibility === 'visible');
 
-  // The last state that was drawn. A live diagram reuses it while off screen, which saves computing the lazy
-  // `props.stage`. A replay is updated even off screen, because screen readers need its current text.
+  // The last state that was drawn. While a live cluster's diagram is off screen, it is reused, because reading
+  // `props.stage` would compute a new state. A drill replay is always updated, because screen readers need its current
+  // text.
   let last: ClusterDiagramState | null = null;
   const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
@@ -160,8 +161,8 @@
     min-height: 0;
   }
   /*
-   * Keep toast notices above the legend when the diagram fills the screen. A scrolling page gets no anchor, because the
-   * notices would scroll away with the legend.
+   * Toast notices position themselves above this CSS anchor, so they do not cover the legend. Set it only when the
+   * diagram fills the screen: on a scrolling page, the notices would scroll away with the legend.
    */
   .fills > :global(.legend) {
     anchor-name: --below-notices;

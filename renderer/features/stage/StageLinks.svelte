@@ -52,7 +52,10 @@
       {/if}
       {#if link.fromBroker > 0}<path class="head" d={shape.atPeer} />{/if}
       {#if onopen}
-        <!-- Clicking the link's line is a shortcut for its button. Keyboard users use the button itself. -->
+        <!--
+          Clicking a network connection's line in the diagram also clicks that connection's label, which is a button.
+          Keyboard users use the button directly.
+        -->
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
         <path
           class="target"

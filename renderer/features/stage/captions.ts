@@ -21,15 +21,18 @@ const momentShownMs = 12_000;
 /** A producer's writes count as blocked in the caption once it has had no acknowledgement for this long. */
 const blockedFromMs = 1000;
 
-/** The diagram's state before the caption and links are added. It still has all partitions of the topic. */
+/**
+ * The cluster diagram's state without its caption and links. It includes all partitions of the topic, not only those
+ * that are drawn.
+ */
 type Scene = Omit<ClusterDiagramState, 'caption' | 'links'>;
 
 export function buildStageCaption(input: ClusterDiagramInput, scene: Scene): StageCaption {
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
-  // While writes are blocked, ignore the workload's `client.recovered` events. Otherwise the caption could say that
-  // writes have resumed.
+  // While any producer is blocked, ignore the `client.recovered` events of the built-in load generator (the workload).
+  // Otherwise the diagram's caption could say that writes have resumed.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
   const moment = findReplayMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(
     -1,
@@ -114,8 +117,8 @@ function describeMoment(moment: ReplayMoment, input: ClusterDiagramInput, scene:
     return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
-  // Pass an extra, empty topic name so that all groups are described. If every topic started with `drill-`,
-  // `RunNarrator` would ignore the groups without that prefix.
+  // If every topic passed to `RunNarrator` starts with `drill-`, it describes only the consumer groups that also have
+  // that prefix. The extra name '' lacks the prefix, so it turns this filter off.
   const sentence = new RunNarrator([scene.topic, '']).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }

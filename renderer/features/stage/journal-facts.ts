@@ -5,9 +5,9 @@ import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../..
 import type { ClusterDiagramInput } from './stage-state.ts';
 
 /**
- * A journal event overrides the sampled state unless it is this much older than the sample. The sample already reflects
- * older events. Applying them could restore an outdated state, because a killed broker may not have reported what
- * happened next.
+ * Recent journal events override the sampled cluster state. Events that precede the sample by more than this do not,
+ * because the sample already includes their effect. Reapplying an old event could restore outdated state if its broker
+ * was killed before reporting the next change.
  */
 const reportDelayMsMax = 2000;
 

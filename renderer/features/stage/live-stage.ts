@@ -1,4 +1,5 @@
-// Computes the state of the cluster diagram for a running cluster, with or without a drill.
+// Computes the state of the cluster diagram for a running cluster, optionally during a drill (a scripted failure
+// scenario).
 
 import type { DrillProgress } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';

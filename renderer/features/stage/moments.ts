@@ -4,11 +4,11 @@
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
 import type { StageClientEvent, ClusterDiagramInput } from './stage-state.ts';
 
-/** Consecutive events of the same category are merged into one moment if they are at most this far apart. */
+/** Consecutive events of the same category share one caption and one replay step if they are at most this far apart. */
 const mergeMs = 80;
 /**
- * A drill step is not a moment of its own if a process or fault event follows within this time. That event represents
- * the step.
+ * A `drill.step` event is skipped if a process or fault event follows within this time, because that event already
+ * describes what the step did.
  */
 const effectMs = 400;
 
@@ -46,13 +46,16 @@ const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
 type MomentsInput = Pick<ClusterDiagramInput, 'events' | 'marks' | 'topic'> & {
   readonly groupIds: readonly string[];
   /**
-   * Whether to include the built-in workload's `client.recovered` events. They name no topic, so the caller must decide
-   * whether they apply.
+   * Whether to include the `client.recovered` events of the built-in load generator. These events name no topic, so the
+   * caller must check that the generator writes to `topic`.
    */
   readonly hasWorkload?: boolean;
 };
 
-/** Returns the moments from `fromMs` to `toMs` in time order. A moment's time is when its last step happened. */
+/**
+ * Returns the notable events from `fromMs` to `toMs` in time order. Related events, such as those of one failover, form
+ * one group, which has the time of its last event.
+ */
 export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: number): ReplayMoment[] {
   const { events, marks, topic, groupIds, hasWorkload = false } = input;
   const moments: ReplayMoment[] = [];
@@ -71,12 +74,13 @@ export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: num
     if (entry.kind === 'client.recovered' && !hasWorkload) continue;
     const last = moments.at(-1);
     const isNear = last !== undefined && atMs - last.atMs <= mergeMs;
-    // Move a failover's time to when the new leader starts leading. Only then is its log end offset known, which the
-    // diagram needs to show diverged records.
+    // Treat a failover as complete only at the new leader's `replica.leading` event. That event has the leader's log
+    // end offset, which the diagram needs to show diverged records.
     if (entry.kind === 'replica.leading' && isNear && last.kind === 'failover') last.atMs = atMs;
     const kind = entry.kind === 'process.exited' && !entry.wanted ? 'process' : momentKinds[entry.kind];
     if (kind === undefined || (kind === 'step' && hasEffect(events, atMs))) continue;
-    // Skip a group's first rebalance if no other moment precedes it, because it is then a normal part of startup.
+    // Skip a consumer group's first rebalance if no other notable event precedes it, because it is then a normal part
+    // of startup.
     if (last === undefined && 'generation' in entry && entry.generation <= 1) continue;
     if (isNear && last.kind === kind && kind !== 'step') {
       last.events.push(event);

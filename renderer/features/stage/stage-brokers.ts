@@ -17,8 +17,8 @@ const sessionTimeoutsMs = { laptop: 1000, kafka: 9000 } as const;
 const votesShownMs = 2500;
 
 /**
- * Returns the id of the active controller. Returns null if that controller's process is down or restarting, even if the
- * quorum has not noticed yet.
+ * Returns the id of the active controller, or null if there is none. A controller whose process is down or restarting
+ * counts as none, even if the quorum has not noticed yet.
  */
 export function activeController({ controllerId, processes }: JournalDerivedClusterState): number | null {
   const process = controllerId === null ? undefined : processes.get(controllerId);
@@ -70,8 +70,8 @@ export function buildStageBrokers(
 }
 
 /**
- * Estimates the time until the controller fences a broker that has stopped sending heartbeats. Heartbeats are not in
- * the journal, so the timeout is counted from the fault that stopped them.
+ * Estimates the time until the controller fences a broker that has stopped sending heartbeats. Heartbeats are not
+ * recorded as events, so the timeout is counted from the fault that stopped them.
  */
 function estimateSession(
   id: number,

@@ -1,5 +1,5 @@
-// Finds a topic's producers and consumer groups for the cluster diagram, either in a drill's samples or in the cluster
-// model.
+// Finds a topic's producers and consumer groups for the cluster diagram, either in the client metrics of a drill (a
+// scripted failure scenario) or in the cluster's reported state.
 
 import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
@@ -122,8 +122,8 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
       stalledMs,
       lost: null,
     });
-    // The topic's rate and the workload's rate are sampled separately, so small differences are noise. Show "Other
-    // producers" only if the topic's rate is more than twice the workload's.
+    // The topic's write rate and the built-in load generator's rate are sampled separately, so they can differ even
+    // with no other producer. Allow a factor of two before showing "Other producers".
     const own = Math.max(workload.acknowledgedPerSecond, workload.targetPerSecond);
     if (total !== null && total > 2 * own) producers.push(unnamed('Other producers', total - own));
   } else if (cluster.partitions.has(topic)) producers.push(unnamed('Producers', total));

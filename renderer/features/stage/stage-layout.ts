@@ -5,7 +5,10 @@ import type { DiagramNetworkLink, ClusterDiagramState } from './stage-state.ts';
 
 export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
 
-/** The size class of a replica's log strip, which determines how much text is shown around it. */
+/**
+ * The size at which a replica's log is drawn in the cluster diagram. It determines how much text is shown around the
+ * log.
+ */
 export type StripSize = 'large' | 'medium' | 'small';
 
 export type LinkSvgGeometry = {
@@ -193,7 +196,8 @@ export function computeLinkSvgGeometry(
   const toY =
     middleOf(broker) +
     (kind === 'produce' ? Math.max(-0.2, Math.min(0.2, (fromY - middleOf(broker)) / 900)) * broker.height : 0);
-  // A fetch link bends close to its consumer group, so that it stays clear of the links between brokers.
+  // Put the bend of a line to a consumer group near the group's card, so that the line avoids the lines between
+  // brokers.
   const turnX = kind === 'produce' ? (fromX + toX) / 2 : fromX + (toX - fromX) * 0.25;
   return {
     path: `M${fromX} ${fromY}C${turnX} ${fromY} ${turnX} ${toY} ${toX} ${toY}`,

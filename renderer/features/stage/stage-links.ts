@@ -171,8 +171,8 @@ function replicationRates(
       (partitions) => partitions?.[index]?.replicas.find((replica) => replica.brokerId === brokerId)?.logEndOffset,
     );
     if (now === null || then === null || seconds <= 0) return 0;
-    // After a recent election, count only the records of the new leader's epoch. Earlier records came from the old
-    // leader over another link.
+    // After a recent election, count only the records written in the new leader's epoch. The follower fetched earlier
+    // records from the old leader, so they are not traffic from the new one.
     const history = facts.partitions.get(partition);
     const isNewLeader = (history?.election?.atMs ?? -Infinity) > before.facts.monotonicMs - replicationWindowMs;
     const from = isNewLeader ? Math.max(then, history?.epochStarts.get(leaderEpoch) ?? now) : then;

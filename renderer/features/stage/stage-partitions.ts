@@ -31,8 +31,8 @@ export function buildStagePartition(
   const reported = replicas.find(({ role }) => role === 'leader')?.logEndOffset ?? null;
   const leaderEnd =
     reported === null ? null : Math.max(reported, history?.epochStarts.get(leaderEpoch) ?? 0, ...fetched);
-  // Use the highest high watermark that any in-sync replica reports. Followers learn it from the leader, so a
-  // follower's value is valid even if the leader's last report is older.
+  // Brokers are sampled at different times, so use the greatest high watermark of any in-sync replica. A follower's
+  // value is safe to use, because it comes from the leader.
   const watermarks = view.replicas
     .filter(({ brokerId }) => leader < 0 || inSyncReplicas.includes(brokerId))
     .flatMap(({ highWatermark }) => highWatermark ?? [])
@@ -79,8 +79,8 @@ function buildReplica(
   if (next !== undefined) {
     const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
     if (isImminent && role !== 'leader') divergesAt = next.to;
-    // A killed broker may not have reported its last writes. A replay can take its log end offset from the broker's
-    // next truncation event instead.
+    // A killed broker may not have reported its last writes, so its sampled log end offset can be too low. When
+    // replaying a recorded run, use the log end offset that the broker's next truncation event reports.
     const isUnchanged = isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader');
     if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
   }

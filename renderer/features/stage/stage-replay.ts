@@ -20,8 +20,8 @@ export class StageReplay {
 
   constructor(run: DrillReplayData) {
     this.#run = run;
-    // Use `atMs`, the whole milliseconds since the run started, as each event's time. The playback position is rounded
-    // in the same way, so seeking to an event includes it.
+    // Replace each event's timestamp with `atMs`, its time since the start of the run, rounded to a millisecond. The
+    // playback position is rounded too, so seeking to an event cannot land just before it.
     this.#events = run.events
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
@@ -31,8 +31,8 @@ export class StageReplay {
     let latestMs = 0;
     const samples = run.deltas.map(({ atMs, delta }) => {
       cluster = applyDelta(cluster, { ...delta, events: [] });
-      // Prefer the time at which the delta was sampled. `atMs` is backdated to the delta's earliest event, so it would
-      // show some changes before the events that caused them.
+      // Prefer the time at which this state update was sampled. An update can combine several events, and `atMs` is the
+      // time of the earliest, so using it would show the later changes too soon.
       const sampledMs = delta.cluster?.monotonicMs;
       latestMs = Math.max(latestMs, sampledMs === undefined ? atMs : Math.round(sampledMs - run.originMs));
       return { atMs: latestMs, cluster };
@@ -48,8 +48,8 @@ export class StageReplay {
   at(atMs: number, topic: string, first = 0): ClusterDiagramState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
-    // Whether the run read the logs back and counted lost records. Runs saved by earlier versions have no `ledgers`, so
-    // for those, assume that it did unless the run failed.
+    // Whether the run read the logs back and counted lost records. `ledgers` holds those counts. Runs saved by earlier
+    // versions lack that field, and are treated as counted unless they failed.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
       const own = verdict?.producers.find(({ producer }) => producer === name);
@@ -89,8 +89,8 @@ export class StageReplay {
   }
 
   /**
-   * Estimates when a producer's records were lost: when a replica that lacked the first of them became leader. If there
-   * is no such event, returns the end of the run.
+   * Estimates the time at which a producer's records were lost. Finds the producer's first lost record, and returns the
+   * time at which a replica without that record became leader, or else the end of the run.
    */
   #findLoss(producer: string): number {
     const record = this.#run.verdict?.lostRecords.find((each) => each.producer === producer);

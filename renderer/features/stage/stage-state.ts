@@ -120,7 +120,10 @@ export type StageBroker = {
 export type DiagramNetworkLink = {
   readonly key: string;
   readonly kind: 'produce' | 'replicate' | 'fetch';
-  /** The link's other end: a producer name, a group name or, for a link between two brokers, the lower broker id. */
+  /**
+   * The link connects `peer` with the broker `brokerId`. `peer` is a producer name, a group name or another broker's
+   * id. Between two brokers, `peer` is the smaller id.
+   */
   readonly peer: string | number;
   readonly brokerId: number;
   /**

@@ -68,7 +68,7 @@ test('only six of thousands of partitions are drawn, but the broker totals count
   expect(stage.brokers[0]).toMatchObject({ leaders: 5000, replicas: 5000 });
 });
 
-test('one uncommitted record still gets a cell next to a million committed records', () => {
+test('the replica log diagram shows a single uncommitted record next to a million committed ones', () => {
   const base = testPartition('orders', 0, { highWatermark: 1_000_000 });
   const replicas = base.replicas.map((each) => ({
     ...each,
@@ -102,7 +102,7 @@ test('the cards of 1 to 12 brokers fit a small window without overlapping, with 
   }
 });
 
-test('a replay hides a topic left by an earlier run until the drill recreates the topic', () => {
+test('the diagram of a recorded run hides a leftover topic until the topic is recreated', () => {
   const left = { ...testTopic('orders', 1), topicId: 'of the run before' };
   const replay = new StageReplay({
     topics: ['orders'],

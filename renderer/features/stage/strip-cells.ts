@@ -8,11 +8,14 @@ import type { DiagramPartition, DiagramReplica } from './stage-state.ts';
  * records is therefore half as wide as a very large one.
  */
 const halfWidthRecords = 30;
-/** The oldest offset range, which replicas normally have in common, is drawn wider by this factor. */
+/**
+ * The cluster diagram splits a log into offset ranges. The first range, which replicas normally have in common, is
+ * drawn wider by this factor.
+ */
 const sharedWeight = 1.3;
 /**
- * The total weight of offset ranges that fills a strip. Below it, the last cells stay empty, which leaves room for new
- * records.
+ * Each offset range of a log gets a share of the drawn width equal to its weight divided by the total weight. The total
+ * is raised to at least this value, so that a short log leaves empty space for new records.
  */
 const fullWeight = 2.1;
 
@@ -32,8 +35,9 @@ export type ReplicaLogCellRanges = {
 };
 
 /**
- * Returns a function that maps an offset to a cell boundary between 0 and `cells`. It knows only the offsets at which
- * the drawing changes, such as the high watermark and the log end offsets, and returns 0 for any other.
+ * A replica's log is drawn as a row of `cells` boxes. Returns a function that maps an offset to a position in that row.
+ * It handles only the high watermark and the replicas' end, divergence and truncation offsets, and returns 0 for any
+ * other offset.
  */
 function createCellScale(partition: DiagramPartition, cells: number): (offset: number) => number {
   const { logStartOffset, highWatermark, replicas } = partition;

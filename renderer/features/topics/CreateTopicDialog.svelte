@@ -46,8 +46,8 @@
   $effect(() => {
     if (!screen.createTopicOpen) return;
     refusal = null;
-    // Update the default replication factor, because the number of brokers may have changed. Keep it if the form holds
-    // a draft with a topic name.
+    // If the user has not entered a topic name yet, reset the replication factor to its default, which depends on the
+    // current number of brokers.
     untrack(() => {
       if (topic === '') replicationFactor = Math.min(3, brokerCount);
     });

@@ -118,8 +118,8 @@
       kind: 'action',
       label: 'Delete topic…',
       danger: true,
-      // The schema registry's topic is the only internal topic that may be deleted. Deleting it is the only way to
-      // reset the registry or to correct the topic's partition count.
+      // Unlike other internal topics, the schema registry's topic may be deleted, so that the user can reset the
+      // registry or recreate the topic with one partition.
       blocked: view?.internal && topic !== schemasTopic ? 'internal' : null,
       run: () => (screen.topicsToDelete = [topic]),
     },

@@ -58,8 +58,8 @@ function withTargetReplicas(
 }
 
 /**
- * Generates a reassignment plan that places new replicas only on running brokers. For the `empty` goal, `stuck` lists
- * the partitions that cannot move, because every other running broker already has a replica.
+ * Generates a reassignment plan that places new replicas only on running brokers. When the goal is to move all replicas
+ * off one broker, `stuck` lists the partitions that cannot move, because every other running broker already hosts them.
  */
 export function planReassignments(
   goal: ReassignmentGoal,

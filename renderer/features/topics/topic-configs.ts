@@ -1,5 +1,5 @@
-// The units and suggested values of topic configs. Their descriptions are in main/core/setting-texts, and the broker
-// validates them.
+// The units and suggested values of topic configs. The broker validates the values. The configs' descriptions are in
+// main/core/setting-texts.
 
 import { formatBytes, formatPeriod } from '../../text/format.ts';
 

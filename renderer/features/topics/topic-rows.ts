@@ -1,4 +1,5 @@
-// Builds the rows of the topic list. A topic's sums are recomputed only when its partitions change.
+// Builds the rows of the topic list. A topic's totals, such as its record count and size, are recomputed only when its
+// partitions change.
 
 import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
 import { type ReassignmentProgress, computeReassignmentProgress } from './partition-moves.ts';

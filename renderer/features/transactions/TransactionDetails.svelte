@@ -45,7 +45,10 @@
   const rows = $derived(partitions.value ?? []);
   const heldBack = ({ highWatermark, lastStableOffset }: TransactionPartition): number | null =>
     highWatermark === null || lastStableOffset === null ? null : Math.max(0, highWatermark - lastStableOffset);
-  /** Total number of blocked records, or null if any partition's count is unknown. */
+  /**
+   * Total number of records that `read_committed` consumers cannot read yet in the transaction's partitions, or null if
+   * any partition's count is unknown.
+   */
   const heldBackSum = $derived(
     rows.reduce<number | null>((sum, row) => {
       const own = heldBack(row);

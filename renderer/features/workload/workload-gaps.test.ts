@@ -18,7 +18,7 @@ test("reads an ongoing write outage from the workload's status", () => {
   ]);
 });
 
-test('chartMarkersSince merges nearly simultaneous elections into one chart marker, and keeps a fault separate', () => {
+test('chartMarkersSince gives a fault its own marker and merges nearly simultaneous elections into one', () => {
   const elected = (sequence: number, atMs: number) =>
     testEvent(sequence, atMs, { kind: 'controller.active', epoch: sequence });
   const marks = chartMarkersSince(

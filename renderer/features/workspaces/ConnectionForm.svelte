@@ -58,7 +58,7 @@
           }),
           read: () => {
             const { name, bootstrap, protocol, mechanism, environment, readOnly } = draft;
-            // An AWS access key id is half of a credential, not a user name.
+            // With AWS IAM, the user field holds an access key id. Do not save it, because it is part of a credential.
             const user = mechanism === 'AWS_MSK_IAM' ? '' : draft.user;
             return { name, bootstrap, protocol, mechanism, user, environment, readOnly };
           },
@@ -77,8 +77,8 @@
   }
 
   /**
-   * Imports a pasted client configuration into the form. If the text only resembles a configuration, its lines are
-   * inserted as a comma-separated address list.
+   * Handles a paste into the bootstrap field. Text that contains a client configuration is imported into the form.
+   * Other text is inserted as addresses, with its line breaks replaced by commas.
    */
   async function paste(event: ClipboardEvent & { currentTarget: HTMLInputElement }): Promise<void> {
     // Keep the untrimmed text for parsing, because YAML depends on the indentation of its first line.

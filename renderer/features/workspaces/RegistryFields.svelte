@@ -10,7 +10,7 @@
 
   type Props = {
     draft: ConnectionDraft;
-    /** Registries shared by other connections. */
+    /** Schema registries that other connections already use and that this connection can reuse. */
     shared: readonly SharedRegistry[];
     refusal: ErrorResponse | null;
   };

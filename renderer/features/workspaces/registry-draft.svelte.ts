@@ -95,7 +95,10 @@ export class RegistryDraft {
     if (before !== undefined) this.#fill(before);
   }
 
-  /** Whether the registry was saved with a name and still has that name. Connections share a registry by its name. */
+  /**
+   * Connections that give their registry the same name share its settings. True if the form still has the name under
+   * which this registry was saved.
+   */
   get isShared(): boolean {
     return this.name !== '' && this.name === this.#before?.name;
   }
@@ -104,7 +107,10 @@ export class RegistryDraft {
     return this.login === 'bearer' || this.login === 'oauth';
   }
 
-  /** Selects a shared registry. Pass null to stop sharing. */
+  /**
+   * Makes this connection use a registry that other connections already use. With null, the connection has its own
+   * registry settings.
+   */
   choose(shared: SharedRegistry | null): void {
     const isOurs = shared !== null && shared.settings.name === this.#before?.name;
     this.joined = isOurs ? null : shared;

@@ -1,6 +1,5 @@
-// Sends Produce requests on a fixed schedule without waiting for earlier responses. A broker responds in order on each
-// connection, so every in-flight request takes its own connection from a pool. A request is delayed if the pool is
-// empty.
+// Sends Produce requests on a fixed schedule without waiting for earlier responses. Each in-flight request takes its
+// own connection from a pool, so that it never queues behind a slow request. A request is delayed if the pool is empty.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';

@@ -13,17 +13,20 @@ type Pass = ReadonlyMap<string, number>;
 
 const steps = [kafkaToolsBenchmark, latencyBenchmark, basicThroughputBenchmark];
 const passLatencySeconds = 6;
-/** A pass is too short for a meaningful 99.9th percentile. */
+/** Omit p99.9 latency, because each measurement lasts only a few seconds. */
 const measured = steps.flatMap(({ figures }) => figures).filter(({ key }) => key !== 'latency-p999');
 /** The keys of the metrics that decide whether the cluster has warmed up. Lower is better for all of them. */
 const warmUpKeys = ['tool-latency', 'tool-produce-cpu', 'latency-p50', 'produce-cpu-acks-all-none'];
 /**
- * The cluster counts as warm after this many consecutive passes that do not beat the best earlier pass by
- * `improvementMin`.
+ * The cluster counts as warm once its results have stopped improving for this many passes. A gain below
+ * `improvementMin` is ignored.
  */
 const steadyPassCount = 2;
 const improvementMin = 0.05;
-/** Kafka gets at least this much load before its warm passes, so that two noisy passes cannot end its warm-up early. */
+/**
+ * Minimum warm-up time for Kafka. Without it, noise could make the results look steady while the JVM is still
+ * compiling.
+ */
 const kafkaWarmUpMsMin = 150_000;
 const passesMax = 15;
 

@@ -42,8 +42,8 @@ export type BenchmarkContext = {
 export type Benchmark = {
   readonly name: string;
   /**
-   * The timeout profile for both Highwater and Kafka. Benchmarks with heavy load need the long timeouts of `kafka`, so
-   * that brokers keep their sessions.
+   * The preset of broker timeouts that the benchmark runs with by default. Under heavy load, brokers need the long
+   * timeouts of the `kafka` preset to keep their sessions.
    */
   readonly profile: ProfileName;
   readonly figures: readonly BenchmarkMetric[];

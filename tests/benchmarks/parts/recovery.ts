@@ -1,5 +1,5 @@
-// Measures how long a broker takes to get back in sync after a SIGKILL, with 1.3 GB of possibly unflushed data in one
-// partition.
+// Measures how long a broker that was killed with SIGKILL takes from its restart until it is back in sync, with 1.3 GB
+// of possibly unflushed data in one partition.
 
 import { pollUntil } from '../clusters/cluster.ts';
 import { runProduceLoad } from '../load/produce-load.ts';

@@ -1,4 +1,4 @@
-// Reports the time from the start command until the cluster serves requests, as measured while starting it.
+// Reports the time from the start command until the cluster serves requests.
 
 import type { BenchmarkMetric, Benchmark } from './figures.ts';
 

@@ -1,5 +1,5 @@
-// `npm run bench-single` compares the start of one Highwater broker with two in-memory test brokers: franz-go's kfake
-// and librdkafka's mock. Requires Linux, Go, a C compiler and librdkafka's headers.
+// `npm run bench-single` compares the startup time, CPU and memory of a one-broker Highwater cluster with those of
+// franz-go's kfake and librdkafka's mock broker. Requires Linux, Go, a C compiler and librdkafka's headers.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,7 +13,7 @@ import { readProportionalSetBytes, readThreadCpuMs } from '../processes.ts';
 import { formatSamples } from '../report.ts';
 
 const rounds = 7;
-/** The time between the start and the memory measurement. */
+/** How long to wait after the broker is ready before measuring its memory. */
 const settleMs = 1000;
 
 type Product = { readonly title: string; readonly command: readonly [string, ...string[]]; readonly samples: Start[] };

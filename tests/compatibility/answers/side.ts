@@ -156,8 +156,8 @@ export class ScenarioClient {
   }
 
   /**
-   * Assigns a numbered placeholder to a random id right away. The number then does not depend on which response
-   * mentions the id first.
+   * Generated ids, such as member ids, differ between clusters, so recorded responses show numbered placeholders
+   * instead. Registering an id early keeps its number independent of the order of later responses.
    */
   registerId(text: string): string {
     this.#normalizer.registerId(text);
@@ -169,7 +169,7 @@ export class ScenarioClient {
     this.notes.push({ step, answer });
   }
 
-  /** Polls until the result is not null, without recording anything. */
+  /** Polls `ask` until it returns a value other than null. Throws after `setupTimeoutMs`. */
   async until<T>(what: string, ask: () => Promise<T | null>): Promise<T> {
     const deadlineMs = performance.now() + setupTimeoutMs;
     for (;;) {

@@ -3,7 +3,10 @@
 import type { ClusterState } from './facts.ts';
 
 export type RecordCountComparison = {
-  /** Describes the handover, for example "Highwater stopped, Kafka opens". */
+  /**
+   * The column heading in the report. It names the implementation that wrote the data directories and the one that
+   * opened them next.
+   */
   readonly label: string;
   readonly topics: readonly { readonly name: string; readonly before: string; readonly after: string }[];
 };
@@ -31,8 +34,8 @@ function formatRecordCount({ topics }: ClusterState, name: string): string {
 }
 
 /**
- * Formats a Markdown table of record counts, with one row per topic. Each column shows `before → after` for one
- * handover between Highwater and Kafka.
+ * Formats a Markdown table with one row per topic. Each column shows the record counts before and after Kafka opened
+ * Highwater's data directories, or the reverse.
  */
 export function formatRecordCountTable(handovers: readonly RecordCountComparison[]): string[] {
   const names = [...new Set(handovers.flatMap(({ topics }) => topics.map(({ name }) => name)))].sort();

@@ -7,8 +7,8 @@ export type InteroperabilityStageContext = {
   readonly directory: string;
   say(text: string): void;
   /**
-   * Call this after Kafka has taken over Highwater's data directories, or the reverse. It saves the record counts of
-   * both states for the report.
+   * Saves record counts for the report. `before` is the state under the implementation (Highwater or Kafka) that wrote
+   * the data directories, and `after` is the state under the one that opened them next.
    */
   handedOver(label: string, before: ClusterState, after: ClusterState): void;
 };

@@ -1,5 +1,5 @@
-// The stages (independent tests) of `npm run kafka-opens`. Each one hands data directories or nodes from Highwater to
-// Kafka, or the reverse. A stage returns the problems that it found, and passes if there are none.
+// The independent tests that `npm run kafka-opens` runs. Each one runs Highwater and Kafka on the same data directories
+// or in the same cluster. A test returns the problems that it found, and passes if there are none.
 
 import { cpSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
@@ -82,8 +82,8 @@ export const interoperabilityStages: readonly InteroperabilityStage[] = [
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 /**
- * Renames the partition directory `stamped-0` to `stamped-00`. This simulates a case-insensitive file system (Windows,
- * macOS) on which a topic `STAMPED` already exists. Highwater then pads the partition number to avoid the clash.
+ * On a case-insensitive file system (Windows, macOS), Highwater names the partition directory `stamped-00` if
+ * `STAMPED-0` already exists. This function renames `stamped-0` to imitate that layout.
  */
 function renameForCaseClash(cluster: string): void {
   for (const id of nodeIds) renameSync(join(cluster, `node-${id}/stamped-0`), join(cluster, `node-${id}/stamped-00`));

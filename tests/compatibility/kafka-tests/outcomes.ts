@@ -46,7 +46,7 @@ export function countOutcomes(outcomes: readonly KafkaTestOutcome[]): Record<Kaf
   return counts;
 }
 
-/** Formats a class's outcomes for the terminal. */
+/** Formats the test outcomes of one JUnit test class for the terminal. */
 export function formatOutcomes(className: string, outcomes: readonly KafkaTestOutcome[]): string[] {
   const { passed, failed, differs, inside } = countOutcomes(outcomes);
   const others = [

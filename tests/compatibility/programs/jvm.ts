@@ -75,8 +75,8 @@ export async function compileJavaClients(
 }
 
 /**
- * Returns the path of the JVM's class data sharing archive for the first entry of `classPath`. The archive halves the
- * startup time of Kafka's tools.
+ * Returns the path of the JVM's class data sharing archive for the first entry of `classPath`. The archive makes
+ * Kafka's tools start faster.
  */
 function archiveOf(classPath: string): string {
   const [jars = ''] = classPath.split(':');

@@ -35,7 +35,7 @@ describe.each([
       count: 210,
       fact: 'opens and reads the data directories of a real Kafka cluster',
     },
-  ])('$fact ($count test vectors)', ({ suite, count }) => {
+  ])('the partition log $fact ($count test vectors)', ({ suite, count }) => {
     const { passed, failures } = runSuite(suite);
     expect(failures).toEqual([]);
     expect(passed).toBe(count);

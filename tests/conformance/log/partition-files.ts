@@ -47,7 +47,7 @@ export type OpenLogOptions = {
   readonly later?: (() => void)[];
 };
 
-/** Opens partition `t-0` with the topic id used in the vectors. */
+/** Opens the log of partition `t-0`, with the fixed topic id that the test vectors recorded from Kafka use. */
 export function openLog(options: OpenLogOptions): PartitionLog {
   return PartitionLog.open({
     environment: createLogEnvironment(options.disk, options.nowMs, options.later),

@@ -49,7 +49,7 @@ export const createProducerSequencesSuite = (makeDisk = createSimulatedTestDisk)
 export const createCompactionSuite = (makeDisk = createSimulatedTestDisk): ConformanceSuite =>
   suiteOf('compaction', 'compaction.jsonl.gz', checkCompaction, makeDisk);
 
-/** The suites in this file, on the simulated disk, for `npm run conformance`. */
+/** The partition log suites that `npm run conformance` runs. They use the simulated disk. */
 export const partitionLogSuites: readonly ConformanceSuite[] = [
   createSegmentsSuite(),
   createRecoverySuite(),

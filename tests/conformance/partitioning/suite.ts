@@ -26,7 +26,7 @@ import {
 
 /**
  * Computes Highwater's results for one entry of partitioning.json. Each field of the result must equal the entry's
- * field of the same name.
+ * field of the same name, or be 'refused' for a malformed varint.
  */
 type Check = (entry: JsonObject) => JsonObject;
 

@@ -20,7 +20,7 @@ test.each([
   { suite: kraftControlSuite, count: 15, fact: 'control records of the metadata log are read and written' },
   { suite: leaderAppendSuite, count: 27, fact: 'a leader stores the bytes that Kafka stores' },
   { suite: invalidBatchesSuite, count: 129, fact: 'rejects invalid batches with Kafka’s error codes and messages' },
-])('$fact ($count test vectors)', ({ suite, count }) => {
+])('record batches: $fact ($count test vectors)', ({ suite, count }) => {
   const { passed, failures } = runSuite(suite);
   expect(failures).toEqual([]);
   expect(passed).toBe(count);

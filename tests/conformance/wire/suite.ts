@@ -52,8 +52,8 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
 }
 
 /**
- * Whether a Fetch test vector has a high watermark of exactly 2^53−1. Such a vector must be decoded in wide (bigint)
- * mode, because the codec treats that number as a placeholder for the default value, 2^63−1.
+ * Whether a Fetch test vector has a high watermark of exactly 2^53−1. The field's default, 2^63−1, is clamped to that
+ * same value when held in a number. Only decoding in wide (bigint) mode can tell the two apart.
  */
 function holdsEngineDefault(line: JsonObject): boolean {
   return (

@@ -124,7 +124,7 @@ for (const [kind, prefix] of [
     });
 
     if (kind === 'local') {
-      test('the Learn screen keeps course progress and explains terms, and the drill library does not reveal a drill’s outcome', async ({
+      test('the Learn screen keeps the user’s progress after a reload and explains Kafka terms', async ({
         page,
         journey,
       }) => {
@@ -175,7 +175,7 @@ for (const [kind, prefix] of [
       }
     });
 
-    test('the live message list keeps growing, and stays paused after Pause is clicked', async ({
+    test('the live message list grows until Pause is clicked, and does not resume by itself', async ({
       page,
       journey,
       watch,

@@ -183,8 +183,8 @@ class CorruptingCluster {
     begin.writeInt32BE(header.correlationId);
     const right = Buffer.concat([begin, api.response.encodeToBuffer(version, value as never)]);
     const kind = isRight ? 9 : random.below(10);
-    // Usually keep the first four bytes, the correlation id. The client rejects a response with a wrong id without
-    // decoding it.
+    // When corrupting a response, usually leave the correlation id (the first four bytes) intact. The client would
+    // reject a wrong id without decoding the rest.
     const response =
       kind > 5
         ? right
@@ -286,8 +286,8 @@ async function run(random: Random): Promise<number> {
     readOnly: false,
   } as const;
   const secrets = { password: null, privateKey: null };
-  // Connect before the corruption starts. The call can still fail, because most APIs already respond with random
-  // values.
+  // Opening the cluster can fail even while `cluster.isHealthy` is true, because most APIs always respond with random
+  // field values.
   const made = await ask('opening the cluster', () =>
     ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
   );

@@ -19,9 +19,9 @@ const quietMs = 8000;
 const topicCount = 3;
 
 /**
- * Whether the fuzzer may apply this corruption. It must not raise the high watermark in a Fetch response, because no
- * checksum protects that field. A follower of the metadata log would accept the value, and would later exit rather than
- * truncate records that it considers committed.
+ * Returns false if the corruption raises the high watermark in a Fetch response. No checksum protects that field, so a
+ * follower of the metadata log would accept the value. The follower could later exit rather than truncate records that
+ * it wrongly considers committed.
  */
 function keepsHighWatermarkSafe({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;
@@ -59,7 +59,7 @@ async function run(random: Random): Promise<number> {
       await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
       const writer = cluster.writer('topic-0', 3);
       writer.start();
-      // Copy records between two topics in transactions throughout, to generate traffic between coordinators and
+      // Run a transactional copy between two topics in the background, to generate traffic between coordinators and
       // leaders.
       const copies = { input: 'topic-0', inputCount: Infinity, output: 'topic-1', outputPartitions: 3 };
       void cluster.copier({ transactionalId: 'ledger', version: 2, ...copies }).run();

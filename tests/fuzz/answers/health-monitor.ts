@@ -1,12 +1,15 @@
-// Monitors a process that reads corrupted responses for unhandled rejections, event-loop stalls and retry loops without
-// backoff.
+// Detects unhandled rejections, event-loop stalls and retry loops without backoff while the code under test reads
+// corrupted responses.
 
 import { readProcessCpuMs, FuzzFinding } from '../fuzz-target.ts';
 import type { ResponseCorrupter } from './response-corrupter.ts';
 
 /** A simulated event that takes more CPU time than this counts as a stall. */
 const stallMsMax = 1000;
-/** This many events in one second of virtual time indicate a retry loop without backoff. */
+/**
+ * If the event count reaches this limit within one second of virtual time, the monitor reports a retry loop without
+ * backoff.
+ */
 const eventsPerSecondMax = 100_000;
 
 export function formatErrorWithStack(error: unknown): string {

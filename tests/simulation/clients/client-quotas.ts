@@ -4,7 +4,7 @@ import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { alterClientQuotasApi } from '../../../main/wire/protocol/messages/alter-client-quotas.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-/** Each limit is about half of the client's unthrottled rate. */
+/** The limits are meant to be below each client's unthrottled rate. */
 const limits = [
   { client: 'safe-0', key: 'producer_byte_rate', value: 700 },
   { client: 'tail-1', key: 'consumer_byte_rate', value: 1000 },

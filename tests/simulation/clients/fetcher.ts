@@ -30,8 +30,9 @@ const earliest = -2;
 export class TopicFetcher {
   readonly positions = new Map<number, number>();
   /**
-   * The leader epoch of the last batch read in each partition, or of the committed offset after a seek. The fetcher
-   * does not fetch from a leader with an older epoch, because that leader may lack the batch (KIP-320).
+   * The leader epoch of the last batch read, by partition. After a seek, it is the epoch stored with the committed
+   * offset. The fetcher does not fetch from a leader with an older epoch, because that leader may lack the batch
+   * (KIP-320).
    */
   readonly epochs = new Map<number, number>();
   /** The latest high watermark received, by partition. */

@@ -95,7 +95,7 @@ export class ClassicGroupMember {
   async #assign(joined: JoinGroupResponse): Promise<{ memberId: string; assignment: Buffer }[]> {
     const { topic } = this.#options;
     await this.#client.refresh(topic);
-    // Like the Java client, keep refreshing metadata until the topic's partitions are known, and only then assign them.
+    // Wait until the metadata lists the topic's partitions. Otherwise every member would get an empty assignment.
     while (this.#client.partitionsOf(topic).length === 0 && !this.#client.isStopped) {
       await this.#client.sleep(retryMs);
       await this.#client.refresh(topic);

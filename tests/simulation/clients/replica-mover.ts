@@ -43,8 +43,8 @@ export class LogDirReplicaMover {
   }
 
   /**
-   * Returns a log directory of the broker that holds none of the given partitions. Returns null if the request fails or
-   * there is no such directory, which is the case during a move.
+   * Returns a log directory on `broker` that has no replica of the given partitions, or null if there is none or the
+   * request fails. During a move, both directories have a replica.
    */
   async #nextDirectory(broker: number, partitions: readonly number[]): Promise<string | null> {
     const request = { topics: [{ topic: this.#topic, partitions }] };

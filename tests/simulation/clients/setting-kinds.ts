@@ -73,8 +73,8 @@ const anyOperation = 1;
 const allow = 3;
 const anyPermission = 1;
 /**
- * Treats a topic's ACL as a setting whose value is the ACL's host. The host is always the same, because creating an ACL
- * with another host would add a second ACL instead of replacing the first.
+ * A topic's ACL, treated as a setting that is either present or absent. `draw` always returns the same host, because an
+ * ACL with another host would be added instead of replacing the first.
  */
 const acl: ClusterSettingKind = {
   name: 'ACL of topic',
@@ -100,7 +100,8 @@ const acl: ClusterSettingKind = {
 };
 
 function config(name: string, resourceType: number, setting: string, least: number): ClusterSettingKind {
-  // The broker config is set as a cluster-wide default, under an empty resource name.
+  // A broker config is changed only as the default for all brokers, so there is a single instance of it, with an empty
+  // resource name.
   const isSingle = resourceType === brokerResource;
   return {
     name,

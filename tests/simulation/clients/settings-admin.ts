@@ -58,8 +58,8 @@ export class SettingsAdmin {
   }
 
   /**
-   * Returns a message for each setting that differs from its confirmed value on some broker, or that differs between
-   * brokers.
+   * Returns a message for each acknowledged change that a broker does not reflect, and for each setting on which the
+   * brokers disagree.
    */
   async check(brokers: readonly number[]): Promise<string[]> {
     const wrong: string[] = [];

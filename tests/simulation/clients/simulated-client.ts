@@ -1,5 +1,5 @@
-// The Kafka client that simulated producers, consumers and admin clients are built on. Each instance runs on its own
-// node. It looks up leaders through any broker, and ignores metadata whose leader epoch is older than one it has seen.
+// The Kafka client that simulated producers, consumers and admin clients are built on. It looks up leaders through any
+// broker, and ignores metadata whose leader epoch is older than one it has seen.
 
 import { NodeConnections } from '../../../main/wire/net/node-connections.ts';
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';

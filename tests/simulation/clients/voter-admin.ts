@@ -47,7 +47,10 @@ export type VoterAdminOptions = {
    * Called when the client sends RemoveRaftVoter directly to the quorum leader, if the quorum has more than two voters.
    */
   readonly onLeaving: (leader: number) => void;
-  /** If true, a slow voter removal pauses all further voter changes until the cluster has recovered. */
+  /**
+   * If true, the client pauses voter changes after a removal takes longer than `slowRemovalMs`. The simulation resumes
+   * them once the cluster has recovered from the injected faults.
+   */
   readonly isPatient: boolean;
 };
 
@@ -153,8 +156,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Makes the next quorum state that `run` reads the baseline for later checks. Call it after the cluster has
-   * recovered, when no earlier voter change can still take effect.
+   * Resets the expected voters to the actual voters at the next poll. Call it after the cluster has recovered, when no
+   * earlier voter change can still take effect.
    */
   resetExpectations(): void {
     this.#isResetDue = true;

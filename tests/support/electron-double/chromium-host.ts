@@ -1,5 +1,5 @@
-// The Chromium instance behind the Electron test double. Each window is a page in one shared profile. Every request is
-// either served by the app's scheme handler or blocked, so none reaches the network.
+// The Chromium instance behind the Electron test double. Each window is a page in one shared profile. The pages' HTTP
+// requests are either served by the app's scheme handler or blocked.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -25,7 +25,7 @@ export type ElectronModule = typeof Electron & {
 export type LaunchOptions = {
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** The main bundle of a packaged app, to run instead of the one in dist/. */
+  /** The main bundle of a packaged app, to run instead of the one in dist/. Only the test double uses this option. */
   readonly packagedMain?: string;
 };
 

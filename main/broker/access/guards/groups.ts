@@ -1,4 +1,4 @@
-// Guards for FindCoordinator and for the membership and administration APIs of classic and consumer groups.
+// ACL checks for FindCoordinator and for the membership and administration APIs of classic and consumer groups.
 
 import {
   consumerGroupDescribeApi,
@@ -76,7 +76,7 @@ const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, r
     key,
     ...noCoordinator,
     errorCode: refusalOf(key)?.errorCode ?? errorCode,
-    // Only a denied share coordinator lookup carries an error message. It is empty for group and transaction keys.
+    // The error message is set for share coordinator keys and left empty for group and transaction keys.
     errorMessage: keyType === CoordinatorType.SHARE ? authorizationErrors.cluster.errorMessage : '',
   }));
   return appendToResponse(serve({ ...request, coordinatorKeys: allowed }), 'coordinators', failed);

@@ -1,4 +1,5 @@
-// Test helpers that send a request through a guard as User:alice, using the real codecs for the given version.
+// Test helpers that send a request through its API's ACL checks as User:alice, using the real codecs for the given
+// version.
 
 import type { ListenerKind } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';

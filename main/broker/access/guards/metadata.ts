@@ -40,8 +40,8 @@ const metadataGuard = defineGuard(metadataApi, (access, context, request, serve)
   const { allowed, refused } = wantsAllTopics
     ? { allowed: null, refused: [] }
     : authorizeTopics(access, context, request.topics ?? [], request.allowAutoTopicCreation);
-  // In Metadata version 0, an empty topic list means "all topics". If every requested topic was denied, the handler
-  // therefore returns all topics, and they must be discarded.
+  // Removing the denied topics can leave an empty list, which means "all topics" in Metadata version 0. In that case,
+  // discard the topics that the handler returns.
   const hasNoAllowedTopics = context.apiVersion === 0 && allowed?.length === 0;
   const served = serve({ ...request, topics: hasNoAllowedTopics ? null : allowed });
   return mapResponse(served, (response) => {

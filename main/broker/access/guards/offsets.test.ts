@@ -85,7 +85,8 @@ describe('offset guards', () => {
     expect(await codes(acls)).toEqual([transactionalIdDenied, transactionalIdDenied]);
     const id = 'ALLOW User:alice WRITE on TRANSACTIONAL_ID tx';
     expect(await codes([id])).toEqual([groupDenied, groupDenied]);
-    // The stub handler's response lists no topics, so the only error code comes from the topic that the guard denied.
+    // The stub handler returns no topics, so the response contains only the error that the ACL check adds for the
+    // denied topic.
     expect(await codes([id, ...acls])).toEqual([topicDenied]);
   });
 });

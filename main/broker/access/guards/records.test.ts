@@ -114,7 +114,7 @@ describe('OffsetForLeaderEpoch guard', () => {
     [[], false],
     [['ALLOW User:alice DESCRIBE on TOPIC foo'], true],
     [['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'], true],
-  ])('with ACLs %j, whether the topic reaches the handler is %s', async (acls, isServed) => {
+  ])('given the ACLs %j, passes the topic to the handler: %s', async (acls, isServed) => {
     const topics = [{ topic: 'foo', partitions: [{ partition: 0, leaderEpoch: 1 }] }];
     const { served, answer: response } = await sendAsAlice({ acls }, offsetForLeaderEpochApi, 4, { topics });
     expect(served?.topics.length).toBe(isServed ? 1 : 0);

@@ -1,5 +1,5 @@
-// Guards for the record and partition APIs (Produce, ListOffsets, OffsetForLeaderEpoch, DeleteRecords,
-// DescribeProducers and the log directory APIs), plus the per-partition check for Fetch. They follow Kafka's KafkaApis.
+// ACL checks for Produce, Fetch, ListOffsets, OffsetForLeaderEpoch, DeleteRecords, DescribeProducers and the log
+// directory APIs. The checks follow Kafka's KafkaApis.
 
 import { CloseConnectionSignal } from '../../../wire/net/router.ts';
 import { alterReplicaLogDirsApi } from '../../../wire/protocol/messages/alter-replica-log-dirs.ts';

@@ -15,8 +15,8 @@ export const tokenCreationGuards: readonly ApiGuardEntry[] = [
     const { ownerPrincipalType, ownerPrincipalName } = request;
     const owner = ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : context.principal;
     const isAllowed = owner === context.principal || access.user(context, AclOperation.CREATE_TOKENS, owner);
-    // If this connection may not use the delegation token APIs at all, let the handler return that error instead of an
-    // authorization failure.
+    // If this connection may not use the delegation token APIs, let the handler return
+    // DELEGATION_TOKEN_REQUEST_NOT_ALLOWED instead of an authorization error.
     if (isAllowed || !mayUseTokenApis(context)) return serve(request);
     return {
       errorCode: ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED,

@@ -20,7 +20,7 @@ describe('topic guards on the controller listener', () => {
     [[], []],
     [['ALLOW User:alice CREATE on TOPIC a*'], ['a1']],
     [['ALLOW User:alice CREATE on CLUSTER kafka-cluster'], ['a1', 'b1']],
-  ])('CreateTopics with ACLs %j creates %j', async (acls, expected) => {
+  ])('CreateTopics creates only the authorized topics (ACLs: %j, created: %j)', async (acls, expected) => {
     const request = { topics: [created('a1'), created('b1')] };
     const { served, answer } = await sendAsAlice({ acls }, createTopicsApi, 7, request, handler, 'controller');
     expect(served?.topics.map(({ name }) => name)).toEqual(expected);

@@ -161,8 +161,9 @@ export class ClassicMemberAdapter {
     if (isOtherType || (protocolName !== null && protocolName !== first?.name)) {
       throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
-    // Make the member rejoin if a newer target assignment exists, unless the member is still revoking partitions.
-    // Compare with the assignment epoch rather than the group epoch, whose assignment may not be computed yet.
+    // Make the member rejoin if a newer target assignment exists, unless the member is still revoking partitions. A
+    // newer group epoch is not enough, because the group epoch can increase before the new target assignment is
+    // computed.
     if (group.assignmentEpoch > member.memberEpoch && member.state !== 'unrevoked') {
       membership.awaitJoin(groupId, member);
       throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -200,8 +201,8 @@ export class ClassicMemberAdapter {
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
     if (member.memberEpoch !== generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     membership.touch(groupId, memberId, classic.sessionTimeoutMs);
-    // Only JoinGroup and ConsumerGroupHeartbeat compute a target assignment. If one is due and all members are classic,
-    // make this member rejoin to trigger the computation. In Kafka, the group would keep waiting.
+    // Only JoinGroup and ConsumerGroupHeartbeat compute the target assignment. If it needs to be recomputed and all
+    // members use the classic protocol, make this member send a JoinGroup. Kafka does not force this rejoin.
     const needsJoinForTarget =
       group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
     // The member must rejoin to pick up a new assignment, to revoke partitions, or to receive partitions that were

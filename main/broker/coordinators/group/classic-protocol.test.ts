@@ -262,7 +262,7 @@ describe('static members', () => {
 });
 
 describe('group journal events', () => {
-  it('record joins, rebalances, and member removals with their reason', async () => {
+  it('are written for joins, rebalances and member removals, and include the reason for a removal', async () => {
     const harness = await GroupHarness.create();
     const { b } = await harness.stableGroup();
     await harness.leave(b);
@@ -281,7 +281,7 @@ describe('group journal events', () => {
     expect(events[5]).toMatchObject({ memberId: b, reason: 'left the group: not provided' });
   });
 
-  it('record each member’s partitions after SyncGroup and after a rejoin', async () => {
+  it('list each member’s partitions after SyncGroup and after a rejoin', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup((index) => assignmentOf('orders', index === 0 ? [0, 1] : [2]));
     void harness.join({ memberId: a, protocols: [{ name: 'range', metadata: owning('orders', [1]) }] });

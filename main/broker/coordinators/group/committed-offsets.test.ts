@@ -216,7 +216,7 @@ describe('committed offsets', () => {
 describe('offset expiry', () => {
   const properties = { 'offsets.retention.minutes': '1440', 'offsets.retention.check.interval.ms': '60000' };
 
-  it('removes a standalone consumer’s offsets and group one retention period after the last commit', async () => {
+  it('removes a standalone consumer’s offsets, and its group, once the retention period since the last commit ends', async () => {
     const harness = await GroupHarness.create(properties);
     await harness.settle(harness.commit(7));
     await harness.world.runFor(dayMs - 120_000);

@@ -59,7 +59,10 @@ export class ConsumerGroup {
   metadataRefreshAtMs = 0;
   /** The id of the latest journal event about this group. It is recorded as the cause of the group's next event. */
   lastEvent: EventId | null = null;
-  /** The group state that the journal last saw. It is used to detect state transitions. */
+  /**
+   * The group's state at the previous check. Comparing it with `state` detects the end of a rebalance, which is
+   * recorded in the event journal.
+   */
   reportedState: ConsumerGroupState = 'Empty';
   readonly #members = new Map<string, ConsumerGroupMember>();
   readonly #targets = new Map<string, PartitionsByTopicId>();
@@ -281,8 +284,8 @@ export class ConsumerGroup {
   }
 
   setEpoch(epoch: number, metadataHash: bigint): ReplayUndoCallback {
-    // The undo function also resets `metadataRefreshAtMs`. If a topic change caused the epoch bump that is undone, the
-    // next heartbeat then detects that change again.
+    // Undoing an epoch bump sets `metadataRefreshAtMs` to 0, which makes the next heartbeat check the subscribed
+    // topics. Otherwise a topic change that caused the bump would go unnoticed until the next periodic check.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
     Object.assign(this, { epoch, metadataHash });
     return () => void Object.assign(this, before);

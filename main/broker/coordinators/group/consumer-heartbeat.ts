@@ -187,8 +187,8 @@ export class ConsumerHeartbeatHandler {
         : 'the subscribed topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
-    // If this request creates the group, `group` is a temporary object, and replaying the records builds the real one.
-    // The deadline is then lost, so the next heartbeat checks the topic metadata again.
+    // Schedule the next check of the subscribed topics. If this request creates the group, `group` is a temporary
+    // object and this value is discarded with it. That is harmless: the next heartbeat just repeats the check.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;

@@ -186,7 +186,7 @@ describe('a departing member', () => {
     expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('is fenced on a second attempt if the first removal could not be written to the log', async () => {
+  it('is removed by a retry if its session expires while the coordinator cannot write to the log', async () => {
     const harness = await withTopic(2);
     await harness.enter('a');
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;

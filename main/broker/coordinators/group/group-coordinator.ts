@@ -51,8 +51,8 @@ import type { OffsetStoreLayer } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
 /**
- * Caps the size of the chunk that loading replays per event-loop iteration. This much takes about 5 ms, whereas Kafka's
- * default buffer size would block the broker for about 100 ms.
+ * The most bytes to replay per event-loop iteration while loading a `__consumer_offsets` partition. Replaying this much
+ * takes about 5 ms. Kafka's default `offsets.load.buffer.size` would block the broker for about 100 ms.
  */
 const loadChunkBytesMax = 256 * 1024;
 
@@ -477,8 +477,8 @@ export function buildTxnOffsetCommitErrorResponse(
 }
 
 /**
- * Maps an internal error to the code that OffsetFetch returns. The errors listed here become NOT_COORDINATOR rather
- * than the usual COORDINATOR_NOT_AVAILABLE, which consumers before Kafka 3.9 do not retry for OffsetFetch.
+ * Maps an internal error to the code that OffsetFetch returns. Consumers before Kafka 3.9 do not retry OffsetFetch
+ * after COORDINATOR_NOT_AVAILABLE, so errors that usually map to that code become NOT_COORDINATOR instead.
  */
 function fetchErrorCode(code: number): number {
   switch (code) {

@@ -231,8 +231,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /**
-   * Makes the consumer, share and streams groups that use any of the named topics refresh their topic metadata at the
-   * next heartbeat. New topics also make regex subscriptions due for another resolution.
+   * Flags each non-classic group that uses one of the named topics, so that its next heartbeat refreshes the topic
+   * metadata. If `hasNewTopics` is set, also marks the results of regex subscriptions as stale.
    */
   onTopicsChanged(names: ReadonlySet<string>, hasNewTopics: boolean, version: number): void {
     if (hasNewTopics) this.#regexes.onNewTopics(version);
@@ -255,8 +255,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
       return;
     }
     if (this.groups.get(groupId) === null) {
-      // An offset for an unknown group comes from a standalone consumer or an admin client. Create what Kafka calls a
-      // simple group: an empty classic group without a protocol type.
+      // A commit for an unknown group usually comes from a standalone consumer or an admin client. Create what Kafka
+      // calls a simple group: an empty classic group without a protocol type.
       this.groups.put(new ClassicGroup(groupId, null), offset);
     }
     const committed = {
@@ -311,8 +311,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     for (const group of this.groups.revertFrom(offset)) {
       if (group instanceof ClassicGroup) this.#rebalance.dissolve(group, ErrorCode.COORDINATOR_NOT_AVAILABLE);
       this.#context.changed(group.groupId);
-      // The rollback may have restored an earlier group under this id, for example after a failed protocol migration.
-      // Restart the timers of its members.
+      // Reverting unwritten records may bring back an earlier group with the same id, for example after a failed
+      // protocol migration. Restart the timers of that group's members.
       const restored = this.groups.get(group.groupId);
       if (restored instanceof ClassicGroup) this.#rebalance.restored(restored);
       else if (restored instanceof ConsumerGroup) this.#consumerMembership.loaded(restored);

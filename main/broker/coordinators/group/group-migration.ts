@@ -196,7 +196,7 @@ export class GroupMigration {
   ): GroupCoordinatorResult<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
-    // The records in `before` rename the static member to its new member id, so its tombstones must use that id too.
+    // Earlier records in this write give the static member a new member id, so its tombstones must use the new id.
     const tombstones = group
       .tombstones()
       .map((record) =>
@@ -222,8 +222,8 @@ export class GroupMigration {
     groups.put(classic, nextOffset());
     for (const member of classic.members.values()) this.#rebalance.touch(classic, member);
     changed(group.groupId);
-    // Skip the replay of these records, because the classic group is already installed in memory. The group registry
-    // rolls that back if the write fails.
+    // Do not replay these records: `groups.put` above has already replaced the in-memory group with the classic one. If
+    // the write fails, the consumer group is restored.
     return { records: [...tombstones, record], response: null, isReplayed: false };
   }
 

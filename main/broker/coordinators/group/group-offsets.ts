@@ -240,7 +240,8 @@ export class GroupOffsetsHandler {
   // ── expiry ──
 
   /**
-   * Returns tombstones for the group's expired offsets. `isAllExpired` is true if no offsets are left afterwards.
+   * Returns tombstones for the group's expired offsets. `isAllExpired` is true if no offsets are left afterwards and no
+   * open transaction has offsets for the group.
    */
   expired(group: Group): { readonly records: GroupCoordinatorRecord[]; readonly isAllExpired: boolean } {
     const { groupId } = group;

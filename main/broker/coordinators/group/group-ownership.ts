@@ -31,10 +31,7 @@ export class PartitionOwnershipTracker {
     this.#image = image;
   }
 
-  /**
-   * Remembers the members of a freshly loaded group without adding journal events, so that they are not journaled as
-   * newly joined.
-   */
+  /** Marks the members of a newly loaded group as known, so that they are not reported as having just joined. */
   loaded(group: Group): void {
     for (const memberId of group.members.keys()) this.#journaledMembersOf(group.groupId).set(memberId, '');
   }
@@ -103,7 +100,7 @@ export class PartitionOwnershipTracker {
     }
     const member = group.members.get(memberId);
     if (member === undefined) return [];
-    // The member still owns partitions pending revocation until it reports that it has revoked them.
+    // A partition that the member was told to revoke still counts as owned until the member confirms the revocation.
     const pending = resolvePartitionTopicNames(member.pendingRevocation, this.#image());
     return [...resolvePartitionTopicNames(member.assigned, this.#image()), ...pending];
   }
@@ -120,8 +117,8 @@ export class PartitionOwnershipTracker {
     const text = JSON.stringify(partitions);
     const known = this.#journaledMembersOf(group.groupId);
     const before = known.get(memberId);
-    // Add no journal event if the member's partitions are unchanged, or if it has none and has never been journaled
-    // with any.
+    // Skip the event if the member's partitions are unchanged. An empty `before` means that no partitions have been
+    // recorded for the member yet.
     if (before === text || (before === '' && held.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;

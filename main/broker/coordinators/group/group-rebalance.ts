@@ -269,7 +269,10 @@ export class ClassicRebalancer {
     this.prepare(group, `Freshly-loaded group ${groupId} (size ${memberCount}) is over capacity ${groupMaxSize}`);
   }
 
-  /** Restarts the session timers of a group that a rollback has restored, for example after a failed upgrade. */
+  /**
+   * Restarts the session timers of a classic group that was restored after a failed write, such as its conversion to a
+   * consumer group.
+   */
   restored(group: ClassicGroup): void {
     for (const member of group.members.values()) this.touch(group, member);
   }

@@ -19,7 +19,7 @@ type Undo =
 
 export class GroupRegistry {
   readonly #groups = new Map<string, Group>();
-  /** Undo entries for the uncommitted changes, in offset order. */
+  /** The undo log of the uncommitted changes, in offset order. */
   #undos: Undo[] = [];
   /**
    * Whether changes are added to the undo log. False while loading, because records that are already in the log are

@@ -24,7 +24,8 @@ type Change = {
   readonly before: OffsetAndMetadata | null;
   readonly beforeOffset: number;
   /**
-   * The offsets of open transactions that a tombstone removed, by producer id. Reverting the tombstone restores them.
+   * When this change is a tombstone, the pending transactional offsets that it removed, keyed by producer id. They are
+   * restored if the tombstone is reverted.
    */
   readonly removedPending: ReadonlyMap<number, PendingOffset> | null;
 };
@@ -37,13 +38,13 @@ export type OffsetStoreLayer = 'newest' | 'committed';
 
 export class OffsetStore {
   readonly #groups = new Map<string, Topics>();
-  /** The offset changes whose records are not below the high watermark yet, in log order. */
+  /** The changes that the high watermark has not passed yet, in log order. */
   #changes: Change[] = [];
   /** Offsets in open transactions, by producer id and group. */
   readonly #pending = new Map<number, Map<string, PendingTopics>>();
   /**
-   * Whether changes are tracked until the high watermark passes them. False while loading, when each record updates
-   * both layers immediately.
+   * Whether a change is queued, and can be reverted, until the high watermark passes its record. False while the log is
+   * loading, when every change takes full effect immediately.
    */
   isTracking = false;
 
@@ -74,11 +75,11 @@ export class OffsetStore {
   }
 
   /**
-   * Sets a consumer offset, or removes it if `value` is null. The last two parameters are positions in the
-   * `__consumer_offsets` log:
-   * - `recordOffset` is the position of the offset commit record.
-   * - `offset` is the position that the high watermark must pass to commit the change. For a transactional record, this
-   *   is the position of the transaction's commit marker.
+   * Sets a consumer offset, or removes it if `value` is null.
+   *
+   * `recordOffset` and `offset` are positions in the `__consumer_offsets` log. `recordOffset` locates the record that
+   * holds `value`. The change counts as replicated once the high watermark passes `offset`, which for a transactional
+   * record is the position of the COMMIT marker.
    */
   set(
     groupId: string,
@@ -105,8 +106,8 @@ export class OffsetStore {
   }
 
   /**
-   * Moves the changes whose records are below log offset `offset` into the `committed` layer. Returns the groups whose
-   * offsets changed in that layer.
+   * Marks the changes before log position `offset` as replicated, which makes them visible to OffsetFetch. Returns the
+   * ids of the affected groups.
    */
   commitUpTo(offset: number): ReadonlySet<string> {
     const groups = new Set<string>();

@@ -102,8 +102,8 @@ function advance(input: MemberReconciliationInput, memberEpoch: number): Consume
       epochs.set(partition, epoch);
     }
     const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
-    // A partition that this member was itself revoking is still marked as owned. No other member has it, so it can be
-    // assigned to this member again immediately.
+    // `isOwned` is also true for a partition that this member itself was revoking. No other member has such a
+    // partition, so this member can take it back immediately.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;

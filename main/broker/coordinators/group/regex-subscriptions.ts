@@ -23,7 +23,7 @@ import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/
  */
 export type RegexSubscriptionChange = 'none' | 'changed' | 'resolved';
 
-/** The minimum time between a stored resolution of a group's regexes and the next one, as in Kafka. */
+/** The minimum time before a group's regex subscriptions are matched against the topics again, as in Kafka. */
 const refreshMinIntervalMs = 10_000;
 /** Regex matching yields to the event loop after running for this long. */
 const timeSliceMs = 20;
@@ -61,8 +61,9 @@ export class RegexSubscriptions {
   }
 
   /**
-   * Handles any change of the member's regex, and schedules a resolution if one is due. `mayDescribe` filters the
-   * topics that may match; null allows all. Throws INVALID_REGULAR_EXPRESSION for an invalid regex.
+   * Handles a change of the member's regex subscription. If the group's regex results are missing or stale, schedules
+   * matching against the topic names. `mayDescribe` limits the results to authorized topics; null allows all. Throws
+   * INVALID_REGULAR_EXPRESSION for an invalid regex.
    */
   update(progress: ConsumerMemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexSubscriptionChange {
     const { group, before, after, records } = progress;

@@ -44,8 +44,8 @@ export type TargetAssignmentResult = {
 };
 
 /**
- * Resolves `group.consumer.assignors` to the assignor names that members may request. Throws InvalidSettingsError for a
- * custom Java class.
+ * Resolves `group.consumer.assignors` to the assignor names that members may request. Throws InvalidSettingsError for
+ * an assignor that is not built in, such as a custom Java class.
  */
 export function resolveAssignorNames(configured: readonly string[]): string[] {
   const names = configured.map((entry) => assignorClasses.get(entry) ?? entry);

@@ -23,7 +23,10 @@ const secret = Buffer.from(
 
 const stripeBytes = 64;
 const stripesPerBlock = 16;
-/** Offsets into the secret for the last stripe and for the final merge. */
+/**
+ * Byte offsets into XXH3's 192-byte constant `secret`, as defined by the algorithm: one for the last 64 bytes of a long
+ * input, and one for the final merge of the accumulators.
+ */
 const lastStripeSecret = 192 - 64 - 7;
 const mergeSecret = 11;
 

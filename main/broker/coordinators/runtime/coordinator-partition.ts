@@ -41,7 +41,7 @@ export type CoordinatorPartitionOptions<R extends AnyCoordinatorRecord, M extend
   readonly family: CoordinatorRecordCodec<R>;
   readonly createMachine: StateMachineFactory<R, M>;
   readonly compression: CompressionType;
-  /** The maximum batch size that the topic accepts (`max.message.bytes`). */
+  /** The maximum size of a batch that the coordinator writes. The value is the broker's `message.max.bytes`. */
   readonly batchBytesMax: number;
   /** Bytes per read while loading. */
   readonly loadBytes: number;
@@ -218,7 +218,10 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     this.#machine = null;
   }
 
-  /** Runs `operation` on the latest state. `settle` is called exactly once, possibly before this method returns. */
+  /**
+   * Runs `operation` on the latest state and writes the records that it returns. `settle` receives the error code and
+   * response exactly once, possibly before this method returns.
+   */
   write<Response>(
     operation: (machine: M) => CoordinatorResult<R, Response>,
     settle: CompletionCallback<Response>,
@@ -338,8 +341,8 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
   }
 
   /**
-   * Runs a read-only operation. Shortly after a load, the operation may have to wait until the high watermark reaches
-   * `#readableFrom`.
+   * Runs a read-only operation. If this broker has only just become the coordinator, the read first waits until the
+   * high watermark has passed all records that were loaded from the log.
    */
   read<Response>(query: (machine: M) => Response, settle: CompletionCallback<Response>): void {
     const now = (errorCode: number): void => {

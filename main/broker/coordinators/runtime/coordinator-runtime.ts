@@ -1,5 +1,5 @@
-// Manages one coordinator state machine for each partition of an internal topic that this broker leads. The coordinator
-// reports leadership changes through `onElection` and `onResignation`.
+// Manages one coordinator state machine for each partition of an internal topic that this broker leads. Call
+// `onElection` and `onResignation` when the broker gains or loses the leadership of a partition.
 
 import { toPartitionId, type LeaderEpoch } from '../../../core/ids.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';

@@ -21,10 +21,7 @@ export type PartitionLoaderOptions<R extends AnyCoordinatorRecord> = {
   readonly machine: StateMachine<R>;
   /** The number of bytes to read in one event-loop iteration. A batch larger than this is still read whole. */
   readonly loadBytes: number;
-  /**
-   * Returns false once the result of the load is no longer needed. The loader checks this before each chunk, and then
-   * stops.
-   */
+  /** Checked before each chunk is read. Return false to cancel the load. */
   readonly isWanted: () => boolean;
   readonly onLoaded: (result: { readonly endOffset: Offset; readonly recordCount: number }) => void;
   readonly onFailed: (error: unknown) => void;

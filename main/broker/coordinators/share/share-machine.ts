@@ -55,7 +55,7 @@ type Undo = { readonly offset: number; readonly id: string; readonly before: Sha
 export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   readonly #options: ShareStateMachineOptions;
   readonly #states = new Map<string, ShareState>();
-  /** Undo entries for the uncommitted records, in offset order. */
+  /** The undo log of the uncommitted records, in offset order. */
   #undos: Undo[] = [];
   #isTracking = false;
   #tombstoneOffset = 0;
@@ -199,14 +199,14 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   /**
    * Returns new snapshot records for the share partitions whose last snapshot is older than
    * `share.coordinator.cold.partition.snapshot.interval.ms`, because an old snapshot keeps the log from being pruned.
-   * Returns no records if new snapshots would free no space.
+   * Returns none if this method already wrote the latest snapshot of every share partition.
    */
   coldSnapshots(): ShareCoordinatorRecord[] {
     const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // Only the snapshots written by this method have different create and write timestamps. If every share partition's
-    // latest snapshot is of that kind, more snapshots would not free any space in the log.
+    // Stop if this method already wrote the latest snapshot of every share partition, so that idle state is not
+    // rewritten forever. Its snapshots are recognized by a write timestamp that differs from the create timestamp.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)
@@ -256,8 +256,8 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
 }
 
 /**
- * Keeps a delayed write from moving the start offset backwards. If the write's start offset is below the stored one,
- * returns the write with the stored start offset and `deliveryCompleteCount` instead.
+ * Keeps a delayed write from moving the start offset backwards. Such a write has its start offset and
+ * `deliveryCompleteCount` replaced with the stored values.
  */
 function clampStartOffset(
   { startOffset, deliveryCompleteCount }: ShareState,

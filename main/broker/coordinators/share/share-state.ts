@@ -20,8 +20,8 @@ export type ShareState = {
   readonly deliveryCompleteCount: number;
   readonly batches: readonly StateBatch[];
   /**
-   * The time of the last snapshot that was written for a request. `coldSnapshots` keeps this time and updates only
-   * `writeTimestampMs`.
+   * When the last regular snapshot was written. The periodic snapshots of an idle share partition keep this value and
+   * update only `writeTimestampMs`.
    */
   readonly createTimestampMs: number;
   readonly writeTimestampMs: number;

@@ -1,14 +1,13 @@
 // Pure decision functions for EndTxn and for the aborts that the coordinator initiates. They return the next state or
 // throw CoordinatorError.
 //
-// Before transaction version 2, ending a transaction keeps the producer epoch. From version 2 on (KIP-890), every
-// commit or abort bumps the epoch, so a request whose epoch is one below the stored epoch is a retry. The table shows
-// the version 2 result of each request (columns) in each state without an open transaction (rows):
+// From transaction version 2 on (KIP-890), every commit or abort bumps the producer epoch. A client that missed the
+// response still has the previous epoch, so a request with that epoch counts as a retry.
 //
-//                    retried abort    abort         retried commit   commit
-//   Empty            fenced           bumps epoch   fenced           invalid state
-//   CompleteAbort    succeeds again   bumps epoch   invalid state    invalid state
-//   CompleteCommit   invalid state    bumps epoch   succeeds again   invalid state
+// When no transaction is open, version 2 handles EndTxn as follows:
+// - With the current epoch, an abort succeeds and bumps the epoch, and a commit fails with INVALID_TXN_STATE.
+// - A retry succeeds if the last transaction ended as requested, and fails with INVALID_TXN_STATE if it did not.
+// - In the Empty state there is nothing to retry, so the previous epoch fails with PRODUCER_FENCED.
 
 import { AssertionFailure, unreachable } from '../../../core/assert.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';

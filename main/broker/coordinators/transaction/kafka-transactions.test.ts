@@ -37,7 +37,7 @@ function step(before: TransactionMetadata | null, next: TransactionMetadata): Tr
   return transitionToPrepared(known, { type, transactionVersion: clientVersion, nextProducerId, nowMs });
 }
 
-it('reproduces each of Kafka’s records byte for byte from the previous state', () => {
+it('replays Kafka’s transaction state changes and encodes the same records byte for byte', () => {
   const latest = new Map<string, TransactionMetadata>();
   let count = 0;
   for (const { bytes } of logs) {

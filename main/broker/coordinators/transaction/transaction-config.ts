@@ -1,4 +1,4 @@
-// The broker settings that the transaction coordinator uses, named after Kafka's configs in camel case.
+// The broker settings that the transaction coordinator uses.
 
 import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 

@@ -24,7 +24,10 @@ type SamplingState = { isSampled: boolean; untold: number; by: EndedBy };
 export class TransactionJournal {
   readonly #journal: Journal;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  /** The journal sampling state of each transactional id in this `__transaction_state` partition. */
+  /**
+   * For each transactional id: whether its latest transaction is written to the journal, what ended that transaction,
+   * and how many commits were left out of the journal.
+   */
   readonly #ids = new Map<string, SamplingState>();
   #secondMs = -Infinity;
   #begunInSecond = 0;

@@ -13,8 +13,8 @@ export type ConfigDefinition = {
   /** The scope in which the setting can be changed dynamically. Absent if a change requires a restart. */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
   /**
-   * The broker setting that provides the default of this topic or group setting. Some settings inherit a broker default
-   * without this field; see `brokerFallbackSettingName`.
+   * The broker setting that provides the default of this topic or group setting. Some settings omit this field but
+   * still inherit a broker default; see `brokerFallbackSettingName`.
    */
   readonly brokerDefaultFrom?: string;
   /** True for Kafka's internal settings, which DescribeConfigs lists only if they are set. */

@@ -1,4 +1,5 @@
-// Config validation with Kafka's messages, fallback across units and layers, and the output of DescribeConfigs.
+// Config validation with Kafka's messages, inheritance of topic settings from broker settings, and the output of
+// DescribeConfigs.
 
 import { describe, expect, it } from 'vitest';
 import { MetadataDelta } from '../metadata-delta.ts';

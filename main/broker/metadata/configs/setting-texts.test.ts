@@ -24,11 +24,11 @@ it("every description belongs to a defined setting, apart from the authorizer's 
     ...Object.keys(texts.clientMetrics).filter((name) => !known(CLIENT_METRICS, name)),
     ...Object.keys(texts.broker).filter((name) => !known(BROKER, name)),
   ];
-  // These two settings belong to the authorizer, whose settings have descriptions but no definitions.
+  // These two settings belong to the authorizer. They have help text, but are not in the table of broker settings.
   expect(unknown.sort()).toEqual(['allow.everyone.if.no.acl.found', 'super.users']);
 });
 
-it("a broker setting's description is derived from the related topic, group or unprefixed setting", () => {
+it('a broker setting without its own description uses that of the matching topic, group or non-listener setting', () => {
   expect(settingDescription(texts, BROKER, 'log.retention.ms')).toMatch(
     /^Topics use this value unless they set retention.ms\. The minimum time/,
   );

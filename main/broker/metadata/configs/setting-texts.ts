@@ -1,6 +1,6 @@
-// Builds the description of a setting from the texts in core/setting-texts. A broker setting without a text of its own
-// is described in terms of the related topic or group setting. The caller passes in the texts, because they are loaded
-// on demand.
+// Looks up the description of a setting. A broker setting without its own description is described in terms of the
+// related topic or group setting. The caller passes in the descriptions from core/setting-texts, because they are
+// loaded on demand.
 
 import { ConfigResourceType } from '../settings-image.ts';
 import { brokerFallbackSettingName, groupConfigs, topicConfigs } from './config-schema.ts';

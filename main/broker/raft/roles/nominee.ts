@@ -85,8 +85,7 @@ export class CandidateRole {
   readonly electionDeadlineMs: number;
   readonly tally: VoteTally;
   /**
-   * When the backoff after a lost election ends and this node tries again. Infinity unless the current election is
-   * lost.
+   * The time at which this node tries again after losing the election. Infinity unless the current election is lost.
    */
   backoffDeadlineMs = Infinity;
 

@@ -11,7 +11,9 @@ export class ResignedRole {
   readonly votedFor: number | null;
   readonly electionDeadlineMs: number;
   readonly preferredCandidates: readonly number[];
-  /** The voters that have not yet acknowledged EndQuorumEpoch. */
+  /**
+   * The voters that have not yet acknowledged EndQuorumEpoch. During a shutdown, unreachable voters are removed too.
+   */
   readonly unconfirmed: Set<number>;
 
   constructor(

@@ -83,8 +83,8 @@ function givenLogin(
 }
 
 /**
- * Parses a client configuration file, or returns null if the text is not one. `profile` is used only if the file has
- * several profiles to choose from, because a saved connection may still carry an unrelated AWS profile name.
+ * Parses a client configuration file, or returns null if the text is not one. `profile` is ignored unless the file has
+ * several profiles, because the value may be left over from another login method.
  */
 function readLoginFile(text: string, path: string, profile: string, isSelected = false): ClientConfig | null {
   try {

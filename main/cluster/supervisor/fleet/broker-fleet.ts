@@ -71,8 +71,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Cancels the replica move in progress and waits for its cleanup. The cleanup lifts the cordon of a broker whose
-   * removal was cancelled.
+   * Cancels the replica moves in progress and waits for their cleanup. If a broker was being removed, the cleanup
+   * restores its `cordoned.log.dirs`.
    */
   async close(): Promise<void> {
     this.cancel();
@@ -163,8 +163,8 @@ export class BrokerFleet {
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcess();
       this.#cordon.forget(brokerId);
-      // Reassign the broker's replicas once more. A topic that was created after the broker stopped may name it in an
-      // explicit assignment. Such replicas are empty, so no data is lost.
+      // A client may have created a topic with an explicit replica assignment that includes the stopped broker.
+      // Reassign any such replicas. They are empty, so no data is lost.
       await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: true });
       await this.#drain(brokerId, move);
     });
@@ -180,9 +180,9 @@ export class BrokerFleet {
 
   /**
    * Stops the broker and, if it has no replicas, unregisters it and returns true. The broker stays cordoned while it is
-   * down, because only its own heartbeats can lift a cordon.
+   * down.
    *
-   * If a replica was assigned to the broker in the meantime, returns false and restarts the broker if it was running.
+   * Returns false if the broker was assigned a replica after it was drained, and restarts the broker if it was running.
    * The caller must then move that replica away, because it may hold records.
    */
   async #stopAndUnregister(brokerId: number): Promise<boolean> {
@@ -216,9 +216,9 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits until DescribeCluster no longer lists the broker, or until `fencedWithinMs` has passed. Without
-   * `includeFencedBrokers`, this waits for the broker to be fenced. With it, this waits for the broker to be
-   * unregistered. Once the broker is unlisted, the metadata includes every replica that was assigned to it earlier.
+   * Waits until the broker is fenced or, with `includeFencedBrokers`, unregistered. Gives up after `fencedWithinMs`.
+   * Metadata records are applied in order, so a broker that reports this change also knows of every earlier replica
+   * assignment.
    */
   #waitUntilUnlisted(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {
@@ -234,8 +234,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Throws if the broker is a quorum voter, because the quorum would keep a permanently dead member. Even a broker that
-   * was added later may have been promoted to a voter (KIP-853).
+   * Refuses to remove a broker that is a quorum voter, because the quorum would be left with a member that never
+   * returns. A broker that joined as an observer may since have been promoted to a voter (KIP-853).
    */
   async #requireNonVoter(brokerId: number): Promise<void> {
     const { replicas } = await describeQuorum(this.#client);

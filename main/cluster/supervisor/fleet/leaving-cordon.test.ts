@@ -57,7 +57,7 @@ test('lifting a cordon restores the user’s setting, even after an app crash', 
   expect(await given()).toBe('');
 });
 
-test('a cordoned.log.dirs value that the user set during the removal survives lift(), but not clearInherited()', async () => {
+test('lifting a cordon keeps a value that the user has changed; clearing inherited configs deletes it', async () => {
   const { begin, settle, give, given } = await started();
   const cordon = begin();
   await settle(cordon.set(id));

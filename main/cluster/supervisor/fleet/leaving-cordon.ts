@@ -38,7 +38,7 @@ export class LeavingBrokerCordon {
     return Object.keys(this.#store.read()).map(Number);
   }
 
-  /** Saves the broker's current setting and cordons all of its log directories. Throws ClusterError. */
+  /** Saves the broker's `cordoned.log.dirs` value, and then cordons all of its log directories. Throws ClusterError. */
   async set(brokerId: number): Promise<void> {
     const record = this.#store.read();
     if (record[brokerId] === undefined) {
@@ -61,7 +61,7 @@ export class LeavingBrokerCordon {
     this.forget(brokerId);
   }
 
-  /** Discards the saved setting of a broker. */
+  /** Discards the broker's saved `cordoned.log.dirs` value. */
   forget(brokerId: number): void {
     const { [brokerId]: _, ...others } = this.#store.read();
     this.#store.write(others);

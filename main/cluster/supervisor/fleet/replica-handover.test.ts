@@ -44,7 +44,7 @@ async function started(...placed: number[][]) {
   };
 }
 
-test('an ongoing reassignment onto the leaving broker gets a new target with the same replication factor', async () => {
+test('emptying a broker redirects an ongoing move to that broker, and keeps the replication factor', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 5]);
   await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
@@ -58,7 +58,7 @@ test('a reassignment that adds a replica on the leaving broker is redirected to 
   expect(await replicas()).toEqual([[1, 2, 3]]);
 });
 
-test('the removal waits for a user’s reassignment off the leaving broker, and does not change its target', async () => {
+test('emptying a broker leaves a user’s reassignment away from that broker unchanged, and waits for it', async () => {
   const { cluster, handover, watch, settle, move, replicas } = await started([1, 4]);
   await move([1, 5]);
   const emptied = handover.empty(4, brokers(1, 2, 3, 5), watch);

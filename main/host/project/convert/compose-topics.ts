@@ -30,8 +30,8 @@ function topicsOfScript({ script, fields, skipAt }: ComposeService): Unconverted
   const text = script.replaceAll(/^\s*#.*$/gm, '').replaceAll(/\\\s/g, ' ');
   const starts = [...text.matchAll(creationCommand)];
   return starts.flatMap(({ index, 0: command }, position) => {
-    // The arguments end at the next topic command if there is no separator before it. A folded YAML string puts all
-    // commands on one line.
+    // End the arguments at the next topic command at the latest, because a folded YAML string can put several commands
+    // on one line without a separator.
     const [line = ''] = text.slice(index + command.length, starts[position + 1]?.index).split(/[\n;&|>]|\s#/);
     const words = line
       .split(/\s+/)

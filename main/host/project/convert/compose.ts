@@ -51,8 +51,8 @@ export function convertCompose(document: YamlDocument, skipAtLine: (line: number
 }
 
 /**
- * Reports what is not converted from a service. A service that is neither a broker nor a registry is reported as a
- * whole. For a broker, the files and scripts that are not read are reported.
+ * Reports the parts of a Docker Compose service that are not converted: the whole service if it is neither a broker nor
+ * a registry, and a broker's external files and scripts.
  */
 function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
   const reasons = {
@@ -101,8 +101,8 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
 }
 
 /**
- * Chooses the first broker's client port. Highwater gives the other brokers consecutive ports, so each broker whose
- * port changes is reported.
+ * Chooses the first broker's client port. Highwater gives the other brokers consecutive ports, so this warns about each
+ * broker that loses the port it had in the compose file.
  */
 function convertPorts(brokers: readonly Broker[]): number | undefined {
   const ports = brokers.map(clientPortOf);

@@ -110,6 +110,6 @@ items: [{ kind: KafkaTopic, metadata: { name: events } }]
   expect(skipped).toMatch(/line 1: unknown of topic Orders_v1.*\n.*line 5: Deployment shop/);
 });
 
-test('a file without a broker or a topic is an error', () => {
+test('conversion fails if the input defines neither a broker nor a topic', () => {
   expect(() => convert('services: { db: { image: postgres } }')).toThrow('no Kafka broker and no topic in in.yml');
 });

@@ -1,4 +1,5 @@
-// Writes highwater.yaml: the starter file, and the result of a conversion with its list of skipped items.
+// Renders the text of highwater.yaml: either a template for a new project, or a project converted from Docker Compose
+// or Strimzi files, with a list of what was skipped.
 
 import { Document, isScalar, visit } from 'yaml';
 import type { ProjectFile } from '../project-file.ts';

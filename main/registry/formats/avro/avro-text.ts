@@ -1,4 +1,4 @@
-// Prints Avro schemas in canonical form, as the Java library does, or in normalized form, with sorted properties and
+// Prints Avro schemas as the Java library's `Schema.toString()` does, or in normalized form, with sorted properties and
 // aliases. Pure.
 
 import { JsonNumber, printJson, type Json, type PrintableJson } from '../../../serde/json/json-tree.ts';

@@ -57,7 +57,7 @@ type Pairs = Map<SchemaNode, Set<SchemaNode>>;
 class CompatibilityMemo {
   readonly #incompatiblePairs: Pairs = new Map();
   readonly #known: Pairs = new Map();
-  /** Pairs that are still assumed to be compatible. */
+  /** The (old, new) subschema pairs for which no incompatibility has been found so far. */
   #assumedCompatible: (readonly [was: Subschema, is: Subschema])[] = [];
 
   fits(was: Subschema, is: Subschema): boolean {
@@ -67,8 +67,9 @@ class CompatibilityMemo {
   }
 
   /**
-   * Rechecks the pairs that are still assumed compatible until no result changes. Returns true if the caller must
-   * repeat its comparison, because a pair proved incompatible or more pairs were found.
+   * Verifies each (old, new) subschema pair that `fits` optimistically reported as compatible, and repeats until no
+   * result changes. Verifying a pair can add its nested pairs to the list. Returns true if anything changed, in which
+   * case the caller must repeat its comparison.
    */
   settle(): boolean {
     let hasChanged = false;
@@ -144,7 +145,7 @@ class Comparison {
         : [createIncompatibility('ENUM_ARRAY_CHANGED', [...path, 'const'], 'the constant changed')];
     }
     if (old.kind === 'not' && next.kind === 'not') {
-      // `not` reverses the direction: the reader may forbid only values that the writer also forbade.
+      // A looser `not` subschema makes the whole schema stricter, so compare the subschemas with old and new swapped.
       if (this.#fits(next.schema, old.schema)) return [];
       return [createIncompatibility('NOT_TYPE_EXTENDED', [...path, 'not'], '"not" forbids more values than before')];
     }
@@ -153,18 +154,15 @@ class Comparison {
       : [createIncompatibility('TYPE_CHANGED', path, `the type changed from ${old.kind} to ${next.kind}`)];
   }
 
-  /**
-   * Whether a plain schema was compatibly replaced by a list of alternatives. One alternative must accept all the old
-   * values.
-   */
+  /** Whether the new `anyOf`, `oneOf` or single-part `allOf` has a part that accepts every value of the old schema. */
   #becameCombined(old: SchemaNode, next: CombinedNode): boolean {
     const isChoice = next.criterion !== 'allOf' || next.parts.length === 1;
     return isChoice && next.parts.some((part) => this.#fits(wrapped(old), part));
   }
 
   /**
-   * Whether an `allOf`, or a combination with a single part, was compatibly replaced by a plain schema. The new schema
-   * must accept all the values of at least one old part.
+   * Whether the new schema accepts every value of some part of the old `allOf`. An `anyOf` or `oneOf` with only one
+   * part is treated like an `allOf`.
    */
   #wasCombined(old: CombinedNode, next: SchemaNode): boolean {
     const wasConjunction = old.criterion === 'allOf' || old.parts.length === 1;

@@ -12,7 +12,7 @@ const parse = (schema: unknown, references: Record<string, unknown> = {}) =>
 const breaks = (next: ReturnType<typeof parse>, old: ReturnType<typeof parse>, isLenient = false) =>
   next.incompatibilities(old, isLenient).map(({ type, path }) => `${type} ${path}`);
 
-test('preserves numbers and key order, and sorts keys when normalizing', () => {
+test('the canonical form keeps numbers and key order as written, while the normalized form sorts the keys', () => {
   const schema = parse('{ "type": "number", "multipleOf": 0.10, "maximum": 12345678901234567890 }');
   expect(schema.canonical).toBe('{"type":"number","multipleOf":0.10,"maximum":12345678901234567890}');
   expect(schema.normalized()).toBe('{"maximum":12345678901234567890,"multipleOf":0.10,"type":"number"}');
@@ -47,7 +47,7 @@ test('reports an incompatibility in a recursive schema only once', () => {
   expect(breaks(tree('integer'), tree('number'))).toEqual(['TYPE_NARROWED #/properties/value']);
 });
 
-test('compares mutually recursive alternatives quickly and correctly', () => {
+test('compares 20 definitions that reference each other through anyOf without timing out, and detects a changed type', () => {
   const node = (index: number) => ({ $ref: `#/definitions/n${index % 20}` });
   const graph = (leaf: string) => {
     const definitions = Object.fromEntries(
@@ -62,7 +62,7 @@ test('compares mutually recursive alternatives quickly and correctly', () => {
   expect(breaks(graph('string'), graph('integer'))).not.toEqual([]);
 });
 
-test('compares alternatives that contain boolean schemas', () => {
+test('inside anyOf, changing a property’s schema from true to false is incompatible, but the reverse is compatible', () => {
   const choice = (part: boolean) =>
     parse({ anyOf: [{ type: 'object', properties: { a: part }, additionalProperties: false }, { type: 'string' }] });
   expect(breaks(choice(true), choice(true))).toEqual([]);

@@ -1,5 +1,5 @@
-// Validates the values of JSON Schema keywords, such as that `title` is a string. A keyword that Confluent's registry
-// ignores in a draft is not validated for that draft. Pure.
+// Validates the values of JSON Schema keywords. For example, `title` must be a string. Each JSON Schema version has its
+// own rules, which skip the keywords that Confluent's registry ignores for that version. Pure.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema } from '../parsed-schema.ts';
@@ -89,8 +89,8 @@ export function detectJsonSchemaDraft(schema: Json): JsonSchemaDraft {
 }
 
 /**
- * Throws InvalidSchema for a malformed keyword. Returns the subschemas that compatibility checks may not visit, so that
- * they can be validated too.
+ * Throws InvalidSchema for a malformed keyword. Returns the subschemas that a compatibility check might never reach,
+ * such as those in `$defs`, so that the caller can validate them too.
  */
 export function validateKeywords(json: JsonObject, draft: JsonSchemaDraft): readonly Json[] {
   for (const [keyword, value] of json) {

@@ -24,8 +24,8 @@ export function maximumMatchingSize<Item extends { readonly text: string }>(
 }
 
 /**
- * One step of an augmenting path in the bipartite matching. The item `one` must give its `current` partner to the item
- * of the previous step (`from`), and therefore needs a new partner.
+ * One step of an augmenting path in the bipartite matching. `one` is an item that needs a new partner, because the item
+ * of the previous step (`from`) would take its `current` partner. Both are null in the first step.
  */
 type Step<Item> = { readonly one: Item; readonly current: Item | null; readonly from: Step<Item> | null };
 
@@ -39,9 +39,9 @@ function augment<Item>(
   const steps: Step<Item>[] = [{ one: start, current: null, from: null }];
   const reached = new Set<Item>();
   for (const step of steps) {
-    // Call `fits` for every candidate instead of stopping at the first match. `fits` optimistically returns true for a
-    // new pair, and queues that pair to be verified after this pass. Stopping early would verify only one candidate per
-    // pass, and so need many more passes.
+    // Call `fits` for every candidate instead of stopping at the first match. `fits` assumes that an unseen pair is
+    // compatible and verifies it later, after which the whole comparison is repeated. Stopping early would cost one
+    // repetition per incompatible candidate.
     const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
     for (const other of partners) {
       const holder = holders.get(other);

@@ -305,7 +305,10 @@ function partsOf(node: SchemaNode): readonly Subschema[] {
   }
 }
 
-/** Wraps a node that has no source text of its own. */
+/**
+ * Adapts an already built SchemaNode so that it can be a part of an `allOf` or `anyOf`. Such a part has no JSON of its
+ * own, so `text` is a placeholder that is unique among the parts.
+ */
 function asSubschema(node: SchemaNode, index: number): Subschema {
   return { node: () => node, text: `part ${index}`, hasDefault: false, isConnectBytes: false };
 }

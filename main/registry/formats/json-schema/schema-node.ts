@@ -1,5 +1,5 @@
-// The form of a JSON Schema that compatibility checks compare. Each node has one kind of constraint. A schema with
-// several kinds, such as `type` and `enum`, becomes an `allOf` of several nodes. Pure.
+// Represents a JSON Schema as a tree of nodes, for compatibility checking. Each node has one kind of constraint. A
+// schema with several kinds, such as `type` and `enum`, becomes an `allOf` of several nodes. Pure.
 
 export type SchemaNode =
   | { readonly kind: 'any' }
@@ -18,14 +18,14 @@ export type SchemaNode =
 export type Subschema = {
   readonly node: () => SchemaNode;
   /**
-   * The text by which duplicate or unchanged alternatives are recognized. It is the subschema's JSON, or a placeholder
-   * for a generated node.
+   * The subschema's JSON text, or a placeholder if it has none. Used to spot duplicate or unchanged parts of an
+   * `allOf`, `anyOf` or `oneOf`.
    */
   readonly text: string;
   readonly hasDefault: boolean;
   /**
-   * Whether the schema has `"connect.type": "bytes"`. Kafka Connect versions map bytes to different JSON types, so a
-   * type change between two such schemas is allowed.
+   * Whether the schema has `"connect.type": "bytes"`. The JSON type for bytes differs between versions of Kafka
+   * Connect, so a type change between two such schemas is allowed.
    */
   readonly isConnectBytes: boolean;
 };

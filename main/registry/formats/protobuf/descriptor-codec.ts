@@ -67,7 +67,8 @@ const shapes = {
     isInputStream: [5, 'flag?'],
     isOutputStream: [6, 'flag?'],
   },
-  // Options use their .proto names and are listed in the order in which they are printed.
+  // In the `…Options` messages below, each key is the option's name in a .proto file. The key order determines the
+  // order of the options in generated .proto text.
   fileOptions: {
     java_package: [1, 'text?'],
     java_outer_classname: [8, 'text?'],

@@ -189,7 +189,9 @@ function newlyExclusive(
   });
 }
 
-/** Returns the type's wire-compatible group, or null for a message. */
+/**
+ * Returns the list of types that are wire-compatible with `type`, or null if `type` is neither a scalar nor an enum.
+ */
 function groupOf(type: string, named: ResolvedProtoType | null): readonly string[] | null {
   const name = named?.kind === 'enum' ? 'enum' : type;
   return wireGroups.find((group) => group.includes(name)) ?? null;

@@ -126,7 +126,7 @@ function optionLines(options: readonly ProtoOption[]): Lines {
   return options.flatMap((option) => linesOf(`option ${optionText(option)};`));
 }
 
-/** Prints options in brackets, as they follow a field. */
+/** Prints the bracketed option list at the end of a declaration, such as ` [deprecated = true]`. */
 function listedOptions(options: readonly ProtoOption[]): string {
   return options.length === 0 ? '' : ` ${bracketed(options.map(optionText))}`;
 }

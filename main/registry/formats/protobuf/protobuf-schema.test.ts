@@ -124,6 +124,6 @@ test.each([
   ['message A { Nope a = 1; }', 'there is no type "Nope" in this schema or its references'],
   ['hello', 'line 1: "hello" is not a valid top-level declaration'],
   ['message A { § }', 'line 1: "§" is not expected here'],
-])('rejects %j: %s', (text, message) => {
+])('parsing %j throws InvalidSchema with the message: %s', (text, message) => {
   expect(() => parse(text)).toThrow(new InvalidSchema(message));
 });

@@ -24,10 +24,7 @@ const loginCacheTtlMs = 60_000;
 const cachedLoginsMax = 1000;
 const connectTimeoutMs = 2000;
 const requestTimeoutMs = 5000;
-/**
- * The SASL mechanisms to try, in order. PLAIN is last because every user with PLAIN credentials normally has SCRAM
- * credentials too.
- */
+/** The SASL mechanisms to try, in order. PLAIN is only a fallback, because most users have SCRAM credentials. */
 const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 
 export class BrokerBackedAuthenticator {

@@ -28,8 +28,8 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
       path: '/subjects/{subject}/versions',
       handle: (call) => {
         const subject = subjectOf(call);
-        // This call only throws if the subject does not exist. For a soft-deleted subject, it throws unless the request
-        // includes deleted versions.
+        // Throw if the subject does not exist. A soft-deleted subject exists only for requests that include deleted
+        // versions.
         registry.versionsOf(subject, call.filter === 'live' ? 'live' : 'all');
         const isNegative = call.isSet('deletedAsNegative');
         const versions = state.versions(subject, isNegative ? 'all' : call.filter);

@@ -99,8 +99,8 @@ export class SchemaLog {
       this.#replay.apply(texts.map((text) => ({ ...text, timestamp })));
       this.#endOffset += records.length;
     } else {
-      // The batch was not reported at the expected offset. For example, another writer appended records, or the log
-      // lost its tail when all brokers failed at once. Rebuild the state from the log.
+      // The broker returned an unexpected base offset, so rebuild the state from the log. For example, another writer
+      // appended records, or the log lost its tail when all brokers failed at once.
       await this.#reload();
     }
   }
@@ -226,7 +226,8 @@ export class SchemaLog {
       }
       nextOffset = batch.nextOffset;
     }
-    // If the fetch returned no batches, compaction has removed them all, so skip to the high watermark.
+    // A fetch returns no batches if the log is empty or compaction removed the remaining records. In that case, skip to
+    // the high watermark.
     return {
       records,
       nextOffset: nextOffset === fetchOffset ? found.highWatermark : nextOffset,

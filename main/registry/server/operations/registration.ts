@@ -72,8 +72,8 @@ export class SchemaRegistrationService {
       options.deleted,
     );
     if (found !== null) return found;
-    // The schema may have inherited metadata when it was registered. If the request has none, search again with the
-    // latest version's metadata.
+    // No version matches the schema as submitted, but the stored one may have inherited metadata at registration. If
+    // the request has no metadata, retry with the latest version's.
     const latest = this.#state.latest(subject);
     if (sent.metadata !== null || latest === null || latest.metadata === null) return null;
     const withMetadata = { ...sent, metadata: mergedMetadata(config, latest.metadata) };

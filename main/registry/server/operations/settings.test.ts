@@ -3,7 +3,7 @@ import type { StoredConfig } from '../state/records.ts';
 import { RegistryState } from '../state/registry-state.ts';
 import { deleteCompatibilityLevel } from './settings.ts';
 
-test('deleteCompatibilityLevel keeps other settings, and removes the config if there are none', () => {
+test("deleteCompatibilityLevel keeps a subject's other settings, and deletes the subject's config if it becomes empty", () => {
   const state = new RegistryState();
   const set = (subject: string, value: StoredConfig) => state.apply({ type: 'config', subject, value }, 1000);
   set('orders', { compatibilityLevel: 'NONE', normalize: true, compatibilityGroup: 'major' });

@@ -1,5 +1,5 @@
-// Computes a schema's GUID, a hash of its text, references, metadata and rules. A schema has the same GUID in every
-// registry.
+// Computes a schema's GUID, an MD5 hash of its text, references, metadata and rules. Unlike a schema id, a GUID does
+// not depend on the registry that stores the schema.
 
 import { createHash, type Hash } from 'node:crypto';
 import { isArray, isObject, type Json } from '../../../serde/json/json-tree.ts';

@@ -194,7 +194,7 @@ function storedSchema(value: JsonObject, subject: string, version: number): Stor
     version,
     id: readNumberField(value, 'id') ?? 0,
     ...(md5 === undefined ? {} : { md5 }),
-    // Records from before Confluent Schema Registry 8.0 omit the type for Avro.
+    // Older versions of Confluent's registry omit the type for Avro.
     schemaType: type === 'JSON' || type === 'PROTOBUF' ? type : 'AVRO',
     references: readReferences(value.get('references')),
     metadata: readMetadata(value.get('metadata')),

@@ -54,7 +54,6 @@ export class RegistryState {
     }
   }
 
-  /** Resets to the empty state. */
   clear(): void {
     for (const each of [this.#subjects, this.#ids, this.#configs, this.#modes, this.#contexts]) each.clear();
   }

@@ -137,8 +137,8 @@ export class AssignmentState {
 
   async commit(): Promise<void> {
     const { topic, groupId, history, plan, client, session } = this.#options;
-    // In a group with max.poll.interval.ms, commit only up to the last poll, as Kafka's auto-commit does. Other groups
-    // do not model polls, and commit their current fetch positions.
+    // If the plan sets `maxPollIntervalMs`, commit the positions saved at the last poll, as Kafka's auto-commit does.
+    // Otherwise, commit the current fetch positions.
     const reached = plan.maxPollIntervalMs === null ? this.#positions : this.#polled;
     const moved = [...reached].filter(
       ([partition, position]) => this.#positions.has(partition) && this.#committed.get(partition) !== position,

@@ -12,7 +12,7 @@ export type DeadLetter = {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
-  /** The fetched record batches, one of which contains the record. They must be uncompressed. */
+  /** The fetched record batches, one of which contains the record at `offset`. */
   readonly records: Buffer;
 };
 

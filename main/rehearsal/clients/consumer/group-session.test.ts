@@ -32,7 +32,7 @@ test('ILLEGAL_GENERATION drops the partitions, and UNKNOWN_MEMBER_ID also clears
   }
 });
 
-test('leaves the membership unchanged on other coordinator errors', () => {
+test('throws on COORDINATOR_LOAD_IN_PROGRESS without changing the member id or generation', () => {
   const { session, told: marks } = joined();
   expect(() => session.check(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)).toThrow('COORDINATOR_LOAD_IN_PROGRESS');
   expect(session).toMatchObject({ memberId: 'm', generation: 4, mustRejoin: false });

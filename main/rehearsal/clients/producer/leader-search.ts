@@ -26,7 +26,10 @@ export class LeaderDiscoveryTracker {
     if (!this.#searches.has(key)) this.#searches.set(key, { topic, partition, leader });
   }
 
-  /** Returns an event for each recovering partition after a metadata refresh. */
+  /**
+   * Call after a metadata refresh. Returns a `refreshed` event for each partition that has had no acknowledgement since
+   * a failed send.
+   */
   refreshed(leaderOf: (topic: string, partition: number) => number): LeaderDiscoveryEvent[] {
     return [...this.#searches.values()].map((search) => {
       const { topic, partition } = search;

@@ -33,7 +33,10 @@ export class ProducerMetadata {
   #isRefreshing = false;
   #isStale = false;
   #refreshedMs = 0;
-  /** The number of consecutive refreshes that failed or left stale metadata unchanged. It determines the backoff. */
+  /**
+   * The number of consecutive refreshes that failed, or that returned no change although the metadata was marked stale.
+   * It determines the backoff.
+   */
   #unchangedRefreshes = 0;
   #nextMs = 0;
 
@@ -57,16 +60,16 @@ export class ProducerMetadata {
 
   /** Increments the producer epoch locally, without InitProducerId, as idempotent producers do (KIP-360). */
   raiseEpoch(): void {
-    // Kafka's producer would request a new producer id at the maximum epoch. No drill runs long enough to reach it.
+    // Kafka's producer would request a new producer id at the maximum epoch. This producer is too short-lived to reach
+    // it.
     this.#producerEpoch = Math.min(this.#producerEpoch + 1, producerEpochMax);
   }
 
-  /** Marks the metadata as stale, so that it is refreshed. For example, it may name the wrong leader or none. */
+  /** Marks the metadata as stale, for example after NOT_LEADER_OR_FOLLOWER, so that `run` refreshes it. */
   noteStale(): void {
     this.#isStale = true;
   }
 
-  /** Marks the metadata as fresh and saves the time of the refresh. */
   noteFresh(): void {
     this.#isStale = false;
     this.#refreshedMs = this.#options.clock.monotonicMs();

@@ -19,8 +19,8 @@ export class NodeReadinessTracker {
   readonly #options: NodeReadinessOptions;
   readonly #connecting = new Set<number>();
   /**
-   * The end of each node's reconnect backoff. The client has its own backoff, but does not apply it to a leader that is
-   * missing from the broker list.
+   * The end of each node's reconnect backoff. ClusterClient backs off only for nodes whose address it knows. Without
+   * this map, a leader that is missing from the broker list would be retried without a pause.
    */
   readonly #notBeforeMs = new Map<number, number>();
 
@@ -37,8 +37,8 @@ export class NodeReadinessTracker {
   }
 
   /**
-   * Returns when the next connection attempt is allowed. Returns Infinity while an attempt is in progress, since
-   * `onReady` or `onUnreachable` will report its result.
+   * Returns the earliest time for the next connection attempt, or Infinity while an attempt is in progress. `onReady`
+   * or `onUnreachable` reports the result of that attempt.
    */
   retryAtMs(node: number): number {
     if (this.#connecting.has(node)) return Infinity;

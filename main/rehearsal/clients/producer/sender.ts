@@ -111,7 +111,7 @@ export class Sender {
     this.#timer = atMs <= this.#nowMs ? clock.soon(run) : clock.at(atMs, run);
   }
 
-  /** Stops the send loop, and fails the batches that are queued or hold a sequence number. */
+  /** Stops the send loop and fails all queued batches. An idempotent producer also fails its in-flight batches here. */
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
@@ -206,8 +206,8 @@ export class Sender {
         next = Math.min(next, upkeepMs);
         continue;
       }
-      // A batch that is due but unsent is waiting for a response or for a connection. Only the connection needs a
-      // timer, because every response wakes the sender.
+      // A batch that is due but unsent is waiting for a response or for a connection. Set a timer only to retry the
+      // connection, because a response wakes the sender anyway.
       const dueMs = this.#dueMs(queue, first);
       if (dueMs > nowMs) next = Math.min(next, dueMs);
       else if (!this.#nodes.isReady(leader)) next = Math.min(next, Math.max(this.#nodes.retryAtMs(leader), nowMs + 1));

@@ -26,7 +26,7 @@ export class DrillNameValidator {
     return this.#file.cluster.schemaRegistry === true || Object.keys(this.#file.registrars).length > 0;
   }
 
-  /** Registers a name that a step defines with `as`. */
+  /** Registers a broker alias, so that later steps can use it. */
   remember(name: string): void {
     this.#aliases.add(name);
   }
@@ -50,8 +50,8 @@ export class DrillNameValidator {
   }
 
   /**
-   * Parses and validates a broker role. Reports a problem and returns null if the text is neither a role nor a name
-   * defined with `as`.
+   * Parses a reference to a broker, such as "leader of orders-0" or an alias defined by an earlier step. Reports a
+   * problem and returns null if the text is malformed or the alias is unknown.
    */
   role(text: string, path: DrillValuePath): BrokerRole | null {
     const role = parseBrokerRole(text);

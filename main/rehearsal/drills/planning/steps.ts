@@ -58,7 +58,7 @@ function faultAction(step: DrillFileStep, path: DrillValuePath, planning: Planni
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultSteps);
-  // Return if the step injects no fault. That includes the legacy `hold: 10s`, which is a wait.
+  // Not a fault step. This includes `hold: 10s`, the legacy spelling of `wait: 10s`.
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
   const { on } = faultKindDefinition(fault);

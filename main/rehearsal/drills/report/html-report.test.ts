@@ -287,7 +287,7 @@ it("renders an incident as HTML sections, without embedding the terminal's text 
   expect(page).not.toContain('<pre>');
 });
 
-it('the terminal verdict reports ISR recovery and truncation only if they were measured', () => {
+it('verdictText reports ISR recovery and truncation only if they were measured', () => {
   expect(verdictText(verdict)).not.toMatch(/ISR|truncated/);
   const measures = { isrRecoveryMs: 1200, truncatedRecords: 3 };
   expect(verdictText({ ...verdict, measures })).toContain('ISR complete again after 1200 ms; 3 records truncated');

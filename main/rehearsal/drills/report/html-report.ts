@@ -61,8 +61,8 @@ ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
 }
 
 /**
- * Renders the drill file, the command that repeats the run, and the suggested next drill. It is not used for outage
- * rehearsals, which have no drill file.
+ * Renders the drill file, the command that repeats the run, and the suggested next drill. Use it only for runs that
+ * came from a drill file.
  */
 function repeatHtml(run: DrillRunRecord): string {
   return `<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>

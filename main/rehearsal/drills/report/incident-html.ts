@@ -1,4 +1,5 @@
-// The HTML report's section on an incident: the response times, the cause, the user's actions and the symptoms.
+// The HTML report's section on an on-call exercise: how quickly the user responded, the cause, the user's actions and
+// the symptoms.
 
 import {
   formatCauseOrRepair,

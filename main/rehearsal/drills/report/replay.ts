@@ -8,8 +8,8 @@ import type { Disk } from '../../../runtime/runtime.ts';
 export type ReportReplayScript = { readonly script: string; readonly sha256: string };
 
 /**
- * Reads the replay script, which the build puts next to the drill files. Returns null when running from source without
- * a build.
+ * Reads the script that animates a recorded run in the HTML report. The build generates it, so this returns null when
+ * running from source without a build.
  */
 export function readReportReplayScript(disk: Disk, catalogDirectory: string): ReportReplayScript | null {
   const path = `${catalogDirectory}/report-player.json`;

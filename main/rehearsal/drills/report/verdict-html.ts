@@ -66,7 +66,9 @@ function phasesHtml(verdict: DrillVerdict): string {
   return `<p class="legend"><b>${text(outage.title)}: ${text(formatDuration(outage.ms))}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
 }
 
-/** Renders the suggestion of what to run next. Returns an empty string if the run is a trial of a probe. */
+/**
+ * Renders a suggestion of which drill to run next. Returns an empty string for a fault test of a user's own program.
+ */
 export function nextStepHtml(run: DrillRunRecord): string {
   if (isProbeTrialRunId(run.runId)) return '';
   const next = chooseNextStep(run);

@@ -27,7 +27,7 @@ export type ElectionEvidence = {
   readonly notLeaderErrors: readonly NotLeaderError[];
 };
 
-/** Collects the election evidence for the drill's topics. */
+/** Collects the data needed to time leader elections: cluster events, and the clients' acknowledgements and errors. */
 export function collectElectionEvidence({
   plan,
   prefix,
@@ -60,7 +60,10 @@ export function collectElectionEvidence({
   return { originMs, events, steps, topics, acknowledgements, refusals, notLeaderErrors };
 }
 
-/** Returns the elections of the drill's partitions and of the active controller, ordered by decision time. */
+/**
+ * Returns the partition leader elections and controller elections of the run, in the order in which the leaders were
+ * elected.
+ */
 export function findElections(input: ElectionEvidence): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')

@@ -1,4 +1,5 @@
-// The input of a verdict: everything that a run recorded, and the final logs.
+// The data from which a drill's result is computed: everything recorded during the run, and the final contents of its
+// partitions.
 
 import type { DrillRunRecord, DrillSample, DrillStepRecord } from '../../../contract/drill-views.ts';
 import type { IncidentReport } from '../../../contract/incident-views.ts';

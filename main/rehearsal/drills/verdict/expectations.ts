@@ -21,8 +21,8 @@ export function checkExpectation(measure: string, bound: ExpectationBound, measu
 }
 
 /**
- * Checks an incident's built-in expectations: the clients recovered and, if a user was on call, the user found the
- * cause.
+ * Checks the pass criteria of an on-call exercise: the clients recovered and, unless the run was unattended, the user
+ * diagnosed the cause correctly.
  */
 export function checkIncidentExpectations(
   report: IncidentReport,

@@ -37,7 +37,10 @@ export function findGuaranteeViolations(evidence: RunEvidence): string[] {
   return report.violations.map(({ rule, topic, partition, message }) => `${rule}: ${topic}-${partition}: ${message}`);
 }
 
-/** Collects the leader and ISR changes from the view's deltas and the journal's elections. */
+/**
+ * Returns each partition's leader and ISR over time, from the recorded cluster state updates and leader election
+ * events.
+ */
 function inSyncFacts({ events, deltas, originMs, plan, prefix }: RunEvidence): IsrSnapshot[] {
   const topics = new Set(plan.topics.map((topic) => prefix + topic.name));
   const facts: IsrSnapshot[] = [];

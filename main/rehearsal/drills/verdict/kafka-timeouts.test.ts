@@ -24,7 +24,7 @@ const shrunk = (changed: number): JournalEntry => {
   } as const;
 };
 
-test('findShortenedTimeouts lists only the broker session timeout after a leader is killed', () => {
+test("after a leader is killed, findShortenedTimeouts reports only broker.session.timeout.ms as shorter than Kafka's default", () => {
   const run = { plan: drill('leader-crash'), profile: 'laptop', events: toEvents(fenced, shrunk(2)) } as const;
   expect(findShortenedTimeouts(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
   expect(shortenedTimeoutsText(findShortenedTimeouts(run))).toBe(
@@ -37,7 +37,8 @@ test('findShortenedTimeouts lists only the broker session timeout after a leader
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
   const slow = { plan: drill('slow-follower'), profile: 'laptop', events: toEvents(shrunk(3)) } as const;
   expect(findShortenedTimeouts(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
-  // Expect the same result for both profiles, because members of a classic group choose their own session timeout.
+  // The cluster profile sets only broker timeouts. Members of a classic group choose their own session timeout, so both
+  // profiles give the same result.
   for (const profile of ['laptop', 'kafka'] as const) {
     const plan = drill('consumer-crash-eager');
     expect(findShortenedTimeouts({ plan, profile, events: [] })).toEqual([

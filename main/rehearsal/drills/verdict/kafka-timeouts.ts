@@ -8,12 +8,12 @@ import type { DrillPlan } from '../drill-plan.ts';
 
 export type ShortenedTimeoutsInput = {
   readonly plan: Pick<DrillPlan, 'producers' | 'groups' | 'steps'>;
-  /** The profile of the cluster that the drill ran on. */
+  /** The cluster's timeout profile: `kafka` uses Kafka's defaults and `laptop` uses shorter timeouts. */
   readonly profile: ClusterView['profile'];
   readonly events: readonly JournalEvent[];
 };
 
-/** Kafka 4.3's defaults of the settings that the laptop profile and the drills' own clients shorten. */
+/** Kafka 4.3's default values for the timeouts that a drill may run with a lower value. */
 const defaultsMs = {
   'broker.session.timeout.ms': 9000,
   'controller.quorum.fetch.timeout.ms': 2000,

@@ -7,7 +7,7 @@ import { planDrill } from '../plan-drill.ts';
 
 const plan = planDrill(generateDeliveryLabDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
 
-test.each(deliveryFaults)('the delivery lab’s drill for $name is valid', (fault) => {
+test.each(deliveryFaults)('generateDeliveryLabDrill produces a drill file that parses for the fault $name', (fault) => {
   expect(planDrill(generateDeliveryLabDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
 });
 

@@ -34,7 +34,10 @@ export function indexOffsetsByRecord(logs: readonly FinalLog[]): OffsetsByRecord
   return copies;
 }
 
-/** Returns the ledgers of all producers, followed by those of all copiers. */
+/**
+ * Counts how many of each client's records were stored once, more than once or not at all. Producers come first in the
+ * result, then read-process-write clients.
+ */
 export function buildLedgers(
   producers: Iterable<Pick<PacedProducer, 'plan' | 'sentRecords'>>,
   copiers: Iterable<Pick<CopierWorkload, 'plan' | 'copiesByInput'>>,
@@ -81,8 +84,8 @@ function producerLedger(
 }
 
 /**
- * Builds the ledger of a copier. The copier has committed all of its input by the end of the run, so an input record
- * that is missing from its output counts as lost.
+ * Counts how often a read-process-write client wrote each input record to its output. The client has committed all of
+ * its input by the end of the run, so a missing record counts as lost.
  */
 function copierLedger({ plan, copiesByInput }: Pick<CopierWorkload, 'plan' | 'copiesByInput'>, prefix: string): Ledger {
   const entries = new LedgerBuilder(plan.name);

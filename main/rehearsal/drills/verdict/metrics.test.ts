@@ -3,7 +3,7 @@ import type { RunEvidence } from './evidence.ts';
 import { checkExpectation } from './expectations.ts';
 import { clearLogBasedMetrics, computeClientMetrics } from './metrics.ts';
 
-test('clearLogBasedMetrics sets the total and per-client metrics that depend on the logs to null', () => {
+test('clearLogBasedMetrics nulls the metrics that are computed from partition contents, including per-client values', () => {
   const figures = { lost: 0, 'lost.checkout': 0, 'duplicated.checkout': 0, violations: 0, 'consumed.billing': 7 };
   expect(clearLogBasedMetrics(figures)).toEqual({
     lost: null,
@@ -18,7 +18,7 @@ test.each([
   ['first', [3, 0]],
   ['last', [0, 3]],
 ])(
-  'the total of lost records is unknown if the %s of two programs has unfinished records',
+  'total recordsLost is unknown if the %s program has not processed all its input and no loss was seen',
   (_position, waitingCounts) => {
     const programs = new Map(
       waitingCounts.map((waiting) => [
@@ -33,7 +33,7 @@ test.each([
   },
 );
 
-test('a total keeps the known losses of one program if the losses of another are unknown', () => {
+test("total recordsLost reports one program's known losses even if another program's count is unknown", () => {
   const program = (lost: readonly string[], waiting: number) => ({
     counts: () => ({ records: 10, lost, twice: [], waiting }),
     standstills: 0,

@@ -1,5 +1,5 @@
-// Computes a verdict's metrics under the names in measures.ts. `lost.checkout` is the value for one client, and `lost`
-// the value for all clients.
+// Computes the metrics of a drill run. measures.ts lists their names: `lost` covers all clients, and `lost.checkout`
+// only the client named checkout.
 
 import type { ElectionRecord, GroupVerdict, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { IncidentReport } from '../../../contract/incident-views.ts';
@@ -14,7 +14,7 @@ import { countOutOfKeyOrderRecords } from './key-order.ts';
 /** Metric values by name. Null means not measured. */
 export type DrillMetrics = Readonly<Record<string, number | null>>;
 
-/** For these measures, the total over all clients is the maximum. For all others, it is the sum. */
+/** These metrics are aggregated across clients by taking the maximum. All others are summed. */
 const maxAggregatedMeasures: ReadonlySet<string> = new Set([
   'writesUnavailableMs',
   'latencyP99Ms',
@@ -29,8 +29,8 @@ const maxAggregatedMeasures: ReadonlySet<string> = new Set([
 const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered', 'failedButWritten', 'violations']);
 
 /**
- * Sets the producers' log-based metrics, such as `lost`, and `violations` to null (unknown). Use it when the logs could
- * not be read.
+ * Returns a copy in which every metric listed in `fromLogs` is null (unknown). Use it when the partitions could not be
+ * read back after the run.
  */
 export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(
@@ -39,8 +39,8 @@ export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
 }
 
 /**
- * Computes the metrics of each client, and the totals over all clients. A sum of 0 is left out if any client's value is
- * unknown, so that it cannot satisfy an expectation. `brokenMs` is the time of the first fault.
+ * Computes the metrics of each client, and the totals over all clients. A total of 0 is omitted if any client's value
+ * is unknown, so that a check such as `lost: 0` cannot pass on missing data. `brokenMs` is the time of the first fault.
  */
 export function computeClientMetrics(
   producers: readonly ProducerVerdict[],
@@ -65,8 +65,8 @@ export function computeClientMetrics(
   for (const [name, program] of clients.programs) {
     const { records, lost, twice, waiting } = program.counts();
     const { standstills } = program;
-    // If the program received no records or has not finished all of them, a count of zero proves nothing, so report it
-    // as unknown.
+    // If the program received no records or has not processed all of them, finding no lost or duplicated records proves
+    // nothing. Report those counts as unknown.
     const isUnknown = records === 0 || waiting > 0;
     const of = (fates: readonly unknown[]): number | null => (isUnknown && fates.length === 0 ? null : fates.length);
     const earlyCommits = program.baseline?.earlyCommits.length ?? null;
@@ -181,8 +181,8 @@ function truncatedRecords(events: RunEvidence['events'], topics: ReadonlySet<str
 }
 
 /**
- * Returns the time from the start of the incident to its first symptom, notice, diagnosis and recovery. Null means that
- * the event never happened.
+ * Returns how long after the fault the clients were first affected, the user noticed, the user diagnosed the cause, and
+ * the clients recovered. Null means that the event never happened.
  */
 export function computeIncidentMetrics({ brokeAtMs, feltAtMs, wellAtMs, onCall }: IncidentReport): DrillMetrics {
   const since = (atMs: number | null | undefined) =>

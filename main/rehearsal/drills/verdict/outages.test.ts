@@ -36,7 +36,7 @@ test('merges overlapping slow writes into one outage, and counts failed writes o
   ]);
 });
 
-test('merges consecutive immediate failures into one outage', () => {
+test('merges consecutive writes that fail immediately into one outage', () => {
   const refused = Array.from({ length: 80 }, (_, index) => sending(1000 + index * 1000, 1002 + index * 1000, 'failed'));
   const sentRecords = [sending(900, 905), ...refused, sending(81_000, 81_005), sending(82_000, 82_004, 'failed')];
   const gaps = findWriteOutages('checkout', 'payments', sentRecords, 0);

@@ -34,8 +34,8 @@ const clientFailureActions: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns the start time of the first step that injects a fault or disrupts a consumer or copier, for example by
- * crashing it. Returns 0 if there is no such step.
+ * Returns the start time of the first step that injects a fault or disrupts a client, for example by crashing a
+ * consumer. Returns 0 if there is no such step.
  */
 export function firstFaultAtMs({
   steps,

@@ -39,7 +39,7 @@ test('mentions records that consumers skipped or duplicated, even if the logs ar
   );
 });
 
-test('mentions repeated processing only if the drill has an expectation for it', () => {
+test('mentions reprocessed records only if the drill file checks the workedAgain metric', () => {
   const measures = { 'workedAgain.billing': 35 };
   expect(summary(measures)).not.toContain('again');
   expect(summary(measures, ['workedAgain.billing', 35])).toContain('; billing: 35 processed again.');

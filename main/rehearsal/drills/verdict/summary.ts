@@ -1,4 +1,4 @@
-// Summarizes a verdict in one sentence.
+// Summarizes the result of a drill run in one sentence.
 
 import type { ExpectationResult, ProducerVerdict } from '../../../contract/drill-views.ts';
 import { describeIncidentOutcome, type IncidentReport } from '../../../contract/incident-views.ts';
@@ -9,14 +9,17 @@ import type { DrillMetrics } from './metrics.ts';
 export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
-  /** The checked expectations, except an incident's diagnosis and repair. Those are summarized from `incident`. */
+  /**
+   * The results of the drill's metric checks. The outcome of an on-call exercise is not among them; it is passed in
+   * `incident`.
+   */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,
   measures: DrillMetrics,
 ): string {
   if (failure !== null) return `The run failed: ${failure}.`;
   const expectedMeasures = expectations.map(({ measure }) => measure);
-  // Add the consumers' failures to the producers' counts, because a record can be safely in the log and still never be
+  // Report consumer failures as well as producer counts, because a record can be safely in the log and still never be
   // processed.
   const counted = [countedText(producers, measures), ...describeConsumerFailures(measures, expectedMeasures)].join(
     '; ',
@@ -32,8 +35,8 @@ export function summarizeVerdict(
 }
 
 /**
- * Formats the producers' total record counts. If the drill has programs but no producers, formats the programs' counts
- * instead.
+ * Formats the record counts of the built-in producers. If the drill has none and tests a user's application, formats
+ * that application's counts instead.
  */
 function countedText(producers: readonly ProducerVerdict[], measures: DrillMetrics): string {
   const { handled, recordsLost = null, recordsTwice = null, registered, schemasLost = null } = measures;

@@ -1,6 +1,5 @@
-// Computes the verdict of a run: acknowledgements compared with the final logs, periods of unavailability, and the
-// phases of each election. A run passes if it completed and met its expectations, which by default include having no
-// violations.
+// Computes the result (verdict) of a drill run. A run passes if it completed and all its metric checks passed. By
+// default, the checks include that no Kafka delivery guarantee was violated.
 
 import type { DrillVerdict, LostRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';

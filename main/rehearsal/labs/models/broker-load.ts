@@ -1,4 +1,4 @@
-// Computes how a key stream loads the brokers that lead its partitions.
+// Estimates how much of each broker's bandwidth is used, given a distribution of record keys over partitions.
 
 import type { KeyLabSetup } from '../../../contract/lab-views.ts';
 import type { KeyLoadDistribution } from './key-load.ts';

@@ -25,7 +25,7 @@ const setup: KeyLabSetup = { stream: blackFriday, perSecond: 400, recordBytes: 1
 const keys = expandKeyStream(blackFriday);
 const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
-test('expandKeyStream returns normalized shares, hottest first, for every kind of stream', () => {
+test("expandKeyStream returns each key's share of the traffic, largest first, and the shares sum to 1", () => {
   const streams: KeyDistribution[] = [
     blackFriday,
     { kind: 'uniform', keys: 100 },

@@ -1,5 +1,5 @@
-// Computes exactly how a key stream loads partitions and their consumers, using Kafka's default partitioner and range
-// assignor.
+// Computes how the records of a key distribution are spread over partitions and consumers, using Kafka's default
+// partitioner and range assignor.
 
 import type { KeyLabSetup, KeyLabLayout } from '../../../contract/lab-views.ts';
 import { partitionOfHash } from '../../../wire/protocol/partitioning.ts';
@@ -44,7 +44,10 @@ export type SkewMetrics = {
 
 /** The maximum number of keys shown individually. */
 export const keysShownMax = 6;
-/** A key is hot if its traffic is more than this fraction of the traffic of an average partition. */
+/**
+ * A key is hot if it alone has more traffic than this fraction of an average partition. With 10 partitions, 0.5 means
+ * more than 5% of all records.
+ */
 const hotKeyThreshold = 0.5;
 
 export function isHotKey(key: { readonly share: number }, setup: KeyLabSetup): boolean {
@@ -182,7 +185,7 @@ export function findRequiredConsumerCount(
 export type MovedKeys = {
   readonly count: number;
   readonly share: number;
-  /** The hottest of the moved keys. */
+  /** The keys with the most traffic among those that move to another partition when the partition count changes. */
   readonly hottest: readonly {
     readonly key: string;
     readonly share: number;

@@ -53,7 +53,10 @@ function customers(count: number, weight: (index: number) => number): { key: str
   return Array.from({ length: count }, (_, index) => ({ key: `customer-${index}`, weight: weight(index) }));
 }
 
-/** Returns a function that maps a number between 0 and 1 to a key, in proportion to the shares. */
+/**
+ * Returns a function that maps a random number between 0 and 1 to a key. Each key's probability is its share of the
+ * traffic.
+ */
 export function createWeightedKeyPicker(keys: readonly KeyTrafficShare[]): (point: number) => string {
   const ends = new Float64Array(keys.length);
   let end = 0;

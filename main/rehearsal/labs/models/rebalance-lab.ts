@@ -1,8 +1,8 @@
-// The rebalance lab applies one event to three groups that read the same topic with different protocols. This module
-// generates a drill file for each event.
+// Generates the drill files that compare rebalance protocols. In each drill, a member joins, leaves or dies in three
+// groups that read the same topic with different protocols.
 
 export type RebalanceVariant = {
-  /** The group's name in the drill. */
+  /** The consumer group's name in the YAML that `generateRebalanceLabDrill` produces. */
   readonly group: string;
   readonly title: string;
 };

@@ -32,8 +32,8 @@ function readExtension(data: Uint8Array, type: number): unknown {
 }
 
 /**
- * Two tables for the MessagePack type bytes 0xc0 to 0xdf. `lengthBytes` is the size of the type's length field.
- * `fixedBytes` is the size of the rest of the value that this length does not cover, such as 8 for a double.
+ * Sizes for the MessagePack type bytes 0xc0 to 0xdf. After its type byte, a value has a length field of `lengthBytes`
+ * bytes, then `fixedBytes` bytes (8 for a double), then any variable-length data.
  */
 const lengthBytes = [0, 0, 0, 0, 1, 2, 4, 1, 2, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 4, 2, 4, 2, 4];
 const fixedBytes = [0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17, 0, 0, 0, 0, 0, 0, 0];

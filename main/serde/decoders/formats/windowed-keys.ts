@@ -30,8 +30,8 @@ export type WindowedKey = {
   readonly key: Uint8Array;
   readonly window: readonly (readonly [name: string, time: TimeValue])[];
   /**
-   * Whether the window lies between the years 2001 and 2100, which is unlikely for bytes that are not really
-   * timestamps.
+   * Whether the window lies between the years 2001 and 2100. Arbitrary bytes rarely fall in that range, so true
+   * suggests a real windowed key.
    */
   readonly isPlausible: boolean;
 };

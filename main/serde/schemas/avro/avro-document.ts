@@ -6,7 +6,10 @@ import { extractSchemas, withReferenceHint } from '../schema-text.ts';
 import { AvroParser } from './avro-parser.ts';
 import { resolveType, type AvroType, type NamedAvroType } from './avro-types.ts';
 
-/** Parses the Avro schemas in the text and returns the main one. Throws InvalidSchema. */
+/**
+ * Parses the Avro schemas in the text. If there are several, returns the last one that no other schema references.
+ * Throws InvalidSchema.
+ */
 export function parseAvroDocument(text: string): AvroType {
   if (isIdl(text)) throw new InvalidSchema('this is Avro IDL: convert it to .avsc with "avro-tools idl2schemata"');
   const texts = extractSchemas(text, 'Avro');

@@ -14,7 +14,7 @@ test.each([true, false])('accepts a union of two type references written as {"ty
   expect(() => parseUnion([{ type: 'R' }, { type: 'E' }], isNew)).not.toThrow();
 });
 
-test('rejects a union that lists a type by both its short and its full name, but only in a new schema', () => {
+test('rejects a union listing a type by both short and full name only when registering the schema', () => {
   expect(() => parseUnion(['R', 'shop.R'], true)).toThrow('shop.R is in a union twice');
   expect(() => parseUnion(['R', 'shop.R'], false)).not.toThrow();
 });

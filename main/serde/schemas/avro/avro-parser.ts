@@ -55,8 +55,8 @@ export type AvroParserOptions = {
    */
   readonly isNew: boolean;
   /**
-   * If true, the parser accepts invalid names and duplicate types. Set when a schema is only used to decode or encode
-   * messages.
+   * If true, the parser accepts invalid names and duplicate types. Set when a schema is used to process messages, as
+   * opposed to being checked by the registry.
    */
   readonly isLenient?: boolean;
 };
@@ -290,11 +290,11 @@ function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
 }
 
 /**
- * Returns the name by which duplicate branches of a union are detected. As in Avro's Java library, a named type uses
- * its full name, and any other type uses its kind, such as "array".
+ * Returns a union branch's name, for detecting duplicates. As in Avro's Java library, a named type uses its full name,
+ * and any other type uses its kind, such as "array".
  *
- * References are resolved in the namespace `space`. Pass null to compare them as written, which keeps already
- * registered schemas valid.
+ * References are resolved in the namespace `space`. Pass null to compare them as written, so that an already registered
+ * union such as ["R", "shop.R"] is not rejected as a duplicate.
  */
 function nameInUnion(branch: AvroType, schema: Json, space: string | null): string {
   if (branch.kind !== 'reference') return 'name' in branch ? fullName(branch.name) : branch.kind;

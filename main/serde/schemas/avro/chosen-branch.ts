@@ -22,8 +22,8 @@ export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: n
 }
 
 /**
- * Returns the union branch for a value, and the value without any branch name around it. If no branch can encode the
- * value, the most likely branch is returned. Returns null if there is no plausible branch.
+ * Finds the union branch for a JSON value, and unwraps a value such as {"int": 5} to 5. If the value is invalid for
+ * every branch, returns the likeliest branch for its JSON type, or null if no branch takes that JSON type.
  */
 export function findUnionBranchForValue(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [index] = writableBranches(branches, value);

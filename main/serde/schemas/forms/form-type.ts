@@ -42,11 +42,14 @@ export type ChoiceForm = {
   readonly kind: 'choice';
   readonly options: () => readonly ValueFormDescription[];
   /**
-   * Finds the option that a value belongs to. Returns the option's index and the value without any Avro branch name
-   * around it, or null if no option matches.
+   * Finds the alternative (union branch) that a value matches. Returns its index and the value, unwrapped if it has
+   * Avro's form {"int": 5}. Returns null if no alternative matches.
    */
   readonly chosen: (value: Json) => ChosenOption | null;
-  /** Returns the JSON that represents `value` as the option at `index`. */
+  /**
+   * Returns the JSON for `value` in the alternative (union branch) at `index`. For Avro, this may add the branch name,
+   * as in {"int": 5}.
+   */
   readonly written: (index: number, value: Json) => Json;
 };
 export type ChosenOption = { readonly index: number; readonly value: Json };
@@ -65,8 +68,8 @@ export function needsWideLayout(type: ValueFormDescription, depth = 0): boolean 
 const wideLayoutDepthMax = 3;
 
 /**
- * Returns the value that an empty form starts with, such as an empty string or list. In a record, only required fields
- * that need no user input are filled in, such as lists and nested records.
+ * Returns the initial value of a form input, such as an empty string or list. For an Avro record or other object type,
+ * fills in only the required fields that have an obvious initial value, such as an empty list.
  */
 export function initialFormValue(type: ValueFormDescription, depth = 0): Json {
   switch (type.kind) {

@@ -104,8 +104,8 @@ class Bundler {
 }
 
 /**
- * Whether a keyword holds a non-standard object, such as OpenAPI's `components`. The bundle omits such objects, because
- * the validator library would treat them as schemas and fail on the ids inside.
+ * Whether a keyword holds a non-standard object, such as OpenAPI's `components`. Such objects are dropped when a schema
+ * is bundled, because the validator library would treat them as schemas and fail on `id` or `$id` members inside them.
  */
 function isCustomObject(keyword: string, value: Json): boolean {
   return isObject(value) && !['const', 'default', 'dependentRequired'].includes(keyword);

@@ -7,8 +7,8 @@ import { extractSchemas } from '../schema-text.ts';
 import { bundleJsonSchema } from './json-bundle.ts';
 
 /**
- * Parses a JSON Schema and the schemas that follow it in the text, and bundles them into one document (see
- * json-bundle.ts). Throws InvalidSchema.
+ * Parses text that holds one or more JSON Schemas, and bundles them into one document (see json-bundle.ts). The first
+ * schema can refer to the others by `$id`. Throws InvalidSchema.
  */
 export function parseJsonSchemaDocument(text: string): Json {
   const [main, ...others] = extractSchemas(text, 'JSON Schema');

@@ -54,7 +54,7 @@ export class JsonSchemaRefResolver {
     throw new InvalidSchema(`"$ref": "${reference}" can’t be resolved${hint}`);
   }
 
-  /** Indexes every subschema of a document that has an `$id` or an anchor. */
+  /** Indexes a document's subschemas by their `$id` and anchors. */
   #add(document: Json, base: string): JsonSchemaLocation {
     const note = (json: Json, parentBase: string, depth: number): string => {
       if (depth > depthMax || typeof json !== 'object' || json === null) return parentBase;

@@ -227,9 +227,9 @@ export class ProtoMessageTypes {
     const isRepeated = map === null && field.label === 'repeated';
     const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWireTypes[type.name] !== 2);
     const packed = optionText(options, 'packed');
-    // The label `optional` turns on presence tracking only in proto3. It is ignored in other files, because compiled
-    // descriptors of Protobuf editions put it on every singular field. Those files use the `field_presence` feature
-    // instead.
+    // The `optional` label enables presence tracking only in proto3. Protobuf editions use the `field_presence` feature
+    // instead, and their compiled descriptors label every singular field `optional`, so the label must be ignored
+    // there.
     const isOptional = field.label === 'optional' && this.#fileOf.get(scope)?.syntax === 'proto3';
     return {
       name,
@@ -260,8 +260,8 @@ export class ProtoMessageTypes {
   }
 
   /**
-   * Picks the main file among several: the last one whose messages no other file uses. Confluent's message indexes
-   * refer to the main file.
+   * Picks the main file, to which Confluent's message indexes refer. It is the last file that no other file depends on
+   * for a message type.
    */
   #mainFile(): ProtoFile | null {
     const files = this.#files.filter((file) => rootsOf(file).length > 0);

@@ -20,7 +20,7 @@ export function resolveFileFeatures({ syntax, options }: ProtoFile): ProtoEditio
 
 /**
  * Overrides the inherited features with the feature options of a file or field. This is done even in files without an
- * edition, because a registry drops the edition from a compiled descriptor but keeps its feature options.
+ * edition, because a schema that a registry prints from a compiled descriptor can have feature options but no edition.
  */
 export function applyFeatureOptions(
   inherited: ProtoEditionFeatures,

@@ -76,8 +76,8 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // Reject editions when the schema registry parses a file, as Confluent's registry does. The registry is the
-          // only caller that leaves `isOneOfMany` false. Schemas for decoding and encoding messages may use editions.
+          // The schema registry rejects editions, as Confluent's does. It parses through `parseProto`, where
+          // `isOneOfMany` is false. The message encoder and decoder use `parseProtoFiles`, which accepts editions.
           if (!isOneOfMany) tokens.fail('editions can’t be registered as text. Use syntax = "proto3" or "proto2"');
           tokens.expect('=');
           syntax = tokens.text();

@@ -96,8 +96,8 @@ export class ProtoReader {
   }
 
   /**
-   * Decodes one value of a field. Group encoding is accepted for any message field, because the schemas that Python
-   * clients register do not distinguish groups from messages.
+   * Decodes one value of a field. Group encoding is accepted for any message field, because a registered schema may
+   * declare a proto2 group as an ordinary message.
    */
   #single(reader: ByteReader, { number, type }: MessageField, wire: number, earlier?: unknown): unknown {
     if (type.kind === 'message' && wire === groupWireTypes.start) return this.#message(reader, type, number, earlier);

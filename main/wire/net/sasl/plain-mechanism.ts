@@ -12,8 +12,8 @@ export type PlainMechanismOptions = {
 };
 
 /**
- * A valid PLAIN message has three parts, separated by NUL bytes. Like Kafka, count at most four parts for the error
- * message.
+ * A valid PLAIN message has three NUL-separated parts. As in Kafka, the error for a message with more parts always
+ * reports "got 4".
  */
 const partsMax = 4;
 

@@ -110,8 +110,8 @@ describe('SaslAuthenticator states', () => {
     expect(response).toMatchObject({ errorCode: ErrorCode.NONE, errorMessage: '', sessionLifetimeMs: 0 });
     expect(client.source.principal).toBe('User:alice');
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
-    // After the login, the authenticator passes a further SaslHandshake on to the request handler, which returns
-    // ILLEGAL_SASL_STATE.
+    // This session never expires, so a further SaslHandshake does not start a re-authentication. It goes to the request
+    // handler, which returns ILLEGAL_SASL_STATE.
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
   });
 
@@ -132,7 +132,7 @@ describe('SaslAuthenticator states', () => {
     expect(new Client().bare('GET / HTTP/1.1\r\n')).toEqual(refused(false));
   });
 
-  it('during the login, rejects a Heartbeat with ILLEGAL_SASL_STATE and a Metadata v12 request without a response', () => {
+  it('rejects other requests during the login, returning ILLEGAL_SASL_STATE only if the response has a top-level error code', () => {
     const client = new Client();
     client.handshake('PLAIN');
     const { step, response } = client.heartbeat();
@@ -202,7 +202,7 @@ describe('SCRAM', () => {
     expect(client.source.principal).toBe('User:user');
   });
 
-  it("logs a delegation token in as the token's owner, and ends the session when the token expires", () => {
+  it("authenticates a delegation token's holder as its owner, and ends the session when the token expires", () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256');
     const bare = 'n=token,r=rOprNGfwEbeRWgbNEkqO,tokenauth=true';

@@ -27,15 +27,18 @@ export type BearerToken = {
   readonly value: string;
   readonly extensions: Readonly<Record<string, string>>;
   /**
-   * Called when a login with this token fails for a reason other than rate limiting. Returns true if another attempt,
-   * with a new token, may succeed.
+   * Removes this token from the cache. Called when a login with it fails for a reason other than rate limiting. Returns
+   * true if a retry with a new token may succeed.
    */
   readonly discard?: () => boolean;
 };
 
 export type TokenCredentials = {
   readonly mechanism: 'OAUTHBEARER';
-  /** The user name that the token is expected to authenticate. */
+  /**
+   * The user name associated with these credentials. It is not sent during the login: the server takes the principal
+   * from the token.
+   */
   readonly user: string;
   /** Returns a currently valid token. Throws LoginError. */
   token(): Promise<BearerToken>;

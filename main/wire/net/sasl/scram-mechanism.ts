@@ -16,7 +16,7 @@ import {
 
 export type ScramMechanismOptions = {
   readonly mechanism: ScramMechanism;
-  /** Returns a user's stored credential, or null if the user does not exist. */
+  /** Returns a user's stored credential for this mechanism, or null if there is none. */
   readonly credentialOf: (user: string) => ScramCredential | null;
   /**
    * Looks up a delegation token by id. Returns null if the token does not exist or tokens are not available on this

@@ -7,7 +7,7 @@ import { compress, decompress, isCompressionReady, prepareCompression } from './
 import { getLz4BlockCodec, createPortableLz4BlockCodec } from './lz4-blocks.ts';
 import { xxhash32 } from './xxhash32.ts';
 
-// Prepare concurrently, as several connections would.
+// Load the compression codecs with concurrent calls, as several connections would.
 beforeAll(() => Promise.all([prepareCompression(), prepareCompression(), prepareCompression('zstd')]));
 
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];

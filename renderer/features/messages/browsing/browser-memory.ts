@@ -38,8 +38,8 @@ export class BrowsingPreferences {
   }
 
   /**
-   * Remembers the topic's current query. The next visit runs it without asking, so the caller must not pass a filter
-   * expression that came from a link and is still unconfirmed.
+   * Remembers the topic's current query, which runs automatically on the next visit. The caller must therefore not pass
+   * a filter expression from a link until the user has clicked "Apply filter".
    */
   recordVisit(topic: string, query: RouteQuery): void {
     if (JSON.stringify(query).length > queryLengthMax) return;

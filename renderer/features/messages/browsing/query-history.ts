@@ -1,4 +1,5 @@
-// Maintains and describes a topic's recent queries. A query is the set of URL parameters of the Messages screen. Pure.
+// Pure functions that update a topic's list of recent queries and build their labels. A query is the set of URL
+// parameters of the Messages screen.
 
 import type { RouteQuery } from '../../../state/route.ts';
 

@@ -56,8 +56,8 @@ export class FileImport {
   /** The produce result of each record in the preview table, by the record's index in the file. */
   outcomes = $state.raw<ReadonlyMap<number, RecordProduceResult>>(new Map());
   /**
-   * The first `refusedShownMax` failed records that were not part of the preview. They are appended to the table so
-   * that the user sees their errors.
+   * Records that failed to write and are not among the dialog's preview rows, up to `refusedShownMax`. The dialog lists
+   * them after the preview rows so that the user sees their errors.
    */
   refusedRecords = $state.raw<readonly PreviewRecord[]>([]);
 

@@ -8,7 +8,10 @@ import type { ImportBatch, BatchLimits } from '../../../../main/serde/import/imp
 
 const recordsMax = 5000;
 const batchesPerSecond = 5;
-/** The byte limit of a batch. It is small enough for the page to forward a batch in a few milliseconds. */
+/**
+ * The maximum size of a batch in bytes. Each batch passes from the parsing worker to the backend through the UI thread,
+ * and a small batch blocks that thread only briefly.
+ */
 const bytesMax = 500_000;
 
 export type BatchOutcome = OutputOf<'messages.import'>;

@@ -14,7 +14,7 @@
     onown: (schema: SavedSchema) => void;
     /** Called when the user wants to paste a new schema. */
     onpaste: () => void;
-    /** Called when the user chooses a format without a schema. */
+    /** Called when the user chooses a format that needs no schema, such as text. */
     onplain: () => void;
     control?: ControlProps;
     label?: string;

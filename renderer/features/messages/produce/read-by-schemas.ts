@@ -16,8 +16,9 @@ import { SchemaWriter } from './schema-writer.ts';
 type FindSchema = (part: 'key' | 'value', reference: SchemaReference) => Promise<SchemaForReading | null>;
 
 /**
- * Decodes the draft's key and value to editable JSON. `own` holds the saved schemas that the user selected in the
- * message list. They take precedence over a schema id in the payload, but not over one in a header.
+ * Decodes a record's key and value to JSON that can be edited in the produce form. `own` holds the locally saved
+ * schemas that the user chose as decoders. A schema named in a record header is always used. Otherwise `own` is tried
+ * first, then the schema id in the payload.
  */
 export async function decodeRecordToDraft(
   draft: RecordDraft,

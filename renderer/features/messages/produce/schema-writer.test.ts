@@ -89,7 +89,7 @@ const sent = (draft: RecordDraft): readonly string[] => {
 };
 
 test('a value whose schema id is in a header is encoded again only after an edit', async () => {
-  // The value includes a field that is not in the schema, which must be preserved too.
+  // The value includes a field that is not in the schema. That field must be preserved too.
   const shown = await besideHeader('0a01787a0179', `${named}0202`);
   expect(shown.value).toMatchObject({ message: 's.B', naming: 'header' });
   expect(JSON.parse(shown.value.text)).toMatchObject({ s: 'x' });
@@ -119,7 +119,7 @@ test('decodes a Protobuf payload without message indexes (written by kafkajs) as
   expect(encodePartDraft(part)).toBe(bytes);
 });
 
-test('a saved schema adds no schema id to a message, but keeps an existing one', async () => {
+test('encoding with a locally saved schema writes a schema id only if the original message had one', async () => {
   const saved = { name: 'mine', kind: 'protobuf', text: proto.text, message: 's.B' } as const;
   const typed = {
     ...emptyKeyOrValueDraft(false),

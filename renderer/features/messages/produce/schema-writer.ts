@@ -35,7 +35,6 @@ export type EditorTextProblem = {
   readonly from: number;
   readonly to: number;
   readonly message: string;
-  /** The path of the invalid value. */
   readonly path: ValuePath;
 };
 

@@ -1,4 +1,5 @@
-// Minimal regression scenarios for differences found by generated requests (`npm run differ -- --seeds`).
+// Minimal regression scenarios for differences between Highwater and Kafka that random requests have revealed (`npm run
+// differ -- --seeds`).
 
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../../main/wire/protocol/messages/alter-partition-reassignments.ts';

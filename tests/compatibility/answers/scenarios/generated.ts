@@ -1,5 +1,5 @@
-// Generates random requests from the protocol schemas and a seed. Both clusters receive the same requests in the same
-// order, apart from the topic ids, which each cluster assigns itself.
+// Generates random requests from the protocol schemas and a seed. Highwater and Kafka receive the same requests in the
+// same order, apart from the topic ids, which each cluster assigns itself.
 
 import { pickRandom } from '../../../fuzz/fuzz-target.ts';
 import { generateRandomStruct, type KnownFieldValues } from '../../../fuzz/schema-values.ts';
@@ -58,8 +58,7 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
         // them at different times.
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
         const version = least + random.below(versions.max - least + 1);
-        // Realistic values for the generator to pick from. The topic id differs between the two clusters, but the
-        // random choices do not depend on its value.
+        // Realistic field values for the request generator, such as the name and id of an existing topic.
         const knownValues: KnownFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
@@ -89,7 +88,8 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
     const { errorCode } = await side.unrecorded(initProducerIdApi, 4, asked);
     return errorCode === ErrorCode.NONE ? true : null;
   });
-  // Assign the topic ids their placeholders in topic name order, so that both clusters get the same placeholders.
+  // Topic ids are random, so recorded responses replace them with numbered placeholders. Number them in topic name
+  // order, so that Highwater's and Kafka's placeholders match.
   const { topics } = await side.unrecorded(metadataApi, 12, { topics: null });
   const ids = topics.map((topic) => [topic.name ?? '', topic.topicId] as const).sort();
   for (const [, id] of ids) side.registerId(id);
@@ -131,8 +131,8 @@ function nameOf(row: unknown): unknown {
 function isImplausibleEntry(row: unknown): boolean {
   if (typeof row !== 'object' || row === null) return false;
   const { partitions, partitionData, partitionIndexes, partitionIndex, startOffset } = row as Record<string, unknown>;
-  // Drop a share group offset entry with a negative partition index. Kafka creates the share group before it rejects
-  // such an entry.
+  // Drop a share group offset entry with a negative partition index. Kafka rejects it but still creates the share
+  // group, which would change later responses.
   if (startOffset !== undefined && Number(partitionIndex) < 0) return true;
   return [partitions, partitionData, partitionIndexes].some((each) => Array.isArray(each) && each.length === 0);
 }

@@ -57,7 +57,7 @@ const principal = `User:${guestCredentials.name}`;
 
 type Entry = readonly [resourceType: number, resourceName: string, operation: number];
 
-/** Creates ACLs that allow the guest these operations, and waits until the broker has them. */
+/** Creates ACLs that grant these operations to the unprivileged `guest` user, and waits until the broker has them. */
 async function allow(side: ScenarioClient, entries: readonly Entry[]): Promise<void> {
   const creations = entries.map(([resourceType, resourceName, allowed]) => ({
     resourceType,
@@ -78,8 +78,8 @@ async function allow(side: ScenarioClient, entries: readonly Entry[]): Promise<v
 type Topic = { readonly name: string; readonly topicId: string };
 
 /**
- * Creates two topics, and returns them together with two nonexistent ones. The scenario later allows the guest to
- * describe only `shown` and `missing`.
+ * Creates two topics, and returns them together with two nonexistent ones. The scenario later grants Describe on one
+ * topic of each pair.
  */
 async function topicsOf(side: ScenarioClient): Promise<readonly Topic[]> {
   const topics = [

@@ -1,4 +1,4 @@
-// Scenarios for OffsetCommit, OffsetFetch and OffsetDelete in every version, sent by members and non-members.
+// Scenarios for OffsetCommit, OffsetFetch and OffsetDelete, sent by group members and non-members.
 
 import { offsetCommitApi, type OffsetCommitRequest } from '../../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetDeleteApi } from '../../../../main/wire/protocol/messages/offset-delete.ts';

@@ -1,5 +1,5 @@
 // Builds the small record batches that scenarios write. Their timestamps lie in the past, so they cannot be mistaken
-// for readings of the server's clock.
+// for timestamps that the broker assigns.
 
 import { buildBatch, type BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
 import { computeLegacyChecksum } from '../../../../main/wire/records/legacy.ts';

@@ -1,4 +1,4 @@
-// All random sequences. Each one yields a separate scenario for every seed.
+// All tests that send a seeded, random sequence of requests. Each entry builds one test scenario per seed.
 
 import { classicGroupSequence } from './classic-groups.ts';
 import { consumerGroupSequence } from './consumer-groups.ts';

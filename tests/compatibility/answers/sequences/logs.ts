@@ -1,5 +1,5 @@
-// A random sequence on one partition: plain, idempotent and transactional writes, topic config changes, DeleteRecords,
-// and reads from random offsets. The log is compacted at the end.
+// Sends a random series of requests to one partition: plain, idempotent and transactional writes, topic config changes,
+// DeleteRecords, and reads from random offsets. The log is compacted at the end.
 
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';
@@ -227,8 +227,8 @@ class Log {
       'message.timestamp.before.max.ms': '9223372036854775807',
     });
     const { side } = this.#walk;
-    // Give the last records future timestamps to force a segment roll. A segment may start with a transaction marker,
-    // which carries the current time, and only a later timestamp rolls that segment.
+    // Timestamp the last records in the future so that each one rolls a new segment. Past timestamps would not roll a
+    // segment that starts with a transaction marker, because the broker stamps markers with the current time.
     let timestamp = Date.now();
     const last = async (key: string): Promise<void> => {
       timestamp += hourMs / 5;

@@ -1,5 +1,5 @@
-// A random sequence that changes quotas while a client produces and fetches. It records whether each request is
-// throttled, which reveals the quota that applies.
+// Changes quotas at random while a client produces and fetches. The test records whether each request is throttled,
+// which reveals the quota that applies.
 
 import { alterClientQuotasApi } from '../../../../main/wire/protocol/messages/alter-client-quotas.ts';
 import { describeClientQuotasApi } from '../../../../main/wire/protocol/messages/describe-client-quotas.ts';

@@ -94,8 +94,8 @@ class Group {
       minBytes: 1,
       maxRecords,
       batchSize: 100,
-      // Acquire mode 0 takes whole batches, and mode 1 takes at most `maxRecords`. Use mode 1 if the seed's last digit
-      // is 1.
+      // Acquire mode 0 takes whole batches, and mode 1 takes at most `maxRecords`. `mark` ends with the random seed, so
+      // seeds that end in 1 test mode 1.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:
         isFirst || rows.length > 0

@@ -36,7 +36,7 @@ export class RandomRequestSequence {
     return pickRandom(this.random, values);
   }
 
-  /** Returns true with a probability of `times` divided by `of`. */
+  /** Returns true with the given odds. For example, `chance(1, 3)` is true one time in three. */
   chance(times: number, of: number): boolean {
     return this.random.below(of) < times;
   }
@@ -50,7 +50,10 @@ export class RandomRequestSequence {
 
 export type SeededScenarioFactory = (seed: number) => RequestScenario;
 
-/** Defines a sequence. By default it runs on a cluster with short timeouts (see settings.ts). */
+/**
+ * Defines a test that sends a seeded, random sequence of requests. By default it runs on one node with short timeouts
+ * (see settings.ts).
+ */
 export function defineSequence(
   name: string,
   run: (walk: RandomRequestSequence) => Promise<void>,

@@ -8,7 +8,7 @@ import { keepMatchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
-/** Timestamp of the first record in topic `timed`. Later records follow at one per millisecond. */
+/** Timestamp of the first record in the topic `timed`. */
 const firstMs = Date.UTC(2026, 0, 1);
 
 export function createGroupToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {

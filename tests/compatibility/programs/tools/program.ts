@@ -1,4 +1,4 @@
-// Combines the cases for Kafka's command-line tools into one program.
+// Collects the test cases for Kafka's command-line tools into one test suite.
 
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
 import { ensureKafkaJars, requireJava } from '../jvm.ts';

@@ -84,7 +84,9 @@ function keepWhatFits(
   }
 }
 
-/** Assigns the remaining partitions round-robin to members that are below their quota. */
+/**
+ * Assigns the remaining partitions round-robin to the members that have fewer than their target number of partitions.
+ */
 function fill(shares: readonly MemberAllocation[], slots: readonly Slot[], holdersPerSlot: number): void {
   let unfilled = shares.filter((share) => share.slots.size < share.wanted);
   let next = 0;

@@ -57,8 +57,7 @@ export function resolveShareGroupSettings(
   groupId: string,
 ): ShareGroupSettings {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  // Trim the value and ignore the case of booleans, as config validation does. The stored value is exactly what the
-  // client sent.
+  // Group configs are stored exactly as the client sent them, so trim them here, as config validation does.
   const text = (name: string): string | undefined => own.get(name)?.trim();
   const within = createGroupSettingReader(image, groupId, 'share');
   return {

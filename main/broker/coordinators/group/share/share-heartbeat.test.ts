@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { present } from '../../../../core/assert.ts';
 import { GroupHarness } from '../../coordinators.test-kit.ts';
 
-it('the group epoch stabilizes after a topic is recreated while the group has no coordinator', async () => {
+it('a topic recreated during a coordinator outage does not make the group epoch increase forever', async () => {
   const harness = await GroupHarness.create();
   harness.createTopics({ jobs: 2 });
   let memberEpoch = 0;

@@ -125,7 +125,10 @@ class Quota {
     return count < this.#perMember;
   }
 
-  /** Updates the quota after a member has been given a task and now has `count` tasks. */
+  /**
+   * Records that a member now has `count` tasks. If that is the per-member target, recomputes the target for the
+   * remaining members.
+   */
   taken(count: number): void {
     if (count !== this.#perMember) return;
     this.#members--;

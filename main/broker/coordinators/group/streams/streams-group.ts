@@ -68,7 +68,10 @@ export class StreamsGroup {
   endpointEpoch = 0;
   /** The id of the member that requested a shutdown of the whole application. */
   shutdownRequestedBy: string | null = null;
-  /** The group state that the journal last saw. It is used to detect state transitions. */
+  /**
+   * The group's state at the previous check. Comparing it with `state` detects the end of a rebalance, which is
+   * recorded in the event journal.
+   */
   reportedState: StreamsGroupState = 'Empty';
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, StreamsGroupMember>();

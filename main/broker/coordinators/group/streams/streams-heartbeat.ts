@@ -242,8 +242,8 @@ export class StreamsHeartbeatHandler {
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs: this.#targets.settingsOf(groupId).heartbeatIntervalMs,
       ...(includesTasks ? toStoredTasksByRole(member.assigned) : {}),
-      // Send 0 if this request creates the group. `group` is then a temporary object, and the real group that replay
-      // builds starts with endpoint epoch 0.
+      // Send 0 if this request creates the group. `group` is then only a temporary object. The real group is created
+      // when the records are replayed, and starts with endpoint epoch 0.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
       partitionsByUserEndpoint: includesEndpoints
         ? listPartitionsByUserEndpoint([...others, member], configured, this.#context.image())

@@ -224,7 +224,7 @@ it('a restarted application sees partitions that were added while it was stopped
   expect(a.tasks).toEqual([0, 1, 2, 3]);
 });
 
-it("a heartbeat assigns tasks for newly added partitions even if the previous heartbeat's records could not be written", async () => {
+it('newly added partitions still get tasks after the first attempt to assign them fails to be written', async () => {
   const harness = await withWords(2);
   const a = new Member(harness, 'a');
   await a.join();

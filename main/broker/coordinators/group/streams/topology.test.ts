@@ -64,7 +64,7 @@ describe('configureTopology', () => {
     expect(missingTopics).toEqual([]);
   });
 
-  it('reports missing source topics rather than missing internal topics', () => {
+  it('reports only the missing source topics when both source and internal topics are missing', () => {
     const { problem, subtopologies } = configured(counting, {});
     expect(problem).toEqual({ statusCode: 1, statusDetail: 'Source topics words are missing.' });
     expect(subtopologies).toBeNull();

@@ -34,7 +34,8 @@ function partitionsOf(
     const sources = [...subtopology.sourceTopics, ...subtopology.repartitionSourceTopics.map(({ name }) => name)];
     return sources.map((topic) => {
       const count = image.topics.byName.get(topic)?.partitions.size ?? 0;
-      // A subtopology's source topics can differ in size, so a task's partition may not exist in all of them.
+      // A subtopology's source topics can have different partition counts, so a task's partition may not exist in all
+      // of them.
       const partitions = [...numbers.keys()].filter((partition) => partition < count).sort((a, b) => a - b);
       return { topic, partitions };
     });

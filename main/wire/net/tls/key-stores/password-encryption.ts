@@ -1,5 +1,5 @@
-// Password-based decryption for PKCS #12. Current stores use PBES2 (RFC 8018). Stores from Java 15 and earlier use the
-// schemes of RFC 7292, which have their own key derivation and encrypt certificates with RC2.
+// Password-based decryption for PKCS #12. Current stores use PBES2 (RFC 8018). Older stores, such as those from Java
+// 15, use the schemes of RFC 7292, which have their own key derivation and encrypt certificates with RC2.
 
 import { createDecipheriv, hash, pbkdf2Sync } from 'node:crypto';
 import { parseDerElements, decodeObjectIdentifier, type DerElement } from '../der.ts';

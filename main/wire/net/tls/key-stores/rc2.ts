@@ -1,4 +1,4 @@
-// RC2 decryption in CBC mode (RFC 2268). Key stores from Java 15 and earlier and from OpenSSL 1 encrypt their
+// RC2 decryption in CBC mode (RFC 2268). Older key stores, such as those from Java 15 and OpenSSL 1, encrypt their
 // certificates with RC2. It is implemented here because OpenSSL 3 disables it by default. RC2 is weak, but certificates
 // are not secret.
 

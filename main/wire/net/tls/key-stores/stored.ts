@@ -13,10 +13,7 @@ export type KeyStore = {
   readonly trusted: readonly Buffer[];
 };
 
-/**
- * Thrown when a key store cannot be read, for example because it is malformed or the password is wrong. The message
- * matches Java's where Java has an equivalent.
- */
+/** Thrown when a key store cannot be read, for example because it is malformed or the password is wrong. */
 export class KeyStoreError extends Error {
   override readonly name = 'KeyStoreError';
   constructor(message: string, cause?: unknown) {

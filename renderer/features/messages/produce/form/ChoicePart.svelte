@@ -20,8 +20,8 @@
   const chosen = $derived(value === undefined ? null : type.chosen(value));
   const index = $derived(chosen?.index ?? -1);
   /**
-   * The index of the type whose input is shown while the value is null or unset, so that the user can start typing
-   * without choosing a type. It is the union's first non-null type, or -1 if that type is not text or a number.
+   * The index of the union's first non-null type, or -1 if that type is neither text nor a number. Its input is shown
+   * while the value is null or unset, so that the user can type without choosing a type first.
    */
   const first = $derived.by(() => {
     const place = options.findIndex(({ kind }) => kind !== 'null');

@@ -36,8 +36,8 @@
   }
 
   /**
-   * Passes the typed text on without parsing it, so that validation sees exactly what the user typed. `JsonNumber`
-   * serves as the wrapper only because it is printed verbatim.
+   * Returns the user's input unparsed, so that validation sees it exactly as entered. The text need not be a number: it
+   * is wrapped in `JsonNumber` only because that class is printed verbatim.
    */
   function jsonOrText(text: string): Json | undefined {
     return text.trim() === '' ? undefined : new JsonNumber(text);

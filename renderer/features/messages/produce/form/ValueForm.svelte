@@ -55,8 +55,8 @@
     fields[fields.indexOf(event.target) + 1]?.focus();
   }
 
-  // Fill an empty text with the form's initial value, so that the user can send it without editing. Skip this if the
-  // schema rejects that value.
+  // If `text` is empty, set it to the form's initial value, so that the user can send it without editing. Skip this if
+  // the schema rejects that value.
   untrack(() => {
     if (text.trim() !== '') return;
     const blank = initialFormValue(type);

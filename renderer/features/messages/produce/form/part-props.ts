@@ -19,5 +19,4 @@ export type FormFieldProps = {
   readonly onchange: (next: Json | undefined) => void;
 };
 
-/** Renders a nested field. */
 export type NestedFieldSnippet = Snippet<[FormFieldProps]>;
