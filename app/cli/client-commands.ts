@@ -3,9 +3,9 @@
 import { topicsOption } from './clone-command.ts';
 import { defineCommandWithSubcommands, type CommandDefinition } from './command-definition.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { confirmOptions, jsonOption, registryOption, targetOptions } from './shared-options.ts';
+import { confirmationOptions, jsonOption, registryOption, targetOptions } from './shared-options.ts';
 
-const confirmOptionNames = Object.keys(confirmOptions);
+const confirmOptionNames = Object.keys(confirmationOptions);
 const positionForms =
   'A position is earliest, latest, an offset, a date such as 2026-01-31T08:00Z, an age such as 15m, or @EPOCH_MS.';
 
@@ -40,7 +40,7 @@ const topic = defineCommandWithSubcommands({
     'if-not-exists': flagOption('succeeds if the topic already exists'),
     'if-exists': flagOption('ignores topics that do not exist'),
     'allow-internal': flagOption('required for an internal topic, such as _schemas'),
-    ...confirmOptions,
+    ...confirmationOptions,
     json: jsonOption,
     ...targetOptions,
   },
@@ -64,7 +64,7 @@ const group = defineCommandWithSubcommands({
     shift: valueOption('N', 'moves by N offsets instead; write --shift=-N to move back'),
     topic: valueOption('TOPIC', 'the topic (default: every topic for which the group has offsets)'),
     partition: repeatableOption('N', 'a partition of that topic (default: all)'),
-    ...confirmOptions,
+    ...confirmationOptions,
     json: jsonOption,
     ...targetOptions,
   },
@@ -122,7 +122,7 @@ const acl = defineCommandWithSubcommands({
     consumer: flagOption('the operations that a consumer needs on the topic and the group'),
     deny: flagOption('ACLs that deny instead of allow'),
     host: valueOption('ADDRESS', "the client's address (add: default *)"),
-    ...confirmOptions,
+    ...confirmationOptions,
     json: jsonOption,
     ...targetOptions,
   },

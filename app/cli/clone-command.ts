@@ -2,7 +2,7 @@
 
 import type { CommandDefinition } from './command-definition.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { confirmOptions, jsonOption, registryOption, targetOptions } from './shared-options.ts';
+import { confirmationOptions, jsonOption, registryOption, targetOptions } from './shared-options.ts';
 
 export const topicsOption = valueOption(
   'PATTERN',
@@ -39,7 +39,7 @@ export const cloneCommand = {
     'max-brokers': valueOption('N', 'above this many brokers, some are left out (default 12)'),
     'max-replicas': valueOption('N', 'above this many replicas, only representative topics are kept (default 3000)'),
     port: valueOption('PORT', "client port of the clone's first broker (default: a free one from 19092)"),
-    ...confirmOptions,
+    ...confirmationOptions,
     registry: registryOption,
     ...targetOptions,
     json: jsonOption,

@@ -7,7 +7,7 @@ import type { CommandDefinition } from './command-definition.ts';
 import { connectorCommand } from './connector-command.ts';
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { dataOption, jsonOption, registryOption, targetOptions } from './shared-options.ts';
+import { dataDirOption, jsonOption, registryOption, targetOptions } from './shared-options.ts';
 
 const brokerPort = valueOption('PORT', 'client port of the first broker (default 19092); 0 picks free ports');
 
@@ -15,7 +15,7 @@ const upOptions = {
   file: valueOption('FILE', 'a project file (highwater.yaml) with settings, topics, schemas, seeds, users and ACLs'),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   racks: valueOption('NAME,…', 'racks, assigned to the brokers in turn'),
-  data: dataOption,
+  data: dataDirOption,
   port: brokerPort,
   config: repeatableOption('NAME=VALUE', 'a Kafka broker setting'),
   'log-dirs': valueOption('N', 'log directories per broker (default 1)'),
@@ -108,7 +108,7 @@ export const commands = {
     options: {
       rack: valueOption('NAME', 'add: rack of the new broker'),
       empty: flagOption('add: moves no replicas to the new broker'),
-      data: dataOption,
+      data: dataDirOption,
       json: jsonOption,
     },
   },
@@ -126,7 +126,7 @@ export const commands = {
     options: {
       broker: valueOption('ID', 'add: the affected broker'),
       all: flagOption('heal: ends every fault'),
-      data: dataOption,
+      data: dataDirOption,
       json: jsonOption,
       ...faultKindOptions,
     },
@@ -149,7 +149,7 @@ export const commands = {
       ],
     ],
     takesArguments: true,
-    options: { data: dataOption, json: jsonOption },
+    options: { data: dataDirOption, json: jsonOption },
   },
   certs: {
     task: 'run',
@@ -161,7 +161,7 @@ export const commands = {
       ],
     ],
     options: {
-      data: dataOption,
+      data: dataDirOption,
       out: valueOption('DIR', 'writes the files there instead of into the data directory'),
       host: repeatableOption('NAME', "a host name for the brokers' certificate"),
       client: repeatableOption('NAME', 'creates a certificate for this client'),

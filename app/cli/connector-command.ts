@@ -2,9 +2,9 @@
 
 import { defineCommandWithSubcommands } from './command-definition.ts';
 import { flagOption, valueOption } from './parse-options.ts';
-import { confirmOptions, jsonOption, loginOptions, targetOptions } from './shared-options.ts';
+import { confirmationOptions, jsonOption, loginOptions, targetOptions } from './shared-options.ts';
 
-const confirmed = Object.keys(confirmOptions);
+const confirmed = Object.keys(confirmationOptions);
 
 export const connectorCommand = defineCommandWithSubcommands({
   task: 'inspect',
@@ -45,7 +45,7 @@ export const connectorCommand = defineCommandWithSubcommands({
     all: flagOption('restarts the connector and all its tasks'),
     task: valueOption('N', 'restarts only this task'),
     'with-offsets': flagOption('also removes its offsets, which a new connector of that name would use'),
-    ...confirmOptions,
+    ...confirmationOptions,
     json: jsonOption,
     cluster: targetOptions.cluster,
     data: targetOptions.data,

@@ -10,7 +10,7 @@ export type CapturedRun = { code: number; stdout: string; bytes: Buffer; stderr:
  * Runs a command and returns its exit code and output. The `stdin` option is the command's input, and the other options
  * override methods of the console, such as `ask`.
  */
-export async function runCaptured(
+export async function runAndCaptureOutput(
   run: (args: string[], io: CommandConsole) => Promise<number>,
   args: readonly string[],
   { stdin = '', ...overrides }: Partial<CommandConsole> & { readonly stdin?: string | Uint8Array } = {},

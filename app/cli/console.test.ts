@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runCaptured } from './console.test-kit.ts';
+import { runAndCaptureOutput } from './console.test-kit.ts';
 import { confirmChange, type CommandConsole } from './console.ts';
 
 test.each([
@@ -12,6 +12,6 @@ test.each([
     const preview = { text: 'This deletes orders.', json: {}, question: 'Delete 1 topic?' };
     const run = async (_args: string[], io: CommandConsole): Promise<number> =>
       (await confirmChange(io, { values: {}, positionals: [] }, { name: 'prod eu', isProduction }, preview)) ? 0 : 1;
-    expect(await runCaptured(run, [], { ask: () => Promise.resolve(answer) })).toMatchObject({ code });
+    expect(await runAndCaptureOutput(run, [], { ask: () => Promise.resolve(answer) })).toMatchObject({ code });
   },
 );

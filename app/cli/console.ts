@@ -28,7 +28,7 @@ export type CommandConsole = {
 const progressIntervalMs = 500;
 const eraseLine = '\r\u001b[K';
 
-export function processConsole(): CommandConsole {
+export function createProcessConsole(): CommandConsole {
   const { stdout, stderr } = process;
   let shownMs = performance.now();
   let isProgressShown = false;

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
 import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervisor.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
-import { rackCharactersMax } from '../../main/contract/workspace-views.ts';
+import { maxRackNameLength } from '../../main/contract/workspace-views.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 import { mergeProjectOptions } from '../../main/host/project/project-launch.ts';
 import { readProject } from '../../main/host/project/read-project.ts';
@@ -85,8 +85,8 @@ function reportBrokerExit({ brokerId, message, advice }: UnexpectedBrokerExit): 
 function parseRacks(parsed: ParsedArguments): readonly string[] | undefined {
   const given = stringOption(parsed, 'racks');
   const racks = given?.split(',').map((rack) => rack.trim());
-  if (racks?.some((rack) => rack === '' || rack.length > rackCharactersMax) !== true) return racks;
-  throw new UsageError(`--racks needs names of 1 to ${rackCharactersMax} characters, such as a,b,c, not "${given}"`);
+  if (racks?.some((rack) => rack === '' || rack.length > maxRackNameLength) !== true) return racks;
+  throw new UsageError(`--racks needs names of 1 to ${maxRackNameLength} characters, such as a,b,c, not "${given}"`);
 }
 
 function advertisedHost(parsed: ParsedArguments): string | undefined {

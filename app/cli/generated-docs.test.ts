@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { faultKindNames, faultKindDefinition } from '../../main/core/fault-kinds.ts';
 import { projectSchema } from '../../main/host/project/project-file.ts';
 import { drillSchema } from '../../main/rehearsal/drills/drill-file.ts';
-import { faultStepSettingsText, faultStepName } from '../../main/rehearsal/drills/fault-steps.ts';
+import { formatFaultStepSettings, faultStepName } from '../../main/rehearsal/drills/fault-steps.ts';
 import { faultKindSynopsis } from './fault-options.ts';
 
 const pathOf = (name: string): string => fileURLToPath(new URL(`../../docs/${name}`, import.meta.url));
@@ -31,7 +31,7 @@ test('docs/FAULTS.md lists every fault kind with its options and settings', asyn
   const cell = (text: string) => text.replaceAll('|', '\\|');
   const rows = faultKindNames.map((kind) => {
     const options = faultKindSynopsis(kind);
-    const step = [`\`${faultStepName(kind)}\``, faultStepSettingsText(kind)].filter((each) => each !== '').join(': ');
+    const step = [`\`${faultStepName(kind)}\``, formatFaultStepSettings(kind)].filter((each) => each !== '').join(': ');
     return `| \`${kind}\` | ${options === '' ? '' : `\`${cell(options)}\``} | ${step} | ${faultKindDefinition(kind).does} |`;
   });
   const table = ['| kind | options | step of a drill: settings | what happens |', '| --- | --- | --- | --- |', ...rows];

@@ -2,12 +2,12 @@
 // from the UI.
 
 import { errorResponseToClusterError } from '../../main/cluster/cluster-error.ts';
-import { ContractClient } from '../../main/contract/client.ts';
-import type { Bridge } from '../../main/contract/contract.ts';
-import { openSession, singleClusterAppApi, type EngineApi } from '../../main/contract/host.ts';
+import { EngineApiClient } from '../../main/contract/client.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
+import { openSession, wrapClusterAsAppApi, type ClusterEndpointApi } from '../../main/contract/host.ts';
 
-export function connectInProcess(api: EngineApi): Bridge {
-  const client = new ContractClient((message) => session.receive(message), errorResponseToClusterError);
-  const session = openSession(singleClusterAppApi(api), (message) => client.receive(message));
+export function connectInProcess(api: ClusterEndpointApi): EngineTransport {
+  const client = new EngineApiClient((message) => session.receive(message), errorResponseToClusterError);
+  const session = openSession(wrapClusterAsAppApi(api), (message) => client.receive(message));
   return client;
 }

@@ -2,7 +2,7 @@
 
 import { createInterface, type Interface } from 'node:readline';
 import { errorMessage } from '../../main/core/error-message.ts';
-import { mergeClientMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
+import { mergeClientTimelineEvents } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { ClientTimelineEvent, DrillProgress, DrillSample } from '../../main/contract/drill-views.ts';
 import {
   incidentCauses,
@@ -27,7 +27,7 @@ const help = `  clients                rate, latency, lag and errors of the appl
   repair KIND WHERE      requests a repair
   close                  ends the incident and shows its cause and your times`;
 
-export class OnCallPrompt {
+export class IncidentPrompt {
   readonly #print: (line: string) => void;
   #onCall: OnCallSession | null = null;
   #lines: Interface | null = null;
@@ -71,7 +71,7 @@ ${help}
 
   onProgress({ samples, marks, state }: DrillProgress): void {
     this.#sample = samples.at(-1) ?? this.#sample;
-    this.#marks = mergeClientMarks(this.#marks, marks).slice(-marksShown);
+    this.#marks = mergeClientTimelineEvents(this.#marks, marks).slice(-marksShown);
     if (state === 'running' && !this.#hasBegun) {
       this.#hasBegun = true;
       this.#print('The clients are running.');

@@ -1,7 +1,7 @@
 import { createServer, type AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
 import { commands } from './command-table.ts';
-import { openTarget } from './open-cluster.ts';
+import { connectToCluster } from './open-cluster.ts';
 import { parseArguments } from './parse-options.ts';
 import { selectTarget } from './target/select-target.ts';
 
@@ -11,7 +11,7 @@ test('suggests `highwater doctor` when the cluster is unreachable', async () => 
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   await new Promise((resolve) => server.close(resolve));
   const parsed = parseArguments(['--bootstrap', address], commands.mcp);
-  await expect(openTarget(selectTarget(parsed), { readOnly: false })).rejects.toMatchObject({
+  await expect(connectToCluster(selectTarget(parsed), { readOnly: false })).rejects.toMatchObject({
     advice: `find out why with: highwater doctor --bootstrap ${address}`,
   });
 });

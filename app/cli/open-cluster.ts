@@ -2,18 +2,18 @@
 // use.
 
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
-import type { Bridge } from '../../main/contract/contract.ts';
-import { schemaInputs } from '../../main/contract/endpoints/schemas.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
+import { schemaEndpointInputs } from '../../main/contract/endpoints/schemas.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import type { SchemaHandlers } from '../../main/registry/schema-handlers.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { connectInProcess } from './in-process.ts';
-import { requestRunningCluster } from './running.ts';
+import { sendRequestToRunningCluster } from './running.ts';
 import { resolveTargetConnection, type ClusterTarget } from './target/select-target.ts';
 
 export type CliClusterConnection = {
   readonly cluster: Pick<ExternalCluster, 'look' | 'stop'>;
-  readonly client: Bridge;
+  readonly client: EngineTransport;
   readonly target: ClusterTarget;
   readonly bootstrap: string;
   /** The URL of the cluster's schema registry, or null if none is known. */
@@ -45,7 +45,7 @@ export async function withCluster<Result>(
     const advice = 'change the connection’s settings in the app to allow changes';
     throw new ClusterError('READ_ONLY', `${target.name} is read-only: nothing was changed`, advice);
   }
-  const opened = await openTarget(target, options);
+  const opened = await connectToCluster(target, options);
   try {
     return await use(opened);
   } finally {
@@ -54,7 +54,7 @@ export async function withCluster<Result>(
 }
 
 /** Connects to a cluster. The caller must close the connection with `cluster.stop()`. */
-export async function openTarget(
+export async function connectToCluster(
   target: ClusterTarget,
   { readOnly, needsView }: OpenOptions,
 ): Promise<CliClusterConnection> {
@@ -79,8 +79,8 @@ export async function openTarget(
 }
 
 function schemasOfRunningCluster(dataDir: string): SchemaHandlers {
-  const endpoints = Object.keys(schemaInputs) as (keyof SchemaHandlers)[];
-  const handlers = endpoints.map((name) => [name, (input: never) => requestRunningCluster(dataDir, name, input)]);
+  const endpoints = Object.keys(schemaEndpointInputs) as (keyof SchemaHandlers)[];
+  const handlers = endpoints.map((name) => [name, (input: never) => sendRequestToRunningCluster(dataDir, name, input)]);
   return Object.fromEntries(handlers) as SchemaHandlers;
 }
 

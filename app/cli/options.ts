@@ -10,7 +10,7 @@ import type { SecuredAccess } from '../../main/cluster/security/secured-access.t
 import { decodeTextFile } from '../../main/serde/file-text.ts';
 import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
-import { isUserLine, checkUsersFile } from './users-file.ts';
+import { isUsersFileEntry, checkUsersFile } from './users-file.ts';
 
 export function stringOption(parsed: ParsedArguments, name: string): string | undefined {
   const value = parsed.values[name];
@@ -108,7 +108,7 @@ export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | u
   const file = stringOption(parsed, 'users-file');
   if (file !== undefined) {
     const lines = linesOf(file);
-    for (const [index, line] of lines.entries()) if (isUserLine(line)) add(line, `line ${index + 1} of ${file}`);
+    for (const [index, line] of lines.entries()) if (isUsersFileEntry(line)) add(line, `line ${index + 1} of ${file}`);
     for (const warning of checkUsersFile(lines, file)) console.error(`highwater: ${warning}`);
     if (Object.keys(users).length === 0) {
       throw new UsageError(

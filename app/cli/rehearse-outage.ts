@@ -3,20 +3,20 @@
 
 import type { DrillProgress, DrillRunRecord } from '../../main/contract/drill-views.ts';
 import type { HealthCheckReport } from '../../main/contract/findings.ts';
-import type { RehearsalSubject } from '../../main/contract/rehearsal-views.ts';
+import type { OutageToRehearse } from '../../main/contract/rehearsal-views.ts';
 import { Engine } from '../../main/host/engine.ts';
-import { planRehearsal, type RehearsalPlan } from '../../main/host/rehearse/plan-rehearsal.ts';
-import { runRehearsal } from '../../main/host/rehearse/run-rehearsal.ts';
+import { planOutageRehearsal, type OutageRehearsalPlan } from '../../main/host/rehearse/plan-rehearsal.ts';
+import { runOutageRehearsal } from '../../main/host/rehearse/run-rehearsal.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
-import { rehearsalText } from '../../main/rehearsal/drills/report/rehearsal-report.ts';
-import { readReportReplayScript } from '../../main/rehearsal/drills/report/replay.ts';
+import { renderOutageRehearsalText } from '../../main/rehearsal/drills/report/rehearsal-report.ts';
+import { loadReplayPlayerScript } from '../../main/rehearsal/drills/report/replay.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { CommandConsole } from './console.ts';
 import { listenForShutdownSignals } from './end-signal.ts';
 import { brokerScript, drillDirectory } from './options.ts';
 import { writeFile } from './output/write-file.ts';
 
-export type RehearsalPlans = { readonly original: RehearsalPlan; readonly fixed: RehearsalPlan | null };
+export type RehearsalPlans = { readonly original: OutageRehearsalPlan; readonly fixed: OutageRehearsalPlan | null };
 
 export type RehearsalRunOptions = {
   readonly io: CommandConsole;
@@ -31,10 +31,14 @@ export type RehearsalRunOptions = {
  * Plans the rehearsal and, if `withFix` is set, its repetition with the suggested fix. Both are planned up front, so
  * that a planning error is thrown before any broker starts.
  */
-export function planRehearsals(report: HealthCheckReport, subject: RehearsalSubject, withFix: boolean): RehearsalPlans {
+export function planOutageRehearsals(
+  report: HealthCheckReport,
+  subject: OutageToRehearse,
+  withFix: boolean,
+): RehearsalPlans {
   return {
-    original: planRehearsal(report, subject, false),
-    fixed: withFix ? planRehearsal(report, subject, true) : null,
+    original: planOutageRehearsal(report, subject, false),
+    fixed: withFix ? planOutageRehearsal(report, subject, true) : null,
   };
 }
 
@@ -48,10 +52,10 @@ export async function runRehearsals({ original, fixed }: RehearsalPlans, options
   const controller = new AbortController();
   const end = listenForShutdownSignals();
   void end.whenRequested.then(() => controller.abort());
-  const run = async (plan: RehearsalPlan, path: string | undefined) => {
+  const run = async (plan: OutageRehearsalPlan, path: string | undefined) => {
     const record = await runPlan(plan, controller.signal, options);
     if (path !== undefined)
-      writeFile(path, renderHtmlReport(record, readReportReplayScript(nodeRuntime().disk, drillDirectory)));
+      writeFile(path, renderHtmlReport(record, loadReplayPlayerScript(nodeRuntime().disk, drillDirectory)));
     const { verdict } = record;
     return { passed: verdict?.passed === true, failure: verdict?.failure ?? null, ...verdict?.rehearsal };
   };
@@ -65,7 +69,7 @@ export async function runRehearsals({ original, fixed }: RehearsalPlans, options
 }
 
 async function runPlan(
-  plan: RehearsalPlan,
+  plan: OutageRehearsalPlan,
   signal: AbortSignal,
   { io, isJson }: RehearsalRunOptions,
 ): Promise<DrillRunRecord> {
@@ -78,7 +82,7 @@ async function runPlan(
     }
   };
   note(`\nRehearsing on a temporary clone${plan.appliedFixes.length === 0 ? '' : ' with the fix'}`);
-  const record = await runRehearsal(plan, {
+  const record = await runOutageRehearsal(plan, {
     runtime: nodeRuntime(),
     startClone: Engine.rehearsalServices(brokerScript).startClone,
     signal,
@@ -86,6 +90,6 @@ async function runPlan(
     onProgress,
   });
   const { title, verdict } = record;
-  if (!isJson && verdict?.rehearsal) io.print(`\n${title}\n${rehearsalText(verdict, verdict.rehearsal)}`);
+  if (!isJson && verdict?.rehearsal) io.print(`\n${title}\n${renderOutageRehearsalText(verdict, verdict.rehearsal)}`);
   return record;
 }

@@ -26,7 +26,7 @@ export async function connectToRunningCluster(dataDir: string): Promise<ControlC
 }
 
 /** Sends one request on a new connection. */
-export async function requestRunningCluster<Name extends ClusterEndpoint>(
+export async function sendRequestToRunningCluster<Name extends ClusterEndpoint>(
   dataDir: string,
   endpoint: Name,
   input: InputOf<Name>,
@@ -36,5 +36,5 @@ export async function requestRunningCluster<Name extends ClusterEndpoint>(
 }
 
 export async function fetchRunningClusterView(dataDir: string): Promise<ClusterView> {
-  return (await requestRunningCluster(dataDir, 'cluster.snapshot', {})).view;
+  return (await sendRequestToRunningCluster(dataDir, 'cluster.snapshot', {})).view;
 }

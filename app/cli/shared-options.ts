@@ -2,7 +2,7 @@
 
 import { flagOption, valueOption } from './parse-options.ts';
 
-export const dataOption = valueOption(
+export const dataDirOption = valueOption(
   'DIR',
   'data directory of the cluster (default: $HIGHWATER_DATA or ~/.highwater/default)',
 );
@@ -26,7 +26,7 @@ export const loginOptions = {
 /** The options that select a cluster. `selectTarget` reads them. */
 export const targetOptions = {
   cluster: valueOption('NAME', 'a cluster or connection saved in the app (default: $HIGHWATER_CLUSTER)'),
-  data: dataOption,
+  data: dataDirOption,
   bootstrap: valueOption('HOST:PORT[,…]', 'address of a Kafka cluster'),
   'config-file': valueOption('FILE', 'a client configuration with the address and login, such as client.properties'),
   profile: valueOption('NAME', 'the profile to read from --config-file, if it has several'),
@@ -34,7 +34,7 @@ export const targetOptions = {
 };
 
 /** The options of a destructive command. `confirmChange` reads them. */
-export const confirmOptions = {
+export const confirmationOptions = {
   yes: flagOption('does not ask for confirmation; required without a terminal'),
   'dry-run': flagOption('prints the preview and changes nothing'),
 };

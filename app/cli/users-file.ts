@@ -9,7 +9,7 @@ const commonMistakes: readonly (readonly [RegExp, string])[] = [
   [/^\s*["']|^[^:]*:\s*(["']).*\1\s*$/, 'the quotes are part of the name or password'],
 ];
 
-export function isUserLine(line: string): boolean {
+export function isUsersFileEntry(line: string): boolean {
   return !/^\s*(#|$)/.test(line);
 }
 
@@ -17,7 +17,7 @@ export function isUserLine(line: string): boolean {
 export function checkUsersFile(lines: readonly string[], file: string): readonly string[] {
   const lineOfName = new Map<string, number>();
   return lines.flatMap((line, index) => {
-    if (!isUserLine(line)) return [];
+    if (!isUsersFileEntry(line)) return [];
     const found = commonMistakes.filter(([pattern]) => pattern.test(line)).map(([, mistake]) => mistake);
     const name = line.slice(0, line.indexOf(':'));
     const earlier = lineOfName.get(name);

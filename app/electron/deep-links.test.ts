@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isDrillFile } from '../../main/contract/drill-source.ts';
 import { parseRouteHash } from '../../renderer/state/route.ts';
-import { findDeepLink, drillFileRoute, parseDeepLink, projectFileRoute } from './deep-links.ts';
+import { findDeepLink, drillFileRoute, parseDeepLink, buildProjectFileRoute } from './deep-links.ts';
 
 test.each([
   ['highwater://cluster', null, '#/cluster'],
@@ -45,7 +45,7 @@ test("drillFileRoute encodes the file's name and text, and isDrillFile accepts o
 });
 
 test('parseDeepLink rejects a link that embeds a project file', () => {
-  const hash = projectFileRoute('highwater.yaml', 'topics:\n');
+  const hash = buildProjectFileRoute('highwater.yaml', 'topics:\n');
   expect(parseRouteHash(hash)).toMatchObject({ screen: 'workspaces', query: { source: 'topics:\n' } });
   expect(parseDeepLink(`highwater://cluster${hash.slice(1)}`)).toBeNull();
 });

@@ -55,7 +55,7 @@ export function drillFileRoute(name: string, source: string): string {
 }
 
 /** Returns the route that offers to create a cluster from a project file. */
-export function projectFileRoute(name: string, source: string): string {
+export function buildProjectFileRoute(name: string, source: string): string {
   return `#/workspaces?${new URLSearchParams({ projectFile: name, source }).toString()}`;
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { downloadPageUrl } from './installation.ts';
+import { findDownloadPageUrl } from './installation.ts';
 
 test.each([
   ['provider: github\nowner: acme\nrepo: hw\n', 'https://github.com/acme/hw/releases/latest'],
@@ -7,5 +7,5 @@ test.each([
   ['provider: generic\nurl: https://downloads.example/hw/\n', 'https://downloads.example/hw/'],
   ['provider: s3\nbucket: releases\n', null],
 ])('the update config %j gives the download page %s', (config, url) => {
-  expect(downloadPageUrl(config)).toBe(url);
+  expect(findDownloadPageUrl(config)).toBe(url);
 });

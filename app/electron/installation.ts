@@ -19,7 +19,7 @@ const updateSourceSchema = v.variant('provider', [
  * Returns the URL of the download page, given the text of `app-update.yml`. Returns null if the file names no supported
  * update provider.
  */
-export function downloadPageUrl(updateConfig: string): string | null {
+export function findDownloadPageUrl(updateConfig: string): string | null {
   const { success, output: source } = v.safeParse(updateSourceSchema, parse(updateConfig));
   if (!success) return null;
   if (source.provider === 'generic') return source.url;

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { app, BrowserWindow, dialog } from 'electron';
 import type { Engine } from '../../main/host/engine.ts';
-import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
+import type { WorkspaceManager } from '../../main/host/workspaces/workspaces.ts';
 import { resolveWorkspacesDir } from '../cli/options.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { isAppUrl, registerAppScheme, serveRendererFiles } from './app-protocol.ts';
@@ -85,7 +85,7 @@ async function start(): Promise<void> {
  * Starts the default cluster and, if `demo` is set, the demo workload. A failure shows an error dialog but does not
  * exit the app, and quitting later stops any brokers that did start.
  */
-async function startHomeCluster(workspaces: Workspaces, engine: Engine, demo: boolean): Promise<void> {
+async function startHomeCluster(workspaces: WorkspaceManager, engine: Engine, demo: boolean): Promise<void> {
   try {
     await workspaces.startHome();
   } catch (error) {

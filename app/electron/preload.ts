@@ -1,12 +1,12 @@
 // Exposes `request` and `subscribe` to the page. Nothing else may be exposed.
 
 import { contextBridge, ipcRenderer } from 'electron';
-import { ContractClient } from '../../main/contract/client.ts';
+import { EngineApiClient } from '../../main/contract/client.ts';
 import type { HostMessage } from '../../main/contract/contract.ts';
 
 const ipcChannel = 'highwater';
 
-const client = new ContractClient(
+const client = new EngineApiClient(
   (message) => ipcRenderer.send(ipcChannel, message),
   // Reject a failed request with the plain error response instead of converting it to an Error, because the context
   // bridge drops an Error's custom properties.

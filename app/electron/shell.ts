@@ -10,12 +10,12 @@ import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { decodeTextFile } from '../../main/serde/file-text.ts';
 import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import { isProjectFile } from '../../main/contract/project-source.ts';
-import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
+import type { WorkspaceManager } from '../../main/host/workspaces/workspaces.ts';
 import { lastRoutePreferenceName, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
 import { countRunningBrokers, ClusterStatusTracker, formatClusterStatus } from './cluster-watch.ts';
-import { findDeepLink, drillFileRoute, projectFileRoute, type DeepLink } from './deep-links.ts';
+import { findDeepLink, drillFileRoute, buildProjectFileRoute, type DeepLink } from './deep-links.ts';
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
@@ -27,7 +27,7 @@ import { type WorkspaceAlert, WorkspaceAlerts } from './workspace-alerts.ts';
 const kafkaDocumentation = 'https://kafka.apache.org/documentation/';
 
 export class DesktopShell {
-  readonly #workspaces: Workspaces;
+  readonly #workspaces: WorkspaceManager;
   readonly #settings: DesktopSettings;
   readonly #windows: AppWindows;
   readonly #statusTracker: ClusterStatusTracker;
@@ -40,7 +40,7 @@ export class DesktopShell {
   /** Keeps references to visible notifications, because a garbage-collected notification no longer emits clicks. */
   readonly #notifications = new Set<Notification>();
 
-  constructor(options: { engine: Engine; workspaces: Workspaces; distDir: string }) {
+  constructor(options: { engine: Engine; workspaces: WorkspaceManager; distDir: string }) {
     const { engine, workspaces, distDir } = options;
     this.#workspaces = workspaces;
     const { homeId } = workspaces;
@@ -203,7 +203,7 @@ export class DesktopShell {
       if (size > drillCharactersMax)
         throw new Error(`the file has ${size} bytes, and the limit is ${drillCharactersMax}`);
       const [name, text] = [basename(path), decodeTextFile(readFileSync(path))];
-      const routeOf = isProjectFile(name, text) ? projectFileRoute : drillFileRoute;
+      const routeOf = isProjectFile(name, text) ? buildProjectFileRoute : drillFileRoute;
       this.#windows.showCurrent(routeOf(name, text));
     } catch (error) {
       dialog.showErrorBox('The file can’t be opened', `${path}: ${(error as Error).message}`);

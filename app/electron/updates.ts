@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { app, dialog } from 'electron';
 import type { AppUpdater } from 'electron-updater';
 import { errorMessage } from '../../main/core/error-message.ts';
-import { canInstallUpdates, downloadPageUrl } from './installation.ts';
+import { canInstallUpdates, findDownloadPageUrl } from './installation.ts';
 
 /** The content of a notification. `url` is the web page to open when it is clicked. */
 export type UpdateNotice = { readonly title: string; readonly body: string; readonly url: string | null };
@@ -65,7 +65,7 @@ export class AppUpdates {
       this.#notify({ title: `Highwater ${version} is ready`, body: 'It will be installed when you quit.', url: null });
       return;
     }
-    const url = downloadPageUrl(readFileSync(this.#configPath, 'utf8'));
+    const url = findDownloadPageUrl(readFileSync(this.#configPath, 'utf8'));
     const advice = url === null ? 'Download and install the new version.' : 'Click to open the download page.';
     this.#notify({
       title: `Highwater ${version} is available`,

@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from '../starting/install.mjs';
 import { listChangedFiles, selectTestsForChangedFiles } from './changed-files.mjs';
-import { sharedStages } from './shared-stages.mjs';
+import { commonCheckStages } from './shared-stages.mjs';
 import { runPlaywright, runStages, runVitest } from './stage-runner.mjs';
 
 /**
@@ -25,9 +25,9 @@ const processTests = tests.filter((file) => /^tests\/(processes|package)\/.*\.te
 const unitTests = tests.filter((file) => !specs.includes(file) && !processTests.includes(file));
 
 const stages = {
-  ...sharedStages,
-  format: () => sharedStages.format(paths),
-  lint: () => sharedStages.lint(paths),
+  ...commonCheckStages,
+  format: () => commonCheckStages.format(paths),
+  lint: () => commonCheckStages.lint(paths),
   unit: () => runVitest('unit tests', 'unit', [...unitTests, '--maxWorkers=100%']),
   processes: () => runVitest('real processes', 'processes', processTests),
   pages: () => runPlaywright('the app in a browser', 'pages', specs),

@@ -2,7 +2,7 @@
 // that has a `paths` parameter checks the whole tree when no paths are given.
 import { resolveDependencyExecutable, runCheckCommand } from './stage-runner.mjs';
 
-export const sharedStages = {
+export const commonCheckStages = {
   build: () => runCheckCommand('build', process.execPath, ['build/building/build.mjs']),
   format: (paths = ['.']) =>
     runCheckCommand('formatting (prettier)', process.execPath, [

@@ -2,7 +2,7 @@
 // out; `npm run test:extended` passes `--extended`, which includes them.
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from '../starting/install.mjs';
-import { sharedStages } from './shared-stages.mjs';
+import { commonCheckStages } from './shared-stages.mjs';
 import { resolveDependencyExecutable, runCheckCommand, runPlaywright, runStages, runVitest } from './stage-runner.mjs';
 
 const isExtended = process.argv.includes('--extended');
@@ -22,7 +22,7 @@ const isRequested = (name) =>
 const allCores = '--maxWorkers=100%';
 
 const stages = {
-  ...sharedStages,
+  ...commonCheckStages,
   imports: () =>
     runCheckCommand('import rules (dependency-cruiser)', resolveDependencyExecutable('depcruise'), [
       '--config',

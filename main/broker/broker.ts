@@ -28,7 +28,7 @@ import { adviceForFailure } from './failure-advice.ts';
 import { BrokerJournal } from './reporting/broker-journal.ts';
 import type { BrokerPhase, BrokerProcessConfig, ControlChannel } from './contract.ts';
 import { createControllerRegistrationPublisher } from './registration/controller-registration.ts';
-import type { ErrorFaultRegistry } from './error-faults/error-faults.ts';
+import type { InjectedErrorRegistry } from './error-faults/error-faults.ts';
 import { apiVersionsRoute } from './handlers/api-versions.ts';
 import { raftRoutes } from './handlers/raft.ts';
 import { BrokerLifecycle, type BrokerLifecyclePhase } from './registration/lifecycle.ts';
@@ -37,7 +37,7 @@ import { openLogDirectories } from './log-directory-startup.ts';
 import { type MaintenanceLoop, startMaintenance } from './maintenance.ts';
 import { startMetricsServer, type MetricsPageSources } from './metrics/metrics-page.ts';
 import { NodeSecurity } from './listeners/node-security.ts';
-import { NodeServers } from './listeners/node-servers.ts';
+import { ListenerRpcServers } from './listeners/node-servers.ts';
 import { QuorumMember } from './quorum-member.ts';
 import { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { RequestMonitor } from './requests/request-watch.ts';
@@ -77,7 +77,7 @@ export async function startBroker(
   runtime: Runtime,
   channel: ControlChannel,
   log: ProcessLogWriter,
-  errorFaults: ErrorFaultRegistry | null = null,
+  errorFaults: InjectedErrorRegistry | null = null,
 ): Promise<RunningBroker> {
   const node = new BrokerNode(config, runtime, channel, log, errorFaults);
   await node.start();
@@ -108,7 +108,7 @@ class BrokerNode implements RunningBroker {
   readonly #lease: SessionLease;
   readonly #services: BrokerServices;
   readonly #telemetry: TelemetryReporter;
-  readonly #servers: NodeServers;
+  readonly #servers: ListenerRpcServers;
   readonly #requestWatch: RequestMonitor;
   readonly #registration: ReturnType<typeof createControllerRegistrationPublisher>;
   #metricsServer: HttpServer | null = null;
@@ -120,7 +120,7 @@ class BrokerNode implements RunningBroker {
     runtime: Runtime,
     channel: ControlChannel,
     log: ProcessLogWriter,
-    errorFaults: ErrorFaultRegistry | null,
+    errorFaults: InjectedErrorRegistry | null,
   ) {
     this.#config = config;
     this.#runtime = runtime;
@@ -183,7 +183,7 @@ class BrokerNode implements RunningBroker {
     this.#lease = new SessionLease(clock, this.#settings.number('broker.session.timeout.ms'));
     this.#services = this.#createServices(topicConfigs, errorFaults);
     this.#lifecycle = this.#createLifecycle();
-    this.#servers = new NodeServers({
+    this.#servers = new ListenerRpcServers({
       runtime,
       nodeId: this.#nodeId,
       settings: this.#settings,
@@ -288,7 +288,7 @@ class BrokerNode implements RunningBroker {
     this.#journal.record({ kind: 'library.missing', ...missing });
   }
 
-  #createServices(topicConfigs: TopicLogConfigs, errorFaults: ErrorFaultRegistry | null): BrokerServices {
+  #createServices(topicConfigs: TopicLogConfigs, errorFaults: InjectedErrorRegistry | null): BrokerServices {
     return new BrokerServices({
       errorFaults,
       access: this.#access,

@@ -231,7 +231,7 @@ export type RequestOutcome = {
   readonly answer: CapturedBytes | null;
 };
 
-export type RequestReport = {
+export type ObservedRequestReport = {
   /**
    * The request's sequence number within the broker process. A slow request is reported twice under the same number:
    * once while it is in progress, and again with its outcome.
@@ -291,7 +291,7 @@ export type BrokerReport =
   | {
       readonly type: 'requests';
       readonly connections: readonly ConnectionReport[];
-      readonly requests: readonly RequestReport[];
+      readonly requests: readonly ObservedRequestReport[];
     }
   /**
    * The broker's final report when a power loss is simulated. It gives the amount of unsynced data that was discarded.

@@ -5,7 +5,7 @@ import type { Journal } from '../core/journal.ts';
 import type { CleanerSettings } from './log/log-cleaner.ts';
 import { LogDirectories } from './log/log-directories.ts';
 import { bootstrapCheckpointName, formatLogDirectory, LogDirectory, readMetaProperties } from './log/log-directory.ts';
-import type { LogEnvironment } from './log/log-environment.ts';
+import type { SharedLogResources } from './log/log-environment.ts';
 import { LogDirectoryError } from './log/log-error.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
 import { bootstrapRecords } from './metadata/features.ts';
@@ -59,7 +59,7 @@ function logDirectoryPaths(settings: BrokerSettings): string[] {
 }
 
 /** Opens one directory, formatting it first if necessary. Throws StartupError. */
-function openOne(options: LogDirectoriesOptions, path: string, environment: LogEnvironment | null): LogDirectory {
+function openOne(options: LogDirectoriesOptions, path: string, environment: SharedLogResources | null): LogDirectory {
   const { runtime, settings, clusterId, lockFile, image, topicConfigs, journal, log } = options;
   const { disk, clock, random } = runtime;
   const { nodeId } = settings;

@@ -9,7 +9,7 @@ import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
 import { replicaDirectoryId } from './metadata/topics-image.ts';
 
-export type LogReconciliationOptions = {
+export type ReconcileLogsWithMetadataOptions = {
   readonly logs: LogDirectories;
   readonly nodeId: BrokerId;
   readonly image: MetadataImage;
@@ -21,13 +21,13 @@ export type LogReconciliationOptions = {
  * Completes interrupted log moves and deletes stray logs. Call it with the first metadata image that the broker applies
  * after startup.
  */
-export function reconcileLogsWithMetadata(options: LogReconciliationOptions): void {
+export function reconcileLogsWithMetadata(options: ReconcileLogsWithMetadataOptions): void {
   finishMoves(options);
   deleteStrays(options);
 }
 
 /** Completes the interrupted moves between log directories that the metadata already records as done. */
-function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: LogReconciliationOptions): void {
+function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: ReconcileLogsWithMetadataOptions): void {
   const directoryIdOf = ({ topicId, partition }: PartitionLog): string | null => {
     const registration = topicId === null ? undefined : image.topics.byId.get(topicId)?.partitions.get(partition);
     return registration === undefined ? null : replicaDirectoryId(registration, nodeId);
@@ -38,7 +38,7 @@ function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: LogReconci
 }
 
 /** Deletes the logs of partitions that no longer exist or are no longer assigned to this broker. */
-function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: LogReconciliationOptions): void {
+function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: ReconcileLogsWithMetadataOptions): void {
   for (const each of [...logs.logs(), ...logs.futures()]) {
     const topic = each.topicId === null ? image.topics.byName.get(each.topic) : image.topics.byId.get(each.topicId);
     const isOurs =

@@ -12,9 +12,9 @@ import { observeSyncProgress } from '../runtime/node/sync-progress.ts';
 import { onLibraryMissing } from '../wire/records/native-library.ts';
 import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative-freeze.ts';
 import { startBroker, type RunningBroker } from './broker.ts';
-import { senderFromClientId, frameHasBrokerClientId } from './listeners/connection-origin.ts';
+import { senderFromClientId, isFrameFromBroker } from './listeners/connection-origin.ts';
 import type { BrokerCommand, BrokerProcessConfig, BrokerReport, ControlChannel } from './contract.ts';
-import { ErrorFaultRegistry } from './error-faults/error-faults.ts';
+import { InjectedErrorRegistry } from './error-faults/error-faults.ts';
 import { adviceForFailure } from './failure-advice.ts';
 import { buildHeldMessageReport } from './requests/held-message.ts';
 import { StartupError } from './startup-error.ts';
@@ -76,7 +76,7 @@ const { runtime, apply, setPeerPorts, dropMessage, losePower } = createFaultyRun
   nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }),
   {
     neighbours: config.neighbours ?? [],
-    isFromBroker: frameHasBrokerClientId,
+    isFromBroker: isFrameFromBroker,
     block: blockProcess,
     messages: {
       senderOf: senderFromClientId,
@@ -85,7 +85,7 @@ const { runtime, apply, setPeerPorts, dropMessage, losePower } = createFaultyRun
     },
   },
 );
-const errorFaults = new ErrorFaultRegistry(runtime.clock, (faultId, failedRequests) =>
+const errorFaults = new InjectedErrorRegistry(runtime.clock, (faultId, failedRequests) =>
   channel.send({ type: 'requests-failed', faultId, failedRequests }),
 );
 

@@ -28,7 +28,7 @@ import { ReplicaManager } from './replication/replica-manager.ts';
 import type { DiskError, ProcessUsage, Runtime } from '../runtime/runtime.ts';
 import { AutoTopicCreation } from './topic-creation/auto-topic-creation.ts';
 import { ClientMetrics } from './client-metrics/client-metrics.ts';
-import { StreamsTopicCreation } from './topic-creation/streams-topic-creation.ts';
+import { StreamsTopicCreator } from './topic-creation/streams-topic-creation.ts';
 import type { BrokerLoggers } from './reporting/broker-loggers.ts';
 import { readReplicationConfig } from './broker-config.ts';
 import { BrokerConnections } from './broker-connections.ts';
@@ -36,9 +36,9 @@ import type { BrokerCounters, GroupReport, ReplicaReport } from './contract.ts';
 import type { ControllerChannel } from './registration/controller-channel.ts';
 import type { ResolvedListeners } from './listeners/listener-config.ts';
 import { cordonDirectories, reconcileLogsWithMetadata } from './log-placement.ts';
-import { wrapRouteForLoggerLevels } from './handlers/config-changes.ts';
-import type { ErrorFaultRegistry } from './error-faults/error-faults.ts';
-import { wrapRoutesWithErrorFaults } from './error-faults/failing-routes.ts';
+import { applyLoggerLevelChangesLocally } from './handlers/config-changes.ts';
+import type { InjectedErrorRegistry } from './error-faults/error-faults.ts';
+import { wrapRoutesWithErrorInjection } from './error-faults/failing-routes.ts';
 import { clientRoutes, controllerListenerRoutes, type HandlerDependencies } from './handlers/index.ts';
 import { collectGroupMetrics } from './metrics/group-readings.ts';
 import type { MBeanSampleCollector } from './metrics/mbean-readings.ts';
@@ -54,13 +54,13 @@ import { ResponseMemoryLimiter } from '../wire/net/response-memory.ts';
 import { wrapRoutesWithQuotas } from './quotas/throttled-routes.ts';
 import type { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { wrapRoutesWithRequestLog } from './reporting/request-log.ts';
-import { ShareServices } from './share-services.ts';
+import { ShareGroupServices } from './share-services.ts';
 import type { TopicLogConfigs } from './topic-log-configs.ts';
 import { TransactionServices } from './transaction-services.ts';
 
 export type BrokerServicesOptions = {
   readonly access: AccessControl | null;
-  readonly errorFaults: ErrorFaultRegistry | null;
+  readonly errorFaults: InjectedErrorRegistry | null;
   readonly runtime: Runtime;
   readonly settings: BrokerSettings;
   readonly listeners: ResolvedListeners;
@@ -93,7 +93,7 @@ export class BrokerServices {
   readonly #groups: GroupCoordinator;
   readonly #transactions: TransactionServices;
   readonly #connections: BrokerConnections;
-  readonly #shares: ShareServices;
+  readonly #shares: ShareGroupServices;
   readonly #counters = { produceRequests: 0, failedProduceRequests: 0, fetchRequests: 0 };
   readonly #handlers: HandlerDependencies;
   readonly #quotas: ClientQuotas;
@@ -161,7 +161,7 @@ export class BrokerServices {
       activeController: () => options.raft.leaderAndEpoch().leaderId,
       controllerChannel,
       autoTopicCreation,
-      streamsTopics: new StreamsTopicCreation(controllerChannel, clock),
+      streamsTopics: new StreamsTopicCreator(controllerChannel, clock),
       producerIds,
       clientMetrics: this.#clientMetrics,
     };
@@ -198,8 +198,8 @@ export class BrokerServices {
     });
   }
 
-  #createShares(autoTopicCreation: AutoTopicCreation): ShareServices {
-    return new ShareServices({
+  #createShares(autoTopicCreation: AutoTopicCreation): ShareGroupServices {
+    return new ShareGroupServices({
       ...this.#coordinatorOptions('groups', '__share_group_state'),
       responseBytesMax: () => this.responseMemory.recordBudgetBytes,
       settings: this.#options.settings,
@@ -261,7 +261,7 @@ export class BrokerServices {
   withErrorFaults(routes: Route[]): Route[] {
     const { errorFaults: faults, loader } = this.#options;
     if (faults === null) return routes;
-    return wrapRoutesWithErrorFaults(routes, {
+    return wrapRoutesWithErrorInjection(routes, {
       faults,
       topicName: (topicId) => loader.image.topics.byId.get(topicId)?.name ?? null,
       fetchSession: (sessionId, epoch) => this.#replicas.fetchSessionEntries(sessionId, epoch),
@@ -292,7 +292,7 @@ export class BrokerServices {
    * levels.
    */
   withLoggerLevels(routes: readonly Route[]): Route[] {
-    return routes.map((each) => wrapRouteForLoggerLevels(each, this.#handlers));
+    return routes.map((each) => applyLoggerLevelChangesLocally(each, this.#handlers));
   }
 
   controllerListenerRoutes(): Route[] {

@@ -16,7 +16,7 @@ import { SharePartitionManager } from './share-delivery/share-leader.ts';
 import { ShareRequestHandler } from './share-delivery/share-requests.ts';
 import { ShareStateClient } from './share-state-client.ts';
 
-export type ShareServicesOptions = {
+export type ShareGroupServicesOptions = {
   readonly nodeId: number;
   readonly settings: BrokerSettings;
   readonly replicas: ReplicaManager;
@@ -34,7 +34,7 @@ export type ShareServicesOptions = {
 /** How long a deletion from the share state topic waits for unavailable replicas. */
 const deleteTimeoutMs = 30_000;
 
-export class ShareServices {
+export class ShareGroupServices {
   readonly coordinator: ShareCoordinator;
   readonly state: ShareStateClient;
   readonly leader: SharePartitionManager;
@@ -42,7 +42,7 @@ export class ShareServices {
   readonly #settings: BrokerSettings;
   #config: ReturnType<typeof readShareGroupConfig>;
 
-  constructor(options: ShareServicesOptions) {
+  constructor(options: ShareGroupServicesOptions) {
     const { settings, replicas, clock, image, nodeId, connections, ensureInternalTopic } = options;
     this.#settings = settings;
     this.#config = readShareGroupConfig(settings);

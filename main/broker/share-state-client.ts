@@ -33,7 +33,7 @@ import {
   type WriteShareGroupStateRequest,
   type WriteShareGroupStateResponse,
 } from '../wire/protocol/messages/write-share-group-state.ts';
-import type { Api, Writable } from '../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../wire/protocol/schema.ts';
 import { pause } from '../runtime/pause.ts';
 import { NetworkError, type Clock } from '../runtime/runtime.ts';
 
@@ -113,7 +113,7 @@ export class ShareStateClient implements ShareStateStore {
   async #send<Partition extends { readonly partition: number }, R extends Row>(
     api: Api<RequestShape<Partition>, ResponseShape<R>>,
     { groupId, topics }: RequestShape<Partition>,
-    local: (request: RequestShape<Partition>) => Promise<Writable<ResponseShape<R>>>,
+    local: (request: RequestShape<Partition>) => Promise<Encodable<ResponseShape<R>>>,
     errorDefaults?: Omit<R, keyof Row>,
   ): Promise<ResponseShape<R>> {
     const results = topics.map(async ({ topicId, partitions }) => ({
@@ -148,7 +148,7 @@ export class ShareStateClient implements ShareStateStore {
     api: Api<RequestShape<Partition>, ResponseShape<R>>,
     key: { readonly groupId: string; readonly topicId: string; readonly partition: number },
     request: RequestShape<Partition>,
-    local: (request: RequestShape<Partition>) => Promise<Writable<ResponseShape<R>>>,
+    local: (request: RequestShape<Partition>) => Promise<Encodable<ResponseShape<R>>>,
   ): Promise<R | number> {
     const { nodeId, image, coordinator, connections, ensureInternalTopic } = this.#options;
     const topic = image().topics.byName.get(shareStateTopic);
@@ -162,7 +162,7 @@ export class ShareStateClient implements ShareStateStore {
       const isOwn = leader === nodeId;
       const response = isOwn
         ? await local(request)
-        : await connections.send(leader, api, request as Writable<typeof request>);
+        : await connections.send(leader, api, request as Encodable<typeof request>);
       return (response.results?.[0]?.partitions?.[0] as R | undefined) ?? ErrorCode.UNKNOWN_SERVER_ERROR;
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;

@@ -11,7 +11,7 @@ import type {
   AddPartitionsToTxnRequest,
   AddPartitionsToTxnResponse,
 } from '../wire/protocol/messages/add-partitions-to-txn.ts';
-import type { Writable } from '../wire/protocol/schema.ts';
+import type { Encodable } from '../wire/protocol/schema.ts';
 import type { Partition } from './replication/partition.ts';
 import { pause } from '../runtime/pause.ts';
 import { NetworkError, type Clock } from '../runtime/runtime.ts';
@@ -49,7 +49,7 @@ export type TransactionVerificationOptions = {
   readonly retryMsMax: number;
   readonly send: (
     brokerId: number,
-    request: Writable<AddPartitionsToTxnRequest>,
+    request: Encodable<AddPartitionsToTxnRequest>,
   ) => Promise<AddPartitionsToTxnResponse>;
 };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSecretRedactor, hasSecretName, maskConfigSecrets, restoreMaskedValues } from './config-secrets.ts';
-import { maskOffsetSecrets, serializeConnectorOffsets } from './connector-offsets.ts';
+import { maskSourcePartitionSecrets, serializeConnectorOffsets } from './connector-offsets.ts';
 
 test.each([
   ['database.password', 's3cr3t-value', '[hidden]'],
@@ -65,7 +65,7 @@ test('a short password is redacted only where it appears as a whole word', () =>
 
 test("masks a password in a source connector's offset entry, and restores it when the offsets are saved", () => {
   const current = [{ partition: '{"ns":"mongodb://ann:hush@db/shop"}', offset: '{"n":1}' }];
-  const masked = maskOffsetSecrets(current);
+  const masked = maskSourcePartitionSecrets(current);
   expect(masked[0]?.partition).not.toContain('hush');
   expect(serializeConnectorOffsets(masked, current)).toContain('ann:hush@db');
   expect(() => serializeConnectorOffsets(masked, [])).toThrow('contains a mask');

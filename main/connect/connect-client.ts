@@ -8,7 +8,7 @@ import {
   resolveRegistryEndpoint,
   type HttpAuthorization,
   type RegistryEndpoint,
-  type HttpServiceName,
+  type HttpServiceErrorLabels,
 } from '../registry/client/registry-endpoint.ts';
 import type { HttpRequest, HttpResponse, HttpTlsCertificates } from '../runtime/node/node-http.ts';
 import { PacedHttpClient } from '../runtime/node/paced-http-client.ts';
@@ -23,7 +23,7 @@ import {
 } from './connect-errors.ts';
 import { parseResponse } from './responses.ts';
 
-export const connectServiceName: HttpServiceName = { noun: 'Connect worker', code: 'CONNECT' };
+export const connectServiceName: HttpServiceErrorLabels = { noun: 'Connect worker', code: 'CONNECT' };
 
 export type ConnectOptions = ConnectSettingsWithSecrets & {
   /** The TLS settings of the Kafka connection, which apply unless Connect has its own. */

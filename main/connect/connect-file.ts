@@ -17,7 +17,7 @@ const connectFilePath = (directory: string): string => `${directory}/highwater/c
  * Reads a cluster's saved Connect settings and secrets. Returns null if the cluster has no Connect address. Throws
  * ClusterError if the file is corrupted.
  */
-export function readConnectAccess(disk: Disk, directory: string): ConnectSettingsWithSecrets | null {
+export function readConnectSettingsFile(disk: Disk, directory: string): ConnectSettingsWithSecrets | null {
   const path = connectFilePath(directory);
   if (!disk.exists(path)) return null;
   try {
@@ -33,7 +33,11 @@ export function readConnectAccess(disk: Disk, directory: string): ConnectSetting
   }
 }
 
-export function writeConnectAccess(disk: Disk, directory: string, access: ConnectSettingsWithSecrets | null): void {
+export function writeConnectSettingsFile(
+  disk: Disk,
+  directory: string,
+  access: ConnectSettingsWithSecrets | null,
+): void {
   if (access === null) return disk.remove(connectFilePath(directory));
   disk.makeDirectory(`${directory}/highwater`);
   disk.writeFileAtomic(connectFilePath(directory), new TextEncoder().encode(JSON.stringify(access)));

@@ -1,7 +1,7 @@
 // Serves the `connect.*` endpoints of a cluster. The settings are read for every request, so that a change applies
 // while the cluster runs. The client is loaded only for clusters that have a Connect address.
 
-import { endpointEffect } from '../contract/changes.ts';
+import { classifyRequestImpact } from '../contract/changes.ts';
 import type { ConnectSettingsWithSecrets } from '../contract/connect-views.ts';
 import type { InputOf, OutputOf } from '../contract/contract.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -21,7 +21,7 @@ export function createConnectHandlers(
         const advice = 'add it on the Clusters screen, with “Kafka Connect…” in the cluster’s menu';
         throw new ClusterError('NO_CONNECT', 'this cluster has no Kafka Connect address', advice);
       }
-      if (access.settings.readOnly && endpointEffect(endpoint, input) !== 'none') {
+      if (access.settings.readOnly && classifyRequestImpact(endpoint, input) !== 'none') {
         const advice = 'allow changes in the Kafka Connect settings';
         throw new ClusterError('READ_ONLY', 'these connectors are read-only: nothing was changed', advice);
       }

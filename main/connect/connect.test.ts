@@ -11,7 +11,7 @@ import { findRecordedExchange } from '../../tests/support/connect/recordings.ts'
 import type { ConnectSettingsWithSecrets, ConnectSettings } from '../contract/connect-views.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { createConnectHandlers } from './connect-handlers.ts';
-import { testConnectWorkers } from './test-connect.ts';
+import { checkConnectWorkerAddresses } from './test-connect.ts';
 
 let worker: FakeConnectWorker;
 let other: FakeConnectWorker;
@@ -334,7 +334,7 @@ test('the connection test of a secured worker reports a missing CA certificate o
   worker.authorization = `Basic ${btoa('ann:hush')}`;
   const tls = { authority: authority.certificate, certificate: null };
   const messageOf = async (access: ConnectSettingsWithSecrets) =>
-    (await testConnectWorkers({ ...access, ...environment }))[0]?.message;
+    (await checkConnectWorkerAddresses({ ...access, ...environment }))[0]?.message;
   expect(await messageOf(accessTo({ url: worker.url }))).toContain('add that CA to the worker’s certificates');
   expect(await messageOf(accessTo({ url: worker.url, tls }))).toContain('rejected the login');
   const access = accessTo({ url: worker.url, tls, login: 'basic', user: 'ann' }, 'hush');

@@ -26,7 +26,7 @@ export function parseConnectorOffsets(body: string): readonly ConnectorOffset[] 
  * Masks passwords in the source partitions of a connector's offsets. Some source connectors use their connection URL,
  * including its password, as the partition.
  */
-export const maskOffsetSecrets = (offsets: readonly ConnectorOffset[]): readonly ConnectorOffset[] =>
+export const maskSourcePartitionSecrets = (offsets: readonly ConnectorOffset[]): readonly ConnectorOffset[] =>
   offsets.map(({ partition, offset }) => ({ partition: maskEmbeddedSecrets(partition), offset }));
 
 /**

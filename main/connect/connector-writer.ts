@@ -13,10 +13,10 @@ import {
   restoreMaskedValues,
   type SecretKeyPredicate,
 } from './config-secrets.ts';
-import { buildValidationForm } from './config-validation.ts';
+import { buildFormFromValidation } from './config-validation.ts';
 import { connectorPath, connectorPluginPath, type ConnectClient, type ConnectRequest } from './connect-client.ts';
 import { hasClusterErrorCode } from './connect-errors.ts';
-import { maskOffsetSecrets, parseConnectorOffsets, serializeConnectorOffsets } from './connector-offsets.ts';
+import { maskSourcePartitionSecrets, parseConnectorOffsets, serializeConnectorOffsets } from './connector-offsets.ts';
 import type { PluginDefinitions } from './plugin-definitions.ts';
 import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts';
 
@@ -28,7 +28,7 @@ const stopPollIntervalMs = 250;
  */
 const connectionErrorCodes = new Set(['CONNECT_UNREACHABLE', 'NOT_CONNECT', 'CONNECT_LOGIN', 'CONNECT_401']);
 
-export class ConnectorWriter {
+export class ConnectorAdmin {
   readonly #client: ConnectClient;
   readonly #definitions: PluginDefinitions;
 
@@ -48,7 +48,7 @@ export class ConnectorWriter {
     const request = { method: 'PUT', path, body: JSON.stringify(config), isChange: false, deadlineMs } as const;
     const wasMasked: SecretKeyPredicate = (key) => given[key] === hiddenSecretPlaceholder;
     const response = parseResponse(responseSchemas.validation, await this.#send(request, config, wasMasked));
-    return buildValidationForm(config, response, wasMasked);
+    return buildFormFromValidation(config, response, wasMasked);
   }
 
   async create({ name: given, config, stopped }: InputOf<'connect.create'>): Promise<null> {
@@ -138,7 +138,7 @@ export class ConnectorWriter {
   }
 
   async offsets(name: string): Promise<readonly ConnectorOffset[]> {
-    return maskOffsetSecrets(await this.#offsets(name, this.#client.deadline()));
+    return maskSourcePartitionSecrets(await this.#offsets(name, this.#client.deadline()));
   }
 
   async alterOffsets({ name, offsets }: InputOf<'connect.alterOffsets'>): Promise<{ message: string }> {

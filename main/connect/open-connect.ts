@@ -1,13 +1,13 @@
 // Creates the `connect.*` handlers for one Connect cluster.
 
-import type { ConnectOutputs } from '../contract/endpoints/connect.ts';
+import type { ConnectEndpointOutputs } from '../contract/endpoints/connect.ts';
 import type { InputOf, OutputOf } from '../contract/contract.ts';
 import { ConnectClient, type ConnectOptions } from './connect-client.ts';
 import { ConnectorReader } from './connector-reader.ts';
-import { ConnectorWriter } from './connector-writer.ts';
+import { ConnectorAdmin } from './connector-writer.ts';
 import { PluginDefinitions } from './plugin-definitions.ts';
 
-export type ConnectEndpoint = keyof ConnectOutputs;
+export type ConnectEndpoint = keyof ConnectEndpointOutputs;
 export type ConnectHandlers = { readonly [Name in ConnectEndpoint]: (input: InputOf<Name>) => Promise<OutputOf<Name>> };
 
 /**
@@ -17,7 +17,7 @@ export function createConnectClientHandlers(options: ConnectOptions): ConnectHan
   const client = new ConnectClient(options);
   const definitions = new PluginDefinitions(client);
   const reader = new ConnectorReader(client, definitions);
-  const writer = new ConnectorWriter(client, definitions);
+  const writer = new ConnectorAdmin(client, definitions);
   return {
     'connect.list': () => reader.list(),
     'connect.describe': ({ name }) => reader.describe(name),

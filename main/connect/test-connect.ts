@@ -13,7 +13,7 @@ const timeoutMs = 8000;
  * Checks each worker address and returns one result per address. Throws ClusterError if the settings are invalid or no
  * OAuth token can be obtained.
  */
-export function testConnectWorkers(options: ConnectOptions): Promise<readonly ConnectWorkerTestResult[]> {
+export function checkConnectWorkerAddresses(options: ConnectOptions): Promise<readonly ConnectWorkerTestResult[]> {
   const client = new ConnectClient(options);
   return Promise.all(client.endpoint.urls.map((url) => check(client, url)));
 }

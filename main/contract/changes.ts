@@ -11,13 +11,13 @@ import type { ClusterEndpoint } from './contract.ts';
  * What a request does to the cluster. `none` is read-only, `change` modifies the cluster, and `loss` may also lose data
  * or offsets, revoke access or reduce availability.
  */
-export type EndpointEffect = 'none' | 'change' | 'loss';
+export type RequestImpact = 'none' | 'change' | 'loss';
 
 /**
  * The effect of each cluster endpoint. The type requires an entry for every endpoint, so that a new one cannot be
  * forgotten.
  */
-const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
+const effects: Readonly<Record<ClusterEndpoint, RequestImpact>> = {
   'cluster.snapshot': 'none',
   'health.shape': 'none',
   'health.check': 'none',
@@ -182,7 +182,7 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
  * (`loss`), or null for an unknown endpoint. A request with `validateOnly: true` is always `none`. Otherwise, one with
  * `unclean: true` is always `loss`.
  */
-export function endpointEffect(endpoint: string, input: unknown): EndpointEffect | null {
+export function classifyRequestImpact(endpoint: string, input: unknown): RequestImpact | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };
   if (validateOnly === true) return 'none';
   if (unclean === true) return 'loss';

@@ -1,7 +1,7 @@
 // The client side of the engine's API, shared by the page, the command line and MCP. It matches responses to requests,
 // and delivers pushed messages to subscribers. It does no I/O: the caller provides the transport.
 
-import type { Bridge, PushChannel, ClientMessage, HostMessage, ErrorResponse } from './contract.ts';
+import type { EngineTransport, PushChannel, ClientMessage, HostMessage, ErrorResponse } from './contract.ts';
 
 /**
  * Returns the key that identifies a subscription to one push channel of one workspace (a cluster in the app). Both the
@@ -15,7 +15,7 @@ type Subscription = {
   readonly receivers: Set<(payload: never) => void>;
 };
 
-export class ContractClient implements Bridge {
+export class EngineApiClient implements EngineTransport {
   readonly #send: (message: ClientMessage) => void;
   readonly #toError: (refusal: ErrorResponse) => unknown;
   readonly #pending = new Map<number, Pending>();
@@ -31,7 +31,7 @@ export class ContractClient implements Bridge {
     this.#toError = toError;
   }
 
-  readonly request: Bridge['request'] = async (endpoint, input, workspace) => {
+  readonly request: EngineTransport['request'] = async (endpoint, input, workspace) => {
     const id = ++this.#lastId;
     try {
       return await new Promise((resolve, reject) => {
@@ -43,7 +43,7 @@ export class ContractClient implements Bridge {
     }
   };
 
-  readonly subscribe: Bridge['subscribe'] = (channel, receive, workspace) => {
+  readonly subscribe: EngineTransport['subscribe'] = (channel, receive, workspace) => {
     const key = channelKey(channel, workspace);
     const scope = workspace === undefined ? { channel } : { channel, workspace };
     const receivers = this.#subscriptions.get(key)?.receivers ?? new Set();

@@ -1,9 +1,9 @@
 // Formats the summaries of cluster clones and cluster comparisons for both the page and the command line. Pure.
 
-import type { CloneNote, CloneSummary } from './clone-views.ts';
+import type { CloneDeviation, CloneSummary } from './clone-views.ts';
 import type { ClusterComparison } from './comparison-views.ts';
 
-export const cloneNoteHeadings: Readonly<Record<CloneNote['kind'], string>> = {
+export const headingsByCloneNoteKind: Readonly<Record<CloneDeviation['kind'], string>> = {
   'not-read': 'Could not be read',
   'left-out': 'Left out',
   changed: 'Different from the source',
@@ -23,7 +23,10 @@ export function describeCloneContents({ brokers, topics, partitions, groups, sub
 }
 
 /** Formats a note about how a clone differs from its source, followed by up to `subjectsMax` of the affected names. */
-export function describeCloneNote({ text, subjects }: Pick<CloneNote, 'text' | 'subjects'>, subjectsMax = 8): string {
+export function describeCloneNote(
+  { text, subjects }: Pick<CloneDeviation, 'text' | 'subjects'>,
+  subjectsMax = 8,
+): string {
   if (subjects.length === 0) return text;
   const hidden = subjects.length - subjectsMax;
   const rest = hidden > 0 ? ` and ${hidden.toLocaleString('en-US')} more` : '';

@@ -6,38 +6,38 @@ import type { ConfigValues } from './cluster-shape.ts';
 export const defaultCloneMegabytesPerSecond = 10;
 
 export type ClonePlan = {
-  readonly brokers: readonly CloneBroker[];
+  readonly brokers: readonly PlannedCloneBroker[];
   /** The broker settings, which are the same for all brokers of the clone. */
   readonly settings: ConfigValues;
   /** Includes the internal topics. */
-  readonly topics: readonly CloneTopic[];
-  readonly groups: readonly CloneGroup[];
+  readonly topics: readonly PlannedCloneTopic[];
+  readonly groups: readonly PlannedCloneGroup[];
   /** True if the clone has fewer brokers or replicas than wanted, because the source is too large for one machine. */
   readonly isReduced: boolean;
-  readonly notes: readonly CloneNote[];
+  readonly notes: readonly CloneDeviation[];
 };
 
-export type CloneBroker = {
+export type PlannedCloneBroker = {
   readonly id: number;
   readonly rack: string | null;
   readonly isVoter: boolean;
 };
 
-export type CloneTopic = {
+export type PlannedCloneTopic = {
   readonly name: string;
   /** The broker ids of each partition's replicas, with the preferred leader first. */
   readonly replicaAssignment: readonly (readonly number[])[];
   readonly configs: ConfigValues;
 };
 
-export type CloneGroup = {
+export type PlannedCloneGroup = {
   readonly groupId: string;
   /** The group's committed offsets in the cluster that is being cloned, limited to the partitions that are copied. */
   readonly offsets: readonly { readonly topic: string; readonly partition: number; readonly offset: number }[];
 };
 
 /** One way in which the clone differs from its source. */
-export type CloneNote = {
+export type CloneDeviation = {
   readonly kind: 'left-out' | 'changed' | 'not-read';
   readonly text: string;
   /** The affected topics, groups, brokers or schema subjects. Empty if the note applies to the whole cluster. */
@@ -46,7 +46,7 @@ export type CloneNote = {
 
 /** The contents of a clone, before or after it is built. */
 export type CloneSummary = Pick<ClonePlan, 'isReduced' | 'notes'> & {
-  readonly brokers: readonly CloneBroker[];
+  readonly brokers: readonly PlannedCloneBroker[];
   /**
    * The names of the topics. Internal topics and `_schemas` are excluded from this list and from the `partitions`
    * count.

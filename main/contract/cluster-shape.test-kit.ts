@@ -18,7 +18,7 @@ const rotations = [
   [3, 1, 2],
 ];
 
-export function brokerShape(
+export function buildTestBroker(
   id: number,
   rack: string | null,
   overrides: Partial<ClusterShapeBroker> = {},
@@ -49,7 +49,7 @@ type PartitionInput = readonly number[] | (Partial<ClusterShapePartition> & Pick
 /**
  * Builds a topic with the given explicit settings. The `min.insync.replicas` that it inherits from the cluster is 2.
  */
-export function topicShape(
+export function buildTestTopic(
   name: string,
   partitions: readonly PartitionInput[] = rotations,
   settings: ConfigValues = {},
@@ -93,7 +93,7 @@ export function topicShape(
  * Builds a group with one member that has consumed all records of `topics`. Its coordinator is chosen as if
  * `__consumer_offsets` had three partitions.
  */
-export function groupShape(
+export function buildTestGroup(
   groupId: string,
   topics: readonly ClusterShapeTopic[],
   overrides: Partial<ClusterShapeGroup> = {},
@@ -123,11 +123,11 @@ export function groupShape(
  * added unless `topics` has one.
  */
 export function clusterShape({ topics = [], ...overrides }: Partial<ClusterShape> = {}): ClusterShape {
-  const offsets = topicShape('__consumer_offsets', rotations, { 'cleanup.policy': 'compact' });
+  const offsets = buildTestTopic('__consumer_offsets', rotations, { 'cleanup.policy': 'compact' });
   return {
     clusterId: 'test-cluster',
     readWallMs: 1_800_000_000_000,
-    brokers: [brokerShape(1, 'a'), brokerShape(2, 'b'), brokerShape(3, 'c')],
+    brokers: [buildTestBroker(1, 'a'), buildTestBroker(2, 'b'), buildTestBroker(3, 'c')],
     quorum: { leaderId: 1, voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: true })) },
     isElrEnabled: true,
     topics: topics.some(({ name }) => name === offsets.name) ? topics : [offsets, ...topics],

@@ -10,7 +10,7 @@ export type ClusterDifference = {
 };
 
 /** Something that could not be read from one of the clusters, and that was therefore not compared. */
-export type ComparisonGap = {
+export type SkippedComparison = {
   readonly cluster: 'first' | 'second';
   readonly text: string;
   readonly subjects: readonly string[];
@@ -18,7 +18,7 @@ export type ComparisonGap = {
 
 export type ClusterComparison = {
   readonly differences: readonly ClusterDifference[];
-  readonly notCompared: readonly ComparisonGap[];
+  readonly notCompared: readonly SkippedComparison[];
   /** The number of distinct topic names that were compared. */
   readonly topics: number;
   /** The number of distinct subject names that were compared, or null unless both schema registries could be read. */

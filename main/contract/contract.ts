@@ -9,104 +9,104 @@
 // the workspace named in the message, which defaults to the workspace that the app was started with.
 
 import * as v from 'valibot';
-import { accessInputs, type AccessOutputs } from './endpoints/access.ts';
-import { brokerInputs, type BrokerOutputs } from './endpoints/brokers.ts';
-import { cloneInputs, type CloneOutputs } from './endpoints/clone.ts';
-import { clusterInputs, type ClusterOutputs } from './endpoints/cluster.ts';
-import { connectInputs, type ConnectOutputs } from './endpoints/connect.ts';
-import { copyInputs, type CopyOutputs } from './endpoints/copy.ts';
-import { drillInputs, type DrillOutputs } from './endpoints/drills.ts';
-import { faultInputs, type FaultOutputs } from './endpoints/faults.ts';
-import { groupInputs, type GroupOutputs } from './endpoints/groups.ts';
-import { healthInputs, type HealthOutputs } from './endpoints/health.ts';
-import { incidentInputs, type IncidentOutputs } from './endpoints/incidents.ts';
-import { labInputs, type LabOutputs } from './endpoints/labs.ts';
-import { messageInputs, type MessageOutputs } from './endpoints/messages.ts';
-import { preferenceInputs, type PreferenceOutputs } from './endpoints/preferences.ts';
-import { probeInputs, type ProbeOutputs } from './endpoints/probes.ts';
-import { moveInputs, type MoveOutputs } from './endpoints/moves.ts';
-import { producerInputs, type ProducerOutputs } from './endpoints/producers.ts';
-import { quorumInputs, type QuorumOutputs } from './endpoints/quorum.ts';
-import { rehearsalInputs, type RehearsalOutputs } from './endpoints/rehearsals.ts';
-import { requestInputs, type RequestOutputs } from './endpoints/requests.ts';
-import { sampleInputs, type SampleOutputs } from './endpoints/samples.ts';
-import { schemaInputs, type SchemaOutputs } from './endpoints/schemas.ts';
-import { segmentInputs, type SegmentOutputs } from './endpoints/segments.ts';
-import { topicInputs, type TopicOutputs } from './endpoints/topics.ts';
-import { transactionInputs, type TransactionOutputs } from './endpoints/transactions.ts';
-import { workspaceInputs, type WorkspaceOutputs } from './endpoints/workspaces.ts';
+import { accessEndpointInputs, type AccessEndpointOutputs } from './endpoints/access.ts';
+import { brokerEndpointInputs, type BrokerEndpointOutputs } from './endpoints/brokers.ts';
+import { cloneEndpointInputs, type CloneEndpointOutputs } from './endpoints/clone.ts';
+import { clusterEndpointInputs, type ClusterEndpointOutputs } from './endpoints/cluster.ts';
+import { connectEndpointInputs, type ConnectEndpointOutputs } from './endpoints/connect.ts';
+import { copyEndpointInputs, type CopyEndpointOutputs } from './endpoints/copy.ts';
+import { drillEndpointInputs, type DrillEndpointOutputs } from './endpoints/drills.ts';
+import { faultEndpointInputs, type FaultEndpointOutputs } from './endpoints/faults.ts';
+import { groupEndpointInputs, type GroupEndpointOutputs } from './endpoints/groups.ts';
+import { healthEndpointInputs, type HealthEndpointOutputs } from './endpoints/health.ts';
+import { incidentEndpointInputs, type IncidentEndpointOutputs } from './endpoints/incidents.ts';
+import { labEndpointInputs, type LabEndpointOutputs } from './endpoints/labs.ts';
+import { messageEndpointInputs, type MessageEndpointOutputs } from './endpoints/messages.ts';
+import { preferenceEndpointInputs, type PreferenceEndpointOutputs } from './endpoints/preferences.ts';
+import { probeEndpointInputs, type ProbeEndpointOutputs } from './endpoints/probes.ts';
+import { reassignmentEndpointInputs, type ReassignmentEndpointOutputs } from './endpoints/moves.ts';
+import { producerEndpointInputs, type ProducerEndpointOutputs } from './endpoints/producers.ts';
+import { quorumEndpointInputs, type QuorumEndpointOutputs } from './endpoints/quorum.ts';
+import { rehearsalEndpointInputs, type RehearsalEndpointOutputs } from './endpoints/rehearsals.ts';
+import { requestCaptureEndpointInputs, type RequestCaptureEndpointOutputs } from './endpoints/requests.ts';
+import { metricsHistoryEndpointInputs, type MetricsHistoryEndpointOutputs } from './endpoints/samples.ts';
+import { schemaEndpointInputs, type SchemaEndpointOutputs } from './endpoints/schemas.ts';
+import { segmentEndpointInputs, type SegmentEndpointOutputs } from './endpoints/segments.ts';
+import { topicEndpointInputs, type TopicEndpointOutputs } from './endpoints/topics.ts';
+import { transactionEndpointInputs, type TransactionEndpointOutputs } from './endpoints/transactions.ts';
+import { workspaceEndpointInputs, type WorkspaceEndpointOutputs } from './endpoints/workspaces.ts';
 import type { DrillProgress } from './drill-views.ts';
-import type { KeyLabRunView } from './lab-views.ts';
+import type { KeySkewLabRunView } from './lab-views.ts';
 import type { ProbeView } from './probe-views.ts';
-import type { PresetBenchmarkView } from './producer-views.ts';
+import type { ProducerBenchmarkView } from './producer-views.ts';
 import type { RehearsalProgress } from './rehearsal-views.ts';
-import type { RequestsPush } from './request-views.ts';
+import type { RequestMonitorUpdate } from './request-views.ts';
 import type { GroupAlert } from './lag-views.ts';
-import type { ClusterSample } from './sample-views.ts';
+import type { ClusterMetricsSample } from './sample-views.ts';
 import type { ClusterDelta } from './views.ts';
 import type { WorkspaceList } from './workspace-views.ts';
 
 /** Input schemas of all endpoints. */
 export const endpointInputSchemas = {
-  ...accessInputs,
-  ...brokerInputs,
-  ...cloneInputs,
-  ...clusterInputs,
-  ...connectInputs,
-  ...copyInputs,
-  ...drillInputs,
-  ...groupInputs,
-  ...healthInputs,
-  ...incidentInputs,
-  ...labInputs,
-  ...preferenceInputs,
-  ...probeInputs,
-  ...producerInputs,
-  ...quorumInputs,
-  ...rehearsalInputs,
-  ...requestInputs,
-  ...sampleInputs,
-  ...faultInputs,
-  ...messageInputs,
-  ...moveInputs,
-  ...schemaInputs,
-  ...segmentInputs,
-  ...topicInputs,
-  ...transactionInputs,
-  ...workspaceInputs,
+  ...accessEndpointInputs,
+  ...brokerEndpointInputs,
+  ...cloneEndpointInputs,
+  ...clusterEndpointInputs,
+  ...connectEndpointInputs,
+  ...copyEndpointInputs,
+  ...drillEndpointInputs,
+  ...groupEndpointInputs,
+  ...healthEndpointInputs,
+  ...incidentEndpointInputs,
+  ...labEndpointInputs,
+  ...preferenceEndpointInputs,
+  ...probeEndpointInputs,
+  ...producerEndpointInputs,
+  ...quorumEndpointInputs,
+  ...rehearsalEndpointInputs,
+  ...requestCaptureEndpointInputs,
+  ...metricsHistoryEndpointInputs,
+  ...faultEndpointInputs,
+  ...messageEndpointInputs,
+  ...reassignmentEndpointInputs,
+  ...schemaEndpointInputs,
+  ...segmentEndpointInputs,
+  ...topicEndpointInputs,
+  ...transactionEndpointInputs,
+  ...workspaceEndpointInputs,
 } as const;
 
 /** Response types of all endpoints. */
-export type EndpointOutputs = AccessOutputs &
-  BrokerOutputs &
-  CloneOutputs &
-  ClusterOutputs &
-  ConnectOutputs &
-  CopyOutputs &
-  DrillOutputs &
-  GroupOutputs &
-  HealthOutputs &
-  IncidentOutputs &
-  LabOutputs &
-  PreferenceOutputs &
-  ProbeOutputs &
-  ProducerOutputs &
-  QuorumOutputs &
-  RehearsalOutputs &
-  RequestOutputs &
-  SampleOutputs &
-  FaultOutputs &
-  MessageOutputs &
-  MoveOutputs &
-  SchemaOutputs &
-  SegmentOutputs &
-  TopicOutputs &
-  TransactionOutputs &
-  WorkspaceOutputs;
+export type EndpointOutputs = AccessEndpointOutputs &
+  BrokerEndpointOutputs &
+  CloneEndpointOutputs &
+  ClusterEndpointOutputs &
+  ConnectEndpointOutputs &
+  CopyEndpointOutputs &
+  DrillEndpointOutputs &
+  GroupEndpointOutputs &
+  HealthEndpointOutputs &
+  IncidentEndpointOutputs &
+  LabEndpointOutputs &
+  PreferenceEndpointOutputs &
+  ProbeEndpointOutputs &
+  ProducerEndpointOutputs &
+  QuorumEndpointOutputs &
+  RehearsalEndpointOutputs &
+  RequestCaptureEndpointOutputs &
+  MetricsHistoryEndpointOutputs &
+  FaultEndpointOutputs &
+  MessageEndpointOutputs &
+  ReassignmentEndpointOutputs &
+  SchemaEndpointOutputs &
+  SegmentEndpointOutputs &
+  TopicEndpointOutputs &
+  TransactionEndpointOutputs &
+  WorkspaceEndpointOutputs;
 
 export type Endpoint = keyof typeof endpointInputSchemas & keyof EndpointOutputs;
 /** Endpoints that address the app as a whole. */
-export type AppEndpoint = keyof WorkspaceOutputs | keyof PreferenceOutputs | keyof CloneOutputs;
+export type AppEndpoint = keyof WorkspaceEndpointOutputs | keyof PreferenceEndpointOutputs | keyof CloneEndpointOutputs;
 /** Endpoints that address one cluster. */
 export type ClusterEndpoint = Exclude<Endpoint, AppEndpoint>;
 export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof endpointInputSchemas)[Name]>;
@@ -115,23 +115,23 @@ export type OutputOf<Name extends Endpoint> = EndpointOutputs[Name];
 /** The payload type of each push channel. */
 export type PushPayloads = {
   readonly 'cluster.delta': ClusterDelta;
-  readonly 'cluster.sample': ClusterSample;
+  readonly 'cluster.sample': ClusterMetricsSample;
   readonly 'drill.progress': DrillProgress;
   readonly 'groups.alert': GroupAlert;
-  readonly 'labs.keys': KeyLabRunView;
+  readonly 'labs.keys': KeySkewLabRunView;
   readonly 'probe.progress': ProbeView;
-  readonly 'producers.measurement': PresetBenchmarkView;
+  readonly 'producers.measurement': ProducerBenchmarkView;
   readonly 'rehearsal.progress': RehearsalProgress;
   /** Requests from clients to brokers. Brokers report requests only while a `requests.*` channel has a subscriber. */
-  readonly 'requests.clients': RequestsPush;
+  readonly 'requests.clients': RequestMonitorUpdate;
   /** Requests between brokers. */
-  readonly 'requests.brokers': RequestsPush;
+  readonly 'requests.brokers': RequestMonitorUpdate;
   /** The only app-wide channel. All others belong to one cluster. */
   readonly 'workspaces.changed': WorkspaceList;
 };
 export type PushChannel = keyof PushPayloads;
 export type ClusterChannel = Exclude<PushChannel, 'workspaces.changed'>;
-export const pushChannelNames = [
+export const allPushChannels = [
   'cluster.delta',
   'cluster.sample',
   'drill.progress',
@@ -161,7 +161,7 @@ const workspace = v.optional(v.string());
  */
 export const clientMessageSchema = v.union([
   v.object({ type: v.literal('request'), id: v.number(), endpoint: v.string(), input: v.unknown(), workspace }),
-  v.object({ type: v.picklist(['subscribe', 'unsubscribe']), channel: v.picklist(pushChannelNames), workspace }),
+  v.object({ type: v.picklist(['subscribe', 'unsubscribe']), channel: v.picklist(allPushChannels), workspace }),
 ]);
 export type ClientMessage = v.InferOutput<typeof clientMessageSchema>;
 export type HostMessage =
@@ -173,7 +173,7 @@ export type HostMessage =
  * The interface through which a client calls the engine, over any transport. To add a feature, add an endpoint or a
  * channel rather than a method here.
  */
-export type Bridge = {
+export type EngineTransport = {
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>, workspace?: string): Promise<OutputOf<Name>>;
   /** Returns a function that unsubscribes. */
   subscribe<Name extends PushChannel>(

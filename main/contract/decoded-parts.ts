@@ -1,6 +1,6 @@
 // Selects the decoded text that an export writes next to a record's bytes.
 
-import type { DecodedView, MessageView } from './endpoints/messages.ts';
+import type { DecodedKeyOrValue, MessageView } from './endpoints/messages.ts';
 
 /**
  * Returns the decoded key and value to export next to the raw bytes. Each is null if it needs no decoding, if decoding
@@ -10,7 +10,7 @@ export function decodedKeyAndValueText({ decoded }: Pick<MessageView, 'decoded'>
   key: string | null;
   value: string | null;
 } {
-  const textOf = (part: DecodedView | null): string | null => {
+  const textOf = (part: DecodedKeyOrValue | null): string | null => {
     if (part === null || part.isVerbatim || part.problem !== null) return null;
     return part.guess !== null && part.kind !== 'json' ? null : part.text;
   };

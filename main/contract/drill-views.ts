@@ -3,7 +3,7 @@
 
 import type { JournalEvent } from '../core/journal.ts';
 import type { IncidentReport, OnCallView } from './incident-views.ts';
-import type { RehearsalResult } from './rehearsal-result.ts';
+import type { OutageRehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView } from './views.ts';
 
 /** A drill, as listed on the Drills screen. */
@@ -356,7 +356,7 @@ export type DrillVerdict = {
    * How the run compared with the prediction. Present only if the run tested a predicted outage on a clone of a
    * cluster.
    */
-  readonly rehearsal?: RehearsalResult;
+  readonly rehearsal?: OutageRehearsalResult;
 };
 
 export type DrillRunState = 'preparing' | 'running' | 'settling' | 'passed' | 'failed' | 'aborted';

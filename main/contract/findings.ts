@@ -29,8 +29,8 @@ export type HealthCheckId = keyof typeof healthCheckNames;
  * - `warning`: one failure would stop writes, or a problem is developing.
  * - `info`: the risk depends on conditions that a Kafka client cannot see.
  */
-export const findingLevels = ['critical', 'warning', 'info'] as const;
-export type FindingLevel = (typeof findingLevels)[number];
+export const healthFindingSeverities = ['critical', 'warning', 'info'] as const;
+export type FindingLevel = (typeof healthFindingSeverities)[number];
 
 /** A risk that the health check found: one cause, with all the topics, groups and brokers that it affects. */
 export type Finding = {
@@ -71,13 +71,13 @@ export type HealthFindingFix = {
    * The fix as a list of actions that a program applies in order. A reassignment must finish before the next action
    * starts. Empty if the fix cannot be applied automatically.
    */
-  readonly actions: readonly HealthFindingFixAction[];
+  readonly actions: readonly HealthFixAction[];
 };
 
 export type ReplicaMove = { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] };
 
 /** One step of a finding's fix, in a form that a program can apply. */
-export type HealthFindingFixAction =
+export type HealthFixAction =
   /** Applied with the `partitions.move` endpoint. */
   | { readonly kind: 'move-replicas'; readonly moves: readonly ReplicaMove[] }
   /** Applied with the `topic.alterConfigs` endpoint. */
@@ -93,7 +93,7 @@ export type HealthFindingFixAction =
     };
 
 /** Data that could not be read, and the checks that are incomplete as a result. */
-export type UncheckedData = {
+export type HealthCheckDataGap = {
   /**
    * The kind of missing data, such as `topic-settings`. Several entries can have the same id if their reasons differ.
    */
@@ -112,7 +112,7 @@ export type HealthCheckReport = {
   readonly shape: ClusterShape;
   /** The findings, most severe first. */
   readonly findings: readonly Finding[];
-  readonly notChecked: readonly UncheckedData[];
+  readonly notChecked: readonly HealthCheckDataGap[];
   /** The checks that ran completely and found nothing. */
   readonly passed: readonly HealthCheckId[];
 };

@@ -21,9 +21,9 @@ import {
   type PushPayloads,
   type ErrorResponse,
 } from './contract.ts';
-import { cloneInputs } from './endpoints/clone.ts';
-import { preferenceInputs } from './endpoints/preferences.ts';
-import { workspaceInputs } from './endpoints/workspaces.ts';
+import { cloneEndpointInputs } from './endpoints/clone.ts';
+import { preferenceEndpointInputs } from './endpoints/preferences.ts';
+import { workspaceEndpointInputs } from './endpoints/workspaces.ts';
 
 /** One handler per cluster endpoint. A missing handler is a compile error. */
 export type EndpointHandlers = {
@@ -34,7 +34,7 @@ export type AppHandlers = {
 };
 
 /** The endpoint handlers and push channels of one cluster. */
-export type EngineApi = {
+export type ClusterEndpointApi = {
   readonly handlers: EndpointHandlers;
   /** Returns a function that unsubscribes. */
   subscribe<Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void;
@@ -50,7 +50,7 @@ export type AppApi = {
    * Returns the cluster of a workspace. Null selects the workspace that the app was started with. Throws if the cluster
    * is not running.
    */
-  cluster(workspace: string | null): EngineApi;
+  cluster(workspace: string | null): ClusterEndpointApi;
   /**
    * Subscribes to a channel and returns a function that unsubscribes. The subscription survives restarts of the
    * cluster.
@@ -66,7 +66,7 @@ export type AppApi = {
  * Adapts one cluster to the `AppApi` interface that a session needs. Only that cluster's endpoints work: a request that
  * manages workspaces or preferences, or that names a workspace, is rejected.
  */
-export function singleClusterAppApi(api: EngineApi): AppApi {
+export function wrapClusterAsAppApi(api: ClusterEndpointApi): AppApi {
   const refuse = (): never => {
     throw Object.assign(new Error('this connection is limited to one cluster and cannot access the app'), {
       code: 'NEEDS_APP',
@@ -175,7 +175,9 @@ async function handleRequest(
 }
 
 function isAppEndpoint(name: Endpoint): name is AppEndpoint {
-  return [workspaceInputs, preferenceInputs, cloneInputs].some((inputs) => Object.hasOwn(inputs, name));
+  return [workspaceEndpointInputs, preferenceEndpointInputs, cloneEndpointInputs].some((inputs) =>
+    Object.hasOwn(inputs, name),
+  );
 }
 
 function isEndpoint(name: string): name is Endpoint {

@@ -87,7 +87,7 @@ export const incidentRemedies: Readonly<Record<IncidentCauseKind, string>> = {
   'slow-consumer': 'Roll the consumers back to their previous release.',
   'open-transaction': 'Restart the processes of that client, or fence it on Producers under Transactions.',
 };
-export const causeKinds = Object.keys(incidentCauses) as readonly IncidentCauseKind[];
+export const incidentCauseKinds = Object.keys(incidentCauses) as readonly IncidentCauseKind[];
 
 /**
  * The repairs that the user can request during an incident. They act on machines and processes, not through Kafka's
@@ -181,7 +181,7 @@ export type IncidentReport = {
 const targetPrefixes: Readonly<Record<IncidentTargetKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
 
 /** Formats a cause or repair with its targets, for example `The disk of broker 2 is slow`. */
-export function formatCauseOrRepair({ sentence, at }: Choice, targets: readonly string[]): string {
+export function formatIncidentChoice({ sentence, at }: Choice, targets: readonly string[]): string {
   const text = sentence.replace('{target}', () => targets.map((target) => targetPrefixes[at] + target).join(' or '));
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -15,7 +15,7 @@ export type KeyDistribution =
   | { readonly kind: 'list'; readonly list: readonly { readonly key: string; readonly weight: number }[] };
 
 /** The settings that the user can change to fix key skew. */
-export type KeyLabLayout = {
+export type KeySkewLabTuning = {
   readonly partitions: number;
   readonly members: number;
   readonly keying: KeyingStrategy;
@@ -28,7 +28,7 @@ export type KeyingStrategy =
   /** Records have no key, so the sticky partitioner fills one partition at a time. */
   | { readonly kind: 'none' };
 
-export type KeyLabSetup = {
+export type KeySkewLabSetup = {
   readonly stream: KeyDistribution;
   readonly perSecond: number;
   readonly recordBytes: number;
@@ -38,19 +38,19 @@ export type KeyLabSetup = {
    * The initial partition count, consumer count and key strategy. A key counts as hot if its traffic exceeds half the
    * average per partition at this partition count.
    */
-  readonly layout: KeyLabLayout;
+  readonly layout: KeySkewLabTuning;
   /** If absent, the controller places the replicas and the brokers have no bandwidth limit. */
-  readonly brokers?: KeyLabBrokers | undefined;
+  readonly brokers?: KeySkewLabBrokers | undefined;
 };
 
-export type KeyLabBrokers = {
+export type KeySkewLabBrokers = {
   /** The brokers that host the topic. The partition leaders are assigned to them round-robin. */
   readonly ids: readonly number[];
   /** The bandwidth that each broker has for sending to its clients. */
   readonly bytesPerSecond: number;
 };
 
-export type MeasuredBroker = {
+export type KeySkewLabBrokerMetrics = {
   readonly id: number;
   /** Rate of record batch bytes that the consumers received from the broker over the last two seconds. */
   readonly bytesPerSecond: number;
@@ -58,7 +58,7 @@ export type MeasuredBroker = {
   readonly bytesPerSecondMax: number | null;
 };
 
-export type MeasuredPartition = {
+export type KeySkewLabPartitionMetrics = {
   readonly partition: number;
   /** The leader's broker id, or −1 if there is no leader. */
   readonly leader: number;
@@ -70,7 +70,7 @@ export type MeasuredPartition = {
   readonly lag: number;
 };
 
-export type MeasuredMember = {
+export type KeySkewLabConsumerMetrics = {
   readonly name: string;
   readonly partitions: readonly number[];
   /** Rate of processed records over the last two seconds. */
@@ -81,7 +81,7 @@ export type MeasuredMember = {
 };
 
 /** One measurement of the key-skew lab. Samples are taken twice per second. */
-export type KeyLabSample = {
+export type KeySkewLabSample = {
   readonly atMs: number;
   readonly lag: number;
   readonly lagByMember: Readonly<Record<string, number>>;
@@ -90,9 +90,9 @@ export type KeyLabSample = {
 };
 
 /** A change to the partition count, consumer count or key strategy, made while the key-skew lab runs. */
-export type KeyLabChange = {
+export type KeySkewLabTuningChange = {
   readonly atMs: number;
-  readonly layout: KeyLabLayout;
+  readonly layout: KeySkewLabTuning;
   readonly lag: number;
   /**
    * The time from `atMs` until the consumer lag fell to one second's worth of records. Null if the lag was already that
@@ -101,21 +101,21 @@ export type KeyLabChange = {
   readonly drainedMs: number | null;
 };
 
-export type KeyLabRunView = {
+export type KeySkewLabRunView = {
   readonly state: 'preparing' | 'running' | 'ending' | 'ended';
   readonly topic: string;
-  readonly setup: KeyLabSetup;
-  readonly layout: KeyLabLayout;
+  readonly setup: KeySkewLabSetup;
+  readonly layout: KeySkewLabTuning;
   readonly elapsedMs: number;
   readonly acknowledged: number;
   readonly failed: number;
-  readonly partitions: readonly MeasuredPartition[];
-  readonly members: readonly MeasuredMember[];
-  readonly brokers: readonly MeasuredBroker[];
+  readonly partitions: readonly KeySkewLabPartitionMetrics[];
+  readonly members: readonly KeySkewLabConsumerMetrics[];
+  readonly brokers: readonly KeySkewLabBrokerMetrics[];
   readonly maxLag: number;
-  readonly changes: readonly KeyLabChange[];
+  readonly changes: readonly KeySkewLabTuningChange[];
   /** The lab's samples. A push contains only the new ones, whereas the `labs.keys` endpoint returns all of them. */
-  readonly samples: readonly KeyLabSample[];
+  readonly samples: readonly KeySkewLabSample[];
   /** Why the run could not continue. */
   readonly problem: string | null;
 };

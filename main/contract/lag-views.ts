@@ -37,7 +37,7 @@ export type GroupLagTimes = {
 };
 
 /** The maximum number of groups in one `groups.lagTimes` request. */
-export const lagTimesGroupsMax = 100;
+export const maxGroupsPerLagRequest = 100;
 
 export const lagHistoryIntervalMs = 60_000;
 export const lagHistorySpanMs = 24 * 3_600_000;
@@ -61,7 +61,7 @@ export type GroupAlert = {
 };
 
 /** Returns the next offset that the group reads: its committed offset, or a share group's start offset. */
-export function groupReadOffset(partition: GroupPartitionView): number | null {
+export function getGroupPosition(partition: GroupPartitionView): number | null {
   return partition.committedOffset ?? partition.startOffset ?? null;
 }
 
@@ -72,7 +72,7 @@ export function groupReadOffset(partition: GroupPartitionView): number | null {
 export function hasUnknownLag(partition: GroupPartitionView): boolean {
   if (partition.lag !== null) return false;
   const isEmpty = partition.logEndOffset !== null && partition.logEndOffset === (partition.logStartOffset ?? 0);
-  return groupReadOffset(partition) !== null || !isEmpty;
+  return getGroupPosition(partition) !== null || !isEmpty;
 }
 
 /** Returns the total lag of the partitions whose lag is known, or null if there are none. */
@@ -105,11 +105,11 @@ export function listLagWarnings(group: Pick<GroupView, 'partitions' | 'uncommitt
     (names) => `The committed offset of ${names} is beyond the log end, so its lag is unknown.`,
   );
   warn(
-    (each) => hasUnknownLag(each) && groupReadOffset(each) === null,
+    (each) => hasUnknownLag(each) && getGroupPosition(each) === null,
     (names) => `The lag is incomplete: the group has no offset for ${names}.`,
   );
   warn(
-    (each) => hasUnknownLag(each) && groupReadOffset(each) !== null && each.isBeyondEnd !== true,
+    (each) => hasUnknownLag(each) && getGroupPosition(each) !== null && each.isBeyondEnd !== true,
     (names) => `The lag is incomplete: the cluster did not report current offsets for ${names}.`,
   );
   if (uncommittedPartitions > 0) {

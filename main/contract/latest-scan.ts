@@ -1,7 +1,7 @@
 // Collects the latest value of each key from successive `messages.latest` responses, up to a limited number of keys.
 // Pure.
 
-import type { MessageOutputs, MessageView, PartitionBounds, PartitionOffset } from './endpoints/messages.ts';
+import type { MessageEndpointOutputs, MessageView, PartitionBounds, PartitionOffset } from './endpoints/messages.ts';
 
 export class LatestPerKeyScan {
   /** Whether matching keys were left out because the maximum number of keys was reached. */
@@ -41,7 +41,7 @@ export class LatestPerKeyScan {
   }
 
   /** Merges one `messages.latest` response into the result, and returns whether the scan made progress. */
-  apply(step: MessageOutputs['messages.latest']): boolean {
+  apply(step: MessageEndpointOutputs['messages.latest']): boolean {
     const unfinishedCount = this.unfinished.length;
     const hasMoved = step.positions.some(({ partition, offset }) => offset !== this.#offsets.get(partition));
     for (const { partition, offset } of step.positions) this.#offsets.set(partition, offset);

@@ -15,13 +15,13 @@ export type ProducerPresetView = {
   readonly settings: readonly PresetSettingView[];
 };
 
-export type PresetBenchmarkPhase = 'warm-up' | 'throughput' | 'latency' | 'kill' | 'counting';
+export type ProducerBenchmarkPhase = 'warm-up' | 'throughput' | 'latency' | 'kill' | 'counting';
 
 /**
  * One round of measuring a producer preset. The presets take turns round by round, so that background load on the
  * machine does not penalize just one of them.
  */
-export type PresetBenchmarkRound = {
+export type ProducerBenchmarkRound = {
   readonly recordsPerSecond: number;
   readonly latencyP50Ms: number | null;
   readonly latencyP95Ms: number | null;
@@ -41,7 +41,7 @@ export type PresetBenchmarkResult = {
     readonly minInSyncReplicas: number;
   };
   /** The result of each round. The spread between rounds indicates how reliable the measurements are. */
-  readonly rounds: readonly PresetBenchmarkRound[];
+  readonly rounds: readonly ProducerBenchmarkRound[];
   /** The median throughput of the rounds. */
   readonly recordsPerSecond: number;
   readonly bytesPerSecond: number;
@@ -74,9 +74,9 @@ export type PresetBenchmarkResult = {
   } | null;
 };
 
-export type PresetBenchmarkView = {
+export type ProducerBenchmarkView = {
   readonly isRunning: boolean;
-  readonly current: { readonly preset: string; readonly phase: PresetBenchmarkPhase; readonly round: number } | null;
+  readonly current: { readonly preset: string; readonly phase: ProducerBenchmarkPhase; readonly round: number } | null;
   readonly rounds: number;
   /** The names of the producer presets that are still to be measured in the benchmark's current round. */
   readonly waiting: readonly string[];

@@ -3,17 +3,17 @@
 import * as v from 'valibot';
 
 /** The maximum length of a project file, which bounds parsing time. It is enough for thousands of topics. */
-export const projectCharactersMax = 1024 * 1024;
+export const maxProjectFileLength = 1024 * 1024;
 /** The maximum total size of the uploaded schema and seed files. `up --file` has no such limit. */
 export const projectUploadBytesMax = 32 * 1024 * 1024;
 
-export const projectTextSchemaFields = {
+export const projectFileInputFields = {
   fileName: v.pipe(v.string(), v.maxLength(1024)),
-  text: v.pipe(v.string(), v.maxLength(projectCharactersMax)),
+  text: v.pipe(v.string(), v.maxLength(maxProjectFileLength)),
 };
 
 export const projectUploadSchema = v.object({
-  ...projectTextSchemaFields,
+  ...projectFileInputFields,
   /**
    * The contents of the schema and seed files that the project file refers to. `path` is as written in the project
    * file.

@@ -1,21 +1,21 @@
 // Accumulates the offset gaps and throttle times of successive `messages.read` responses, and formats them as warnings.
 // Pure.
 
-import type { MessageOutputs, ReadGap } from './endpoints/messages.ts';
+import type { MessageEndpointOutputs, MissedOffsetRange } from './endpoints/messages.ts';
 
-export type ReadWarnings = {
+export type TopicReadWarnings = {
   /**
    * Examples of offset ranges that could not be read: the first few that were deleted, and the first few that were
    * truncated.
    */
-  readonly gaps: readonly ReadGap[];
+  readonly gaps: readonly MissedOffsetRange[];
   /** The total numbers of offsets that were deleted, and that were truncated, before they could be read. */
-  readonly offsets: Readonly<Record<ReadGap['cause'], number>>;
+  readonly offsets: Readonly<Record<MissedOffsetRange['cause'], number>>;
   /** The longest throttle. */
   readonly throttledMs: number;
 };
 
-export const noReadWarnings: ReadWarnings = { gaps: [], offsets: { deleted: 0, truncated: 0 }, throttledMs: 0 };
+export const noReadWarnings: TopicReadWarnings = { gaps: [], offsets: { deleted: 0, truncated: 0 }, throttledMs: 0 };
 
 const examplesPerCause = 3;
 
@@ -23,10 +23,10 @@ const examplesPerCause = 3;
  * Adds the missing offset ranges and the throttle time of a `messages.read` response to `known`. Returns the same
  * object if there is nothing new.
  */
-export function addReadWarnings(
-  known: ReadWarnings,
-  response: Pick<MessageOutputs['messages.read'], 'gaps' | 'throttledMs'>,
-): ReadWarnings {
+export function accumulateTopicReadWarnings(
+  known: TopicReadWarnings,
+  response: Pick<MessageEndpointOutputs['messages.read'], 'gaps' | 'throttledMs'>,
+): TopicReadWarnings {
   if (response.gaps.length === 0 && response.throttledMs <= known.throttledMs) return known;
   const gaps = [...known.gaps];
   const offsets = { ...known.offsets };
@@ -38,7 +38,7 @@ export function addReadWarnings(
 }
 
 /** Returns one sentence per cause of missing records. */
-export function describeReadGaps({ gaps, offsets }: ReadWarnings): readonly string[] {
+export function describeMissingOffsets({ gaps, offsets }: TopicReadWarnings): readonly string[] {
   const openings = {
     deleted: 'Deleted before they could be read',
     truncated: 'Truncated from the log during the read',
@@ -56,15 +56,17 @@ export function describeReadGaps({ gaps, offsets }: ReadWarnings): readonly stri
 }
 
 /** Returns a sentence about quota throttling, or null if no broker throttled the read. */
-export function describeThrottling({ throttledMs }: ReadWarnings): string | null {
+export function describeThrottling({ throttledMs }: TopicReadWarnings): string | null {
   if (throttledMs === 0) return null;
   return `A quota is slowing this read: a broker throttled it for up to ${Math.ceil(throttledMs / 1000)} s at a time.`;
 }
 
-export function formatReadWarnings(accumulatedWarnings: ReadWarnings): string {
-  return [...describeReadGaps(accumulatedWarnings), describeThrottling(accumulatedWarnings) ?? []].flat().join(' ');
+export function formatReadWarnings(accumulatedWarnings: TopicReadWarnings): string {
+  return [...describeMissingOffsets(accumulatedWarnings), describeThrottling(accumulatedWarnings) ?? []]
+    .flat()
+    .join(' ');
 }
 
-function sizeOf({ fromOffset, toOffset }: ReadGap): number {
+function sizeOf({ fromOffset, toOffset }: MissedOffsetRange): number {
   return toOffset - fromOffset;
 }

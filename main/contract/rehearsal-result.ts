@@ -1,6 +1,6 @@
 // The result of a rehearsal: an outage that was predicted for a cluster and then carried out on a clone of it.
 
-import type { CloneNote } from './clone-views.ts';
+import type { CloneDeviation } from './clone-views.ts';
 
 /**
  * The partitions and groups that an outage makes unavailable. Partitions are named `topic-partition`, and every list is
@@ -14,9 +14,9 @@ export type OutageOutcome = {
   readonly quorumLost: boolean | null;
 };
 
-export type OutageOutcomeListName = Exclude<keyof OutageOutcome, 'quorumLost'>;
+export type OutageImpactKind = Exclude<keyof OutageOutcome, 'quorumLost'>;
 
-export type RehearsalDifference = {
+export type OutagePredictionMismatch = {
   readonly field: keyof OutageOutcome;
   /** The name of the partition or group that differs, or `quorum`. */
   readonly subject: string;
@@ -24,7 +24,7 @@ export type RehearsalDifference = {
   readonly only: 'predicted' | 'observed';
 };
 
-export type RehearsalResult = {
+export type OutageRehearsalResult = {
   /** The brokers and racks that the outage takes down, such as `broker:2` or `rack:a`. */
   readonly without: readonly string[];
   /** The outcome predicted for the source cluster, limited to the partitions and groups that the rehearsal tests. */
@@ -35,12 +35,12 @@ export type RehearsalResult = {
    * The error behind each failure that was observed during the outage, such as NOT_ENOUGH_REPLICAS, by partition or
    * group.
    */
-  readonly responses: Readonly<Record<OutageOutcomeListName, Readonly<Record<string, string>>>>;
+  readonly responses: Readonly<Record<OutageImpactKind, Readonly<Record<string, string>>>>;
   /**
    * The cases in which the observed outcome differs from the prediction. An outcome that was predicted as unknown never
    * counts as a difference.
    */
-  readonly differences: readonly RehearsalDifference[];
+  readonly differences: readonly OutagePredictionMismatch[];
   /**
    * Set if some relevant data of the source cluster could not be read, so the clone may behave differently from the
    * source.
@@ -59,5 +59,5 @@ export type RehearsalResult = {
    */
   readonly availableFixes: readonly string[];
   /** The ways in which the clone differs from the source. */
-  readonly notes: readonly CloneNote[];
+  readonly notes: readonly CloneDeviation[];
 };

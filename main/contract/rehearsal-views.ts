@@ -8,14 +8,14 @@ import type { Finding } from './findings.ts';
  * The outage to rehearse. It is given either by a health check finding, or as a list of brokers and racks such as
  * `broker:2` and `rack:a`.
  */
-export type RehearsalSubject = { readonly findingId: string } | { readonly without: readonly string[] };
+export type OutageToRehearse = { readonly findingId: string } | { readonly without: readonly string[] };
 
 /**
  * The progress of a test outage on a temporary clone of a cluster. Each push contains the full state, so a page that
  * connects late needs no earlier pushes.
  */
 export type RehearsalProgress = {
-  readonly subject: RehearsalSubject;
+  readonly subject: OutageToRehearse;
   readonly appliesFix: boolean;
   /** Describes the current preparation step, before the drill starts. */
   readonly activity: string;
@@ -28,7 +28,7 @@ export type RehearsalProgress = {
  * The most recent test of an outage on a temporary clone of a cluster. `original` ran on the clone as it was, and
  * `fixed` ran after applying the health check's suggested fix. Each run's result is in `verdict.rehearsal`.
  */
-export type RehearsalView = {
+export type OutageRehearsalView = {
   readonly progress: RehearsalProgress;
   readonly original: DrillRunRecord | null;
   readonly fixed: DrillRunRecord | null;
@@ -40,6 +40,6 @@ export type RehearsalView = {
  * Explains why a health check finding cannot be demonstrated by stopping brokers on a clone of the cluster. Returns
  * null if it can.
  */
-export function whyNotRehearsable({ outage }: Pick<Finding, 'outage'>): string | null {
+export function explainWhyRehearsalUnavailable({ outage }: Pick<Finding, 'outage'>): string | null {
   return outage === null ? 'This finding cannot be rehearsed, because stopping brokers does not demonstrate it.' : null;
 }

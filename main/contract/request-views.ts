@@ -83,7 +83,7 @@ export type RequestView = {
  * Pushed five times per second while there are subscribers and new requests. The client list is updated once per
  * second.
  */
-export type RequestsPush = {
+export type RequestMonitorUpdate = {
   readonly requests: readonly RequestView[];
   /** The clients, sorted by request count, highest first. Null if this push does not update the list. */
   readonly clients: readonly ClientView[] | null;
@@ -99,7 +99,7 @@ export type CapturedFrame = { readonly size: number; readonly bytes: string; rea
 /** A field and its nested fields. `from` and `to` are byte positions in the frame. */
 export type MessageField = BinaryFieldView & { readonly fields: readonly MessageField[] };
 
-export type MessageTree = {
+export type DecodedProtocolMessage = {
   readonly fields: readonly MessageField[];
   /**
    * True if `fields` is incomplete, because the rest of the message was not captured, is malformed or has too many
@@ -117,10 +117,10 @@ export type RequestDetails = {
    * The decoded request and response. Each is null if its bytes were not captured, as happens under heavy load and for
    * APIs that can carry secrets. `answer` is also null if there was no response.
    */
-  readonly request: MessageTree | null;
-  readonly answer: MessageTree | null;
+  readonly request: DecodedProtocolMessage | null;
+  readonly answer: DecodedProtocolMessage | null;
 };
 
-export const clientsListedMax = 500;
+export const maxListedClients = 500;
 /** The maximum number of requests that the request monitor retains. Details of older ones are no longer available. */
-export const requestsKeptMax = 10_000;
+export const maxRetainedRequests = 10_000;

@@ -10,7 +10,7 @@ export type BrokerSample = {
   readonly residentBytes: number | null;
 };
 
-export type GroupSample = {
+export type GroupMetricsSample = {
   /** The group's `totalLag`. See GroupView. */
   readonly lag: number | null;
   /**
@@ -36,11 +36,11 @@ export type GroupSample = {
  * The broker and group metrics at one point in time. A local cluster is sampled once per second, and an external
  * cluster after each poll.
  */
-export type ClusterSample = {
+export type ClusterMetricsSample = {
   readonly wallMs: number;
   readonly brokers: Readonly<Record<string, BrokerSample>>;
-  readonly groups: Readonly<Record<string, GroupSample>>;
+  readonly groups: Readonly<Record<string, GroupMetricsSample>>;
 };
 
 export const sampleIntervalMs = 1000;
-export const samplesMax = 300;
+export const maxRetainedMetricsSamples = 300;

@@ -9,18 +9,18 @@ import {
   findSchemaHeader,
   schemaReferenceOf,
   type RecordPart,
-  type SchemaReference,
+  type SchemaIdOrGuid,
 } from '../serde/decoders/schema-reference.ts';
 import { isJson } from '../serde/json/exact-json.ts';
 import type { PackedRecord } from '../serde/records/packed-records.ts';
-import type { Bridge } from './contract.ts';
+import type { EngineTransport } from './contract.ts';
 import type { SchemaForReading } from './endpoints/schemas.ts';
 
 /** The maximum number of cached schema lookups. Further lookups are not cached. */
 const cachedLookupsMax = 1000;
 
 /** Returns the registry's subjects, or none if the cluster has no registry. Throws if the registry is unavailable. */
-export async function listSubjects(request: Bridge['request']): Promise<readonly string[]> {
+export async function listSubjects(request: EngineTransport['request']): Promise<readonly string[]> {
   try {
     return (await request('schemas.list', {})).subjects.map(({ subject }) => subject);
   } catch (error) {
@@ -30,13 +30,13 @@ export async function listSubjects(request: Bridge['request']): Promise<readonly
 }
 
 export class SchemaIdCheck {
-  readonly #request: Bridge['request'];
+  readonly #request: EngineTransport['request'];
   readonly #topic: string;
   readonly #subjects: ReadonlySet<string>;
   readonly #schemas = new Map<string, SchemaForReading | null>();
 
   /** `subjects` lists all subjects of the registry, as returned by `listSubjects`. */
-  constructor(request: Bridge['request'], topic: string, subjects: readonly string[]) {
+  constructor(request: EngineTransport['request'], topic: string, subjects: readonly string[]) {
     this.#request = request;
     this.#topic = topic;
     this.#subjects = new Set(subjects);
@@ -69,7 +69,7 @@ export class SchemaIdCheck {
     return `its ${part} differs from "decoded" when read with schema ${reference} of this registry (${schema.subject})`;
   }
 
-  async #resolve(subject: string, reference: SchemaReference): Promise<SchemaForReading | null> {
+  async #resolve(subject: string, reference: SchemaIdOrGuid): Promise<SchemaForReading | null> {
     const key = `${reference} ${subject}`;
     const known = this.#schemas.get(key);
     if (known !== undefined) return known;

@@ -14,14 +14,14 @@ import {
   schemaReferenceOf,
   addFramingFromSchemaHeader,
   type RecordPart,
-  type SchemaReference,
+  type SchemaIdOrGuid,
 } from '../serde/decoders/schema-reference.ts';
 import type { PackedRecord } from '../serde/records/packed-records.ts';
 import { addConfluentFraming } from '../serde/schemas/framing.ts';
-import type { Bridge, InputOf } from './contract.ts';
+import type { EngineTransport, InputOf } from './contract.ts';
 import type { SchemaForReading, SchemaReferenceView } from './endpoints/schemas.ts';
 
-type Side = { readonly request: Bridge['request']; readonly topic: string };
+type Side = { readonly request: EngineTransport['request']; readonly topic: string };
 
 type TranslatorOptions = {
   readonly source: Side;
@@ -43,7 +43,7 @@ type Registered = { readonly id: number; readonly version: number };
 const cacheEntriesMax = 1000;
 const noRegistry = 'no-registry';
 
-export class SchemaTranslator {
+export class SchemaIdTranslator {
   readonly #options: TranslatorOptions;
   readonly #sourceSchemas = new Map<string, SchemaForReading | null>();
   readonly #translations = new Map<string, Translation>();
@@ -84,7 +84,7 @@ export class SchemaTranslator {
 
   async #translateReference(
     part: RecordPart,
-    reference: SchemaReference,
+    reference: SchemaIdOrGuid,
     schema: SchemaForReading | null,
   ): Promise<Translation> {
     const { source, target, registers } = this.#options;
@@ -168,7 +168,7 @@ function asReason(error: unknown): string {
 async function resolve(
   { request, topic }: Side,
   part: RecordPart,
-  reference: SchemaReference,
+  reference: SchemaIdOrGuid,
 ): Promise<SchemaForReading | null | typeof noRegistry> {
   try {
     return await request('schemas.resolve', { subject: `${topic}-${part}`, reference });

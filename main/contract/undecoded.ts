@@ -1,16 +1,16 @@
 // Counts the records that could not be decoded, by reason. Each read response carries its own counts, and these helpers
 // sum them across responses.
 
-export type UndecodedCountByReason = { readonly reason: string; readonly count: number };
+export type DecodeFailureCount = { readonly reason: string; readonly count: number };
 
 /** The maximum number of distinct failure reasons that are listed. Further reasons are counted in one shared entry. */
 const reasonsMax = 5;
 const otherReasons = 'other reasons';
 
 export function mergeUndecodedCounts(
-  counts: readonly UndecodedCountByReason[],
-  more: readonly UndecodedCountByReason[],
-): readonly UndecodedCountByReason[] {
+  counts: readonly DecodeFailureCount[],
+  more: readonly DecodeFailureCount[],
+): readonly DecodeFailureCount[] {
   const sums = new Map<string, number>();
   for (const { reason, count } of [...counts, ...more]) {
     const name = sums.has(reason) || sums.size < reasonsMax ? reason : otherReasons;
@@ -19,6 +19,6 @@ export function mergeUndecodedCounts(
   return Array.from(sums, ([reason, count]) => ({ reason, count }));
 }
 
-export function sumUndecodedCounts(counts: readonly UndecodedCountByReason[]): number {
+export function sumUndecodedCounts(counts: readonly DecodeFailureCount[]): number {
   return counts.reduce((sum, { count }) => sum + count, 0);
 }

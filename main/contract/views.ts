@@ -14,7 +14,7 @@ export type {
   FaultKind,
   FaultPeer,
   HeldMessage,
-  ErrorFault,
+  ErrorResponseFault,
   MessageHold,
 } from '../core/faults.ts';
 export type { JournalEvent, JournalEntry, JournalKind } from '../core/journal.ts';
@@ -296,14 +296,14 @@ export type ClusterView = {
   readonly faults: readonly ActiveFault[];
   /** The broker addition or removal in progress. Null or absent if there is none. */
   readonly fleet?: BrokerChangeProgress | null;
-  /** The most recent `journalEventsKeptMax` events, oldest first. */
+  /** The most recent `maxRetainedJournalEvents` events, oldest first. */
   readonly events: readonly JournalEvent[];
   /** Monotonic and wall-clock time of the latest change, used to display ages. */
   readonly monotonicMs: number;
   readonly wallMs: number;
 };
 
-export const journalEventsKeptMax = 2000;
+export const maxRetainedJournalEvents = 2000;
 
 /** Progress of the reassignments for adding or removing a broker. */
 export type BrokerChangeProgress = {

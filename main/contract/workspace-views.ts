@@ -5,7 +5,7 @@ import type { ConnectionSecrets, ExternalSettings } from './connection-views.ts'
 import type { ClusterView } from './views.ts';
 
 /** Settings of a local cluster. They correspond to the options of `highwater up`. */
-export type LocalSettings = {
+export type LocalClusterSettings = {
   readonly brokers: number;
   /** One rack per broker, in broker id order. A null or missing entry means no rack. */
   readonly racks: readonly (string | null)[];
@@ -23,7 +23,7 @@ export type LocalSettings = {
   readonly schemaRegistry?: boolean | undefined;
 };
 
-export type LocalWorkspace = { readonly kind: 'local' } & LocalSettings;
+export type LocalWorkspace = { readonly kind: 'local' } & LocalClusterSettings;
 /** An external cluster. Starting the workspace connects to it, and stopping the workspace disconnects. */
 export type ExternalWorkspace = { readonly kind: 'external' } & ExternalSettings;
 export type WorkspaceSettings = LocalWorkspace | ExternalWorkspace;
@@ -95,4 +95,4 @@ export type WorkspaceList = {
 
 export const workspacesMax = 64;
 export const workspaceBrokersMax = 32;
-export const rackCharactersMax = 60;
+export const maxRackNameLength = 60;

@@ -10,7 +10,7 @@ export function assert(condition: boolean, message: string): asserts condition {
 }
 
 /** Asserts that a value is neither null nor undefined, where the types cannot prove it. */
-export function present<T>(value: T | null | undefined, what: string): T {
+export function assertDefined<T>(value: T | null | undefined, what: string): T {
   if (value === null || value === undefined) throw new AssertionFailure(`${what} is missing`);
   return value;
 }

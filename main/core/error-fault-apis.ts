@@ -79,9 +79,9 @@ export const apisWithRequestErrorsOnly = [
 ] as const;
 
 export type ApiWithTopicErrors = (typeof apisWithTopicErrors)[number];
-export type ApiWithRequestErrorOnly = (typeof apisWithRequestErrorsOnly)[number];
+export type ApiWithoutPerTopicErrors = (typeof apisWithRequestErrorsOnly)[number];
 
-export const errorFaultApis: readonly string[] = [...apisWithTopicErrors, ...apisWithRequestErrorsOnly];
+export const apisWithInjectableErrors: readonly string[] = [...apisWithTopicErrors, ...apisWithRequestErrorsOnly];
 
 export function hasPerTopicErrorCodes(api: string): boolean {
   return apisWithTopicErrors.some((each) => each === api);

@@ -1,7 +1,15 @@
 // The table of fault kinds. Validation schemas, command-line options, help, drill steps, limits, descriptions and the
 // table in docs/FAULTS.md are all derived from it. Pure.
 
-import type { ErrorFault, Fault, FaultDirection, FaultKind, FaultOf, FaultPeer, FaultTarget } from './faults.ts';
+import type {
+  ErrorResponseFault,
+  Fault,
+  FaultDirection,
+  FaultKind,
+  FaultOf,
+  FaultPeer,
+  FaultTarget,
+} from './faults.ts';
 
 type FaultParameters<F extends Fault> = Omit<F, 'kind' | keyof FaultTarget>;
 
@@ -328,7 +336,7 @@ export function findFaultParameterError(fault: Fault): string | null {
 }
 
 /** Returns a phrase such as "3 Produce requests for orders with NOT_ENOUGH_REPLICAS". */
-function failedRequestsText({ api, code, topic, clientId, count, fail }: FaultParameters<ErrorFault>): string {
+function failedRequestsText({ api, code, topic, clientId, count, fail }: FaultParameters<ErrorResponseFault>): string {
   const isResponse = fail === 'response';
   return [
     typeof count === 'number' ? `${count} ${api}` : api,

@@ -23,7 +23,7 @@ export function networkMatrixLabel(fault: LinkFaultParameters): string {
 }
 
 /** Describes the message that a `hold` fault is waiting for. */
-export function describeHoldTarget(fault: MessageHold): string {
+export function describeMessageToHold(fault: MessageHold): string {
   return `next ${messageText(fault, fault.clientId ?? peerText(fault.peer))}`;
 }
 
@@ -40,7 +40,7 @@ function messageText({ api, message, brokerId }: MessageHold, sender: string): s
 
 /** Describes a fault's target, such as `broker 1 ↔ clients`. */
 export function describeFaultTarget(fault: Fault): string {
-  if (fault.kind === 'hold') return describeHoldTarget(fault);
+  if (fault.kind === 'hold') return describeMessageToHold(fault);
   const broker = `broker ${fault.brokerId}`;
   if (!('direction' in fault)) return broker;
   const arrow = fault.direction === 'both' ? '↔' : fault.direction === 'out' ? '→' : '←';

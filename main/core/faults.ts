@@ -36,7 +36,7 @@ export type MessageHold = {
 };
 
 /** A fault that makes the broker respond to its clients' matching requests with an error code. */
-export type ErrorFault = {
+export type ErrorResponseFault = {
   readonly kind: 'error';
   readonly brokerId: number;
   /** The Kafka API name, such as `Produce`. */
@@ -75,7 +75,7 @@ export type Fault =
   | ({ readonly kind: 'loss'; readonly share: number } & FaultTarget)
   | ({ readonly kind: 'bandwidth'; readonly bytesPerSecond: number } & FaultTarget)
   | MessageHold
-  | ErrorFault
+  | ErrorResponseFault
   /** Simulates a full disk: files stop growing after another `freeBytes` have been written. */
   | { readonly kind: 'disk-full'; readonly brokerId: number; readonly freeBytes: number }
   /** Adds latency to each sync and each write. */

@@ -44,8 +44,8 @@ export function isNetworkFault(fault: Fault): fault is NetworkFault {
 
 /** Whether a fault affects the traffic from `from` to `to`. */
 export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
-  if (brokerId === from) return direction !== 'in' && faultPeerIncludes(peer, to);
-  return brokerId === to && direction !== 'out' && faultPeerIncludes(peer, from);
+  if (brokerId === from) return direction !== 'in' && matchesFaultPeer(peer, to);
+  return brokerId === to && direction !== 'out' && matchesFaultPeer(peer, from);
 }
 
 /**
@@ -61,7 +61,7 @@ export function computeLinkCondition(faults: readonly ActiveFault[], from: LinkE
   );
 }
 
-export function faultPeerIncludes(peer: FaultPeer, other: LinkEnd): boolean {
+export function matchesFaultPeer(peer: FaultPeer, other: LinkEnd): boolean {
   if (peer === 'everyone' || peer === other) return true;
   return peer === 'brokers' && other !== 'clients';
 }

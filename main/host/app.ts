@@ -2,13 +2,13 @@
 // use it.
 
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
-import type { LocalSettings } from '../contract/workspace-views.ts';
+import type { LocalClusterSettings } from '../contract/workspace-views.ts';
 import { checkBrokerConfigs } from './check-broker-configs.ts';
 import { Engine, type EngineOptions } from './engine.ts';
 import { ExternalCluster } from './external-cluster.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
-import { Workspaces } from './workspaces/workspaces.ts';
+import { WorkspaceManager } from './workspaces/workspaces.ts';
 
 export type AppOptions = {
   readonly engine: EngineOptions;
@@ -21,7 +21,7 @@ export type AppOptions = {
  * Creates the workspace manager and the engine for the cluster that the app is launched with. Locks that cluster's
  * directory, but does not start its brokers. Throws ClusterError on failure.
  */
-export async function prepareApp(options: AppOptions): Promise<{ workspaces: Workspaces; engine: Engine }> {
+export async function prepareApp(options: AppOptions): Promise<{ workspaces: WorkspaceManager; engine: Engine }> {
   const { engine: first, root, isRootEphemeral } = options;
   const { brokerScript, dataDir, ephemeral = false } = first;
   const { advertise, onBrokerEnd, project } = first;
@@ -34,7 +34,7 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
     if (isRootEphemeral) nodeRuntime().disk.removeTree(root);
     throw error;
   });
-  const workspaces = new Workspaces({
+  const workspaces = new WorkspaceManager({
     runtime: nodeRuntime(),
     processes: nodeProcesses(),
     root,
@@ -66,11 +66,11 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
 
 async function prepareWorkspaceCluster(
   dataDir: string,
-  { advertise }: LocalSettings,
+  { advertise }: LocalClusterSettings,
   brokerScript: string,
 ): Promise<Engine> {
-  const { readPendingProject } = await import('./project/dropped-project.ts');
-  const project = readPendingProject(new ClusterDirectory(dataDir, nodeRuntime().disk));
+  const { readUnappliedProject } = await import('./project/dropped-project.ts');
+  const project = readUnappliedProject(new ClusterDirectory(dataDir, nodeRuntime().disk));
   return Engine.prepare({
     dataDir,
     brokerScript,

@@ -4,14 +4,14 @@
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { GroupAlert } from '../contract/lag-views.ts';
 import type { RequestDetails } from '../contract/request-views.ts';
-import type { PresetBenchmarkView } from '../contract/producer-views.ts';
-import { sampleIntervalMs, type ClusterSample } from '../contract/sample-views.ts';
+import type { ProducerBenchmarkView } from '../contract/producer-views.ts';
+import { sampleIntervalMs, type ClusterMetricsSample } from '../contract/sample-views.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
 import { ClusterAdmin } from '../cluster/admin/cluster-admin.ts';
 import { BrokerInspectionHandlers } from '../cluster/admin/broker-inspection.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterSampler } from '../cluster/view/cluster-samples.ts';
-import { copyHandlers } from '../cluster/copy/copy-handlers.ts';
+import { createCopyHandlers } from '../cluster/copy/copy-handlers.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -28,18 +28,18 @@ import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { nextAlignedTickMs } from '../core/aligned-ticks.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
-import { PresetMeasurements } from '../rehearsal/presets/preset-measurements.ts';
+import { PresetBenchmarkService } from '../rehearsal/presets/preset-measurements.ts';
 import { HealthHandlers } from './risks/health-handlers.ts';
 
-export type ClusterEndpointServicesOptions = {
+export type LocalClusterHandlersOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly registry: SchemaRegistryProvider;
-  onSample(sample: ClusterSample): void;
+  onSample(sample: ClusterMetricsSample): void;
   onViewChange(): void;
   onGroupAlert(alert: GroupAlert): void;
-  onMeasurement(view: PresetBenchmarkView): void;
+  onMeasurement(view: ProducerBenchmarkView): void;
   /**
    * Connects the request monitor to its subscribers. `audience` reports whether there are subscribers for client
    * requests and for inter-broker requests. `push` sends them updates.
@@ -47,8 +47,8 @@ export type ClusterEndpointServicesOptions = {
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
 };
 
-export class ClusterEndpointServices {
-  readonly #options: ClusterEndpointServicesOptions;
+export class LocalClusterHandlers {
+  readonly #options: LocalClusterHandlersOptions;
   readonly #client: ClusterClient;
   readonly #readingClient: ClusterClient;
   readonly #admin: ClusterAdmin;
@@ -63,11 +63,11 @@ export class ClusterEndpointServices {
   readonly #transactions: TransactionAdmin;
   readonly #brokers: BrokerInspectionHandlers;
   readonly #health: HealthHandlers;
-  readonly #measurements: PresetMeasurements;
+  readonly #measurements: PresetBenchmarkService;
   readonly #requests: RequestMonitor;
   #timer: Timer | null = null;
 
-  constructor(options: ClusterEndpointServicesOptions) {
+  constructor(options: LocalClusterHandlersOptions) {
     this.#options = options;
     const { runtime, supervisor, directory } = options;
     const { host, brokers } = supervisor.topology;
@@ -112,7 +112,7 @@ export class ClusterEndpointServices {
       runtime.clock,
       () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-check' }),
     );
-    this.#measurements = new PresetMeasurements({
+    this.#measurements = new PresetBenchmarkService({
       runtime,
       bootstrap,
       control: supervisor,
@@ -132,7 +132,7 @@ export class ClusterEndpointServices {
       ...this.#admin.handlers(),
       ...this.#topics.handlers(),
       ...this.#messages.handlers(),
-      ...copyHandlers(this.#messages),
+      ...createCopyHandlers(this.#messages),
       ...this.#logs.handlers(),
       ...this.#groups.handlers(),
       ...this.#lag.handlers(),

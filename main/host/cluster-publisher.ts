@@ -15,7 +15,7 @@ import type { Clock, Timer } from '../runtime/runtime.ts';
 
 const deltaIntervalMs = 100;
 
-export class ClusterPublisher {
+export class ClusterViewPublisher {
   readonly #clock: Clock;
   readonly #supervisor: Supervisor;
   readonly #pushes: PushDispatcher;

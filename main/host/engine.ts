@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { DrillRunRecord } from '../contract/drill-views.ts';
-import type { EngineApi } from '../contract/host.ts';
+import type { ClusterEndpointApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
 import type { ClusterView } from '../contract/views.ts';
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
@@ -16,23 +16,23 @@ import { startControlServer } from '../cluster/supervisor/control-server.ts';
 import { ensureScramUsers } from '../cluster/supervisor/scram-users.ts';
 import { prepareCluster, type LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
-import { readConnectAccess } from '../connect/connect-file.ts';
+import { readConnectSettingsFile } from '../connect/connect-file.ts';
 import { createConnectHandlers } from '../connect/connect-handlers.ts';
 import type { ConnectHandlers } from '../connect/open-connect.ts';
 import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
 import { buildSchemaRegistryOptions } from './schema-registry-options.ts';
-import { DrillHost } from '../rehearsal/drills/drill-host.ts';
+import { DrillService } from '../rehearsal/drills/drill-host.ts';
 import type { DrillEnvironment, ProgramSetup } from '../rehearsal/drill-environment.ts';
 import type {
   ClusterRequirements,
   TemporaryCluster,
   TemporaryClusterFactory,
 } from '../rehearsal/drills/fresh-cluster.ts';
-import { createFaultHandlers } from '../cluster/supervisor/fault-handlers.ts';
-import { ProbeHost } from '../rehearsal/probe/probe-host.ts';
-import { KeyLab } from '../rehearsal/labs/key-lab.ts';
+import { createFaultEndpointHandlers } from '../cluster/supervisor/fault-handlers.ts';
+import { ProbeService } from '../rehearsal/probe/probe-host.ts';
+import { KeySkewLabService } from '../rehearsal/labs/key-lab.ts';
 import { nodePrograms } from '../runtime/node/node-programs.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
@@ -41,17 +41,17 @@ import type { Listener, Runtime } from '../runtime/runtime.ts';
 import { createStartupTopics, type StartupTopicOptions } from '../cluster/topics/first-topics.ts';
 import type { ProjectStartOptions } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
-import type { ProjectRun } from './project/project-run.ts';
-import { RehearsalHost, type RehearsalServices } from './rehearse/rehearsal-host.ts';
+import type { ProjectApplier } from './project/project-run.ts';
+import { OutageRehearsalService, type RehearsalServices } from './rehearse/rehearsal-host.ts';
 import type { Project } from './project/project.ts';
 import { runAllSteps } from './run-all-steps.ts';
-import { ClusterEndpointServices } from './cluster-endpoint-services.ts';
-import { ClusterPublisher } from './cluster-publisher.ts';
+import { LocalClusterHandlers } from './cluster-endpoint-services.ts';
+import { ClusterViewPublisher } from './cluster-publisher.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { chooseDemoNames, waitForDemoTopicPropagation } from '../rehearsal/clients/demo-names.ts';
 import { DemoWorkload } from '../rehearsal/clients/demo-workload.ts';
 import { socketAddressResolver } from '../rehearsal/clients/kafkajs.ts';
-import type { HostedCluster } from './workspaces/hosted-cluster.ts';
+import type { WorkspaceCluster } from './workspaces/hosted-cluster.ts';
 
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
   /** Topics to create before the start completes. */
@@ -81,20 +81,20 @@ const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirnam
  */
 const probeRegistryClientId = 'highwater-ui-registry';
 
-export class Engine implements HostedCluster {
+export class Engine implements WorkspaceCluster {
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly #runtime: Runtime;
   readonly #workload: DemoWorkload;
-  readonly #services: ClusterEndpointServices;
+  readonly #services: LocalClusterHandlers;
   readonly #fleet: BrokerFleet;
-  readonly #drills: DrillHost;
-  readonly #probes: ProbeHost;
-  readonly #rehearsals: RehearsalHost;
-  readonly #keyLab: KeyLab;
+  readonly #drills: DrillService;
+  readonly #probes: ProbeService;
+  readonly #rehearsals: OutageRehearsalService;
+  readonly #keyLab: KeySkewLabService;
   readonly #connect: ConnectHandlers;
   readonly #pushes = new PushDispatcher();
-  readonly #publisher: ClusterPublisher;
+  readonly #publisher: ClusterViewPublisher;
   readonly #token: string;
   readonly #socketDirectory: string;
   /**
@@ -104,7 +104,7 @@ export class Engine implements HostedCluster {
   readonly #renewedUsers: readonly string[];
   readonly #firstTopics: StartupTopicOptions;
   readonly #project: ProjectStartOptions | null;
-  #projectRun: ProjectRun | null = null;
+  #projectRun: ProjectApplier | null = null;
   #projectReport: ProjectReport | null = null;
   #control: Listener | null = null;
   #schemaRegistry: SchemaRegistry | null = null;
@@ -127,7 +127,7 @@ export class Engine implements HostedCluster {
     this.#project = project ?? null;
     this.#token = Buffer.from(runtime.random.bytes(24)).toString('base64url');
     const { topology } = this.supervisor;
-    this.#publisher = new ClusterPublisher(runtime.clock, this.supervisor, this.#pushes);
+    this.#publisher = new ClusterViewPublisher(runtime.clock, this.supervisor, this.#pushes);
     this.#fleet = new BrokerFleet({
       runtime,
       supervisor: this.supervisor,
@@ -154,7 +154,7 @@ export class Engine implements HostedCluster {
       },
       record: (entry) => this.supervisor.record(entry),
     });
-    this.#services = new ClusterEndpointServices({
+    this.#services = new LocalClusterHandlers({
       runtime,
       supervisor: this.supervisor,
       directory: this.directory,
@@ -173,7 +173,7 @@ export class Engine implements HostedCluster {
     });
     const openCluster: TemporaryClusterFactory = (needs) =>
       Engine.openFresh(needs, { dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript });
-    this.#drills = new DrillHost({
+    this.#drills = new DrillService({
       runtime,
       catalogDirectory: catalogDirectoryOf(brokerScript),
       runsDirectory: this.directory.file('drills'),
@@ -182,23 +182,23 @@ export class Engine implements HostedCluster {
       openCluster,
       push: (progress) => this.#pushes.push('drill.progress', progress),
     });
-    this.#probes = new ProbeHost({
+    this.#probes = new ProbeService({
       runtime,
       directory: this.directory.file('probes'),
       openCluster,
       push: (view) => this.#pushes.push('probe.progress', view),
     });
-    this.#rehearsals = new RehearsalHost({
+    this.#rehearsals = new OutageRehearsalService({
       runtime,
       ...Engine.rehearsalServices(brokerScript),
       check: () => this.api().handlers['health.check']({ observeMs: 0 }),
       push: (progress) => this.#pushes.push('rehearsal.progress', progress),
     });
-    this.#connect = createConnectHandlers(() => readConnectAccess(runtime.disk, this.directory.path), {
+    this.#connect = createConnectHandlers(() => readConnectSettingsFile(runtime.disk, this.directory.path), {
       clock: runtime.clock,
       clusterTls: null,
     });
-    this.#keyLab = new KeyLab({
+    this.#keyLab = new KeySkewLabService({
       runtime,
       bootstrap: this.#endpoints,
       control: this.supervisor,
@@ -308,10 +308,10 @@ export class Engine implements HostedCluster {
     this.#projectReport = await this.#projectRun.apply();
   }
 
-  /** Creates the `ProjectRun` that applies a project file to this cluster. Its module is loaded on demand. */
-  async #createProjectRun(options: ProjectStartOptions): Promise<ProjectRun> {
-    const { ProjectRun } = await import('./project/project-run.ts');
-    return new ProjectRun({
+  /** Creates the `ProjectApplier` that applies a project file to this cluster. Its module is loaded on demand. */
+  async #createProjectRun(options: ProjectStartOptions): Promise<ProjectApplier> {
+    const { ProjectApplier: ProjectApplier } = await import('./project/project-run.ts');
+    return new ProjectApplier({
       ...options,
       runtime: this.#runtime,
       bootstrap: this.#endpoints,
@@ -330,9 +330,9 @@ export class Engine implements HostedCluster {
     return {
       registry: () => this.#schemaRegistry?.handlers ?? null,
       prepare: async (plan) => {
-        const { prepareProgram } = await import('./project/program-setup.ts');
+        const { prepareClusterForProgram } = await import('./project/program-setup.ts');
         const { handlers } = this.api();
-        return prepareProgram({ disk: this.#runtime.disk, handlers, enableRegistry, applyProject }, plan);
+        return prepareClusterForProgram({ disk: this.#runtime.disk, handlers, enableRegistry, applyProject }, plan);
       },
     };
   }
@@ -414,7 +414,7 @@ export class Engine implements HostedCluster {
   }
 
   /** Returns this cluster's endpoint handlers and push channels. */
-  api(): EngineApi {
+  api(): ClusterEndpointApi {
     const { supervisor } = this;
     const done = (work: Promise<unknown>) => work.then(() => null);
     return {
@@ -447,14 +447,14 @@ export class Engine implements HostedCluster {
           supervisor.record({ kind: 'assistant.called', tool, subject });
           return null;
         },
-        ...createFaultHandlers(supervisor),
+        ...createFaultEndpointHandlers(supervisor),
         'fault.clearAll': () => this.#clearVisibleFaults(),
       },
       subscribe: (channel, receive) => this.#subscribe(channel, receive),
     };
   }
 
-  readonly #subscribe: EngineApi['subscribe'] = (channel, receive) => {
+  readonly #subscribe: ClusterEndpointApi['subscribe'] = (channel, receive) => {
     const end = this.#pushes.subscribe(channel, receive);
     this.#services.audienceChanged();
     return () => {

@@ -2,11 +2,11 @@
 // broker's process, disk or network are rejected with the reason.
 
 import { errorMessage } from '../core/error-message.ts';
-import { endpointEffect } from '../contract/changes.ts';
+import { classifyRequestImpact } from '../contract/changes.ts';
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
 import { endpointInputSchemas, type ClusterChannel, type PushPayloads } from '../contract/contract.ts';
-import type { EndpointHandlers, EngineApi } from '../contract/host.ts';
+import type { EndpointHandlers, ClusterEndpointApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
@@ -16,7 +16,7 @@ import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { ClusterSampler } from '../cluster/view/cluster-samples.ts';
-import { copyHandlers } from '../cluster/copy/copy-handlers.ts';
+import { createCopyHandlers } from '../cluster/copy/copy-handlers.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { MessageEndpointHandlers } from '../cluster/messages/messages.ts';
@@ -27,7 +27,7 @@ import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { ClusterWatcher } from '../cluster/external/cluster-watch.ts';
 import { localCredentialSources, resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
 import { wrapNetworkWithTls } from '../cluster/external/tls-handshake.ts';
-import { readConnectAccess } from '../connect/connect-file.ts';
+import { readConnectSettingsFile } from '../connect/connect-file.ts';
 import { createConnectHandlers } from '../connect/connect-handlers.ts';
 import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
@@ -35,8 +35,8 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { LoginGate } from '../wire/net/login-gate.ts';
 import { listPresetViews } from '../rehearsal/presets/preset-measurements.ts';
 import { HealthHandlers } from './risks/health-handlers.ts';
-import { RehearsalHost, type RehearsalServices } from './rehearse/rehearsal-host.ts';
-import type { HostedCluster } from './workspaces/hosted-cluster.ts';
+import { OutageRehearsalService, type RehearsalServices } from './rehearse/rehearsal-host.ts';
+import type { WorkspaceCluster } from './workspaces/hosted-cluster.ts';
 
 export type ExternalClusterOptions = {
   readonly runtime: Runtime;
@@ -60,7 +60,7 @@ export type ExternalClusterOptions = {
   readonly rehearsals?: RehearsalServices;
 };
 
-export class ExternalCluster implements HostedCluster {
+export class ExternalCluster implements WorkspaceCluster {
   readonly #runtime: Runtime;
   readonly #settings: ExternalSettings;
   readonly #client: ClusterClient;
@@ -78,7 +78,7 @@ export class ExternalCluster implements HostedCluster {
   readonly #groups: GroupAdmin;
   readonly #lag: LagMonitor;
   readonly #health: HealthHandlers;
-  readonly #rehearsals: RehearsalHost | null;
+  readonly #rehearsals: OutageRehearsalService | null;
   readonly #pushes = new PushDispatcher();
   readonly #handlers: EndpointHandlers;
 
@@ -159,13 +159,13 @@ export class ExternalCluster implements HostedCluster {
     this.#rehearsals =
       options.rehearsals === undefined
         ? null
-        : new RehearsalHost({
+        : new OutageRehearsalService({
             runtime,
             ...options.rehearsals,
             check: () => this.#handlers['health.check']({ observeMs: 0 }),
             push: (progress) => this.#pushes.push('rehearsal.progress', progress),
           });
-    const readConnect = () => (path === null ? null : readConnectAccess(runtime.disk, path));
+    const readConnect = () => (path === null ? null : readConnectSettingsFile(runtime.disk, path));
     const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls });
     this.#handlers = guardHandlers({ ...this.#ownHandlers(), ...connect }, settings, () => this.#watcher.pollNow());
   }
@@ -211,7 +211,7 @@ export class ExternalCluster implements HostedCluster {
     return this.#rehearsals?.stop() ?? Promise.resolve();
   }
 
-  api(): EngineApi {
+  api(): ClusterEndpointApi {
     return {
       handlers: this.#handlers,
       subscribe: <Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void) => {
@@ -258,7 +258,7 @@ export class ExternalCluster implements HostedCluster {
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
       ...messages.handlers(),
-      ...copyHandlers(messages),
+      ...createCopyHandlers(messages),
       ...this.#groups.handlers(),
       ...this.#lag.handlers(),
       ...this.#health.handlers(),
@@ -371,7 +371,7 @@ function guardHandlers(
         );
       }
       const isReadOnly = settings.readOnly || (endpoint.startsWith('schemas.') && settings.registry?.readOnly === true);
-      const isChange = endpointEffect(endpoint, input) !== 'none';
+      const isChange = classifyRequestImpact(endpoint, input) !== 'none';
       if (isReadOnly && isChange) {
         throw new ClusterError(
           'READ_ONLY',

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../broker/simulated/simulated-cluster.test-kit.ts';
 import { listLagWarnings, type GroupAlert } from '../contract/lag-views.ts';
-import { present } from '../core/assert.ts';
+import { assertDefined } from '../core/assert.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
 import { alterShareGroupOffsetsApi } from '../wire/protocol/messages/alter-share-group-offsets.ts';
 import { consumerGroupHeartbeatApi } from '../wire/protocol/messages/consumer-group-heartbeat.ts';
@@ -94,7 +94,7 @@ async function startCluster(...counts: number[]) {
     const { handlers, subscribe } = external.api();
     const groups = async () => (await handlers['cluster.snapshot']({})).view.groups;
     const group = async (id: string) =>
-      present(
+      assertDefined(
         (await groups()).find(({ groupId }) => groupId === id),
         id,
       );

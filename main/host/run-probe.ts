@@ -3,9 +3,9 @@
 
 import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
-import { createProbeTopics, probeClusterRequirements } from '../rehearsal/probe/probe-topics.ts';
+import { createProbeTopics, buildProbeClusterRequirements } from '../rehearsal/probe/probe-topics.ts';
 import type { DrillEnvironment } from '../rehearsal/drill-environment.ts';
-import { RunChangeTracker } from '../rehearsal/drills/run-changes.ts';
+import { DrillChangeTracker } from '../rehearsal/drills/run-changes.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ProgramPlan } from '../rehearsal/program/program-plan.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
@@ -47,7 +47,10 @@ export type TemporaryClusterProbeOptions = ProbeSettings & {
  */
 export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptions): Promise<ProbeReport> {
   const { dataDir, brokerScript } = options;
-  const { world, close } = await Engine.openFresh(probeClusterRequirements(options.plan), { dataDir, brokerScript });
+  const { world, close } = await Engine.openFresh(buildProbeClusterRequirements(options.plan), {
+    dataDir,
+    brokerScript,
+  });
   try {
     return await runProbe(world, options);
   } finally {
@@ -66,7 +69,7 @@ export async function runProbeOnExistingCluster(
   if (settings.plan.port !== null || settings.plan.registryPort !== null) {
     throw new ClusterError('BAD_PORT', 'a running cluster keeps its ports', 'pass the port to startCluster instead');
   }
-  const own = new RunChangeTracker(world);
+  const own = new DrillChangeTracker(world);
   try {
     return await runProbe({ ...world, control: own.control }, settings);
   } finally {

@@ -1,7 +1,7 @@
 // Builds the options of a cluster's schema registry: its address, brokers, authentication and certificates.
 
 import type { SchemaRegistryOptions, SecuredRegistryListener } from '../registry/server/schema-registry.ts';
-import { defaultCertificateClient, type TlsDirectory } from '../cluster/security/tls-material.ts';
+import { defaultClientCertificateName, type TlsDirectory } from '../cluster/security/tls-material.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
@@ -41,7 +41,7 @@ function securedAddress(
         ? null
         : {
             brokers: listeners,
-            tls: tls ? clientTls(network, tls.authority, read(files.clientFile(defaultCertificateClient))) : null,
+            tls: tls ? clientTls(network, tls.authority, read(files.clientFile(defaultClientCertificateName))) : null,
           },
   };
 }

@@ -1,7 +1,7 @@
 // Collects the subjects of a registry for `schemas.export`. The local and the remote registry each supply a function
 // that reads one subject.
 
-import type { ExportedSubject, SchemaOutputs } from '../contract/endpoints/schemas.ts';
+import type { ExportedSubject, SchemaEndpointOutputs } from '../contract/endpoints/schemas.ts';
 import { resolveReferencedSubject } from './subjects.ts';
 
 /** Returns the subject, or the reason why it could not be read. */
@@ -13,7 +13,7 @@ const subjectsAtOnce = 8;
 export async function exportSubjects(
   names: readonly string[],
   read: SubjectReader,
-): Promise<Omit<SchemaOutputs['schemas.export'], 'level'>> {
+): Promise<Omit<SchemaEndpointOutputs['schemas.export'], 'level'>> {
   const subjects: ExportedSubject[] = [];
   const unread: { subject: string; reason: string }[] = [];
   const queue = [...names];

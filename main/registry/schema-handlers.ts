@@ -1,11 +1,11 @@
 // Forwards the `schemas.*` endpoints to a cluster's registry, or throws if the cluster has none. This module must not
 // import the registry's code, which is loaded only for clusters that need it.
 
-import type { SchemaOutputs } from '../contract/endpoints/schemas.ts';
+import type { SchemaEndpointOutputs } from '../contract/endpoints/schemas.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 
-export type SchemaHandlers = Pick<EndpointHandlers, keyof SchemaOutputs>;
+export type SchemaHandlers = Pick<EndpointHandlers, keyof SchemaEndpointOutputs>;
 
 export function createDelegatingSchemaHandlers(
   current: () => SchemaHandlers | null,

@@ -20,7 +20,7 @@ export function splitSubject(name: string): SubjectName {
     : { context: match[1] ?? defaultContext, subject: match[2] ?? '' };
 }
 
-export function joinSubject(context: string, subject: string): string {
+export function qualifySubjectWithContext(context: string, subject: string): string {
   return context === defaultContext ? subject : `:${context}:${subject}`;
 }
 
@@ -31,7 +31,7 @@ export function subjectContext(name: string): string {
 /** Returns the canonical spelling of a subject: `:.:orders` becomes `orders`. */
 export function canonicalSubject(name: string): string {
   const { context, subject } = splitSubject(name);
-  return joinSubject(context, subject);
+  return qualifySubjectWithContext(context, subject);
 }
 
 /**
@@ -39,7 +39,9 @@ export function canonicalSubject(name: string): string {
  * referring subject.
  */
 export function resolveReferencedSubject(parent: string, subject: string): string {
-  return subject.startsWith(':.') ? canonicalSubject(subject) : joinSubject(subjectContext(parent), subject);
+  return subject.startsWith(':.')
+    ? canonicalSubject(subject)
+    : qualifySubjectWithContext(subjectContext(parent), subject);
 }
 
 export function requireValidSubject(name: string): void {

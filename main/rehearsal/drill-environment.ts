@@ -9,8 +9,8 @@ import type { ClusterControl } from '../cluster/supervisor/cluster-control.ts';
 import type { EventId } from '../core/journal.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import type { IncidentFilter } from './incidents/incident-filter.ts';
-import type { RequestDetails, RequestsPush } from '../contract/request-views.ts';
-import type { Programs } from '../runtime/programs.ts';
+import type { RequestDetails, RequestMonitorUpdate } from '../contract/request-views.ts';
+import type { ProgramLauncher } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
 /**
@@ -18,7 +18,7 @@ import type { Runtime } from '../runtime/runtime.ts';
  * subscriber.
  */
 export type ClientRequestFeed = {
-  follow(receive: (push: RequestsPush) => void): () => void;
+  follow(receive: (push: RequestMonitorUpdate) => void): () => void;
   details(id: number): RequestDetails;
 };
 
@@ -49,7 +49,7 @@ export type DrillEnvironment = {
   readonly control: ClusterControl;
   readonly bootstrap: readonly NodeEndpoint[];
   /** Starts the user's own client programs, which a drill can test. */
-  readonly programs: Programs;
+  readonly programs: ProgramLauncher;
   readonly programSetup: ProgramSetup;
   readonly requests: ClientRequestFeed;
   /** Prepended to the drill's topic and group names to avoid collisions. */

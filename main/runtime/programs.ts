@@ -31,7 +31,7 @@ export type Program = {
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;
 };
 
-export type Programs = {
+export type ProgramLauncher = {
   /** Whether the platform supports SIGSTOP and SIGCONT. */
   readonly canFreeze: boolean;
   start(command: ProgramCommand): Program;

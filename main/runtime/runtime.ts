@@ -141,7 +141,7 @@ export type Disk = {
   lock(path: string): { release(): void };
 };
 
-export type ConnectionReceivers = {
+export type ConnectionCallbacks = {
   onData(chunk: Buffer): void;
   /**
    * Lets the receiver supply its own buffer for the next read, which saves a copy. Return null to use the default
@@ -163,7 +163,7 @@ export type Connection = {
    * that provided the connection. `onClose` is called exactly once. A chunk is valid only during `onData`, because its
    * memory is reused, so copy anything that must be kept.
    */
-  handle(receivers: ConnectionReceivers): void;
+  handle(receivers: ConnectionCallbacks): void;
   /**
    * Queues bytes in order. Returns false if the peer is reading too slowly, in which case the caller should stop
    * writing until `onDrain` is called. Also returns false if the connection is closed.

@@ -2,10 +2,10 @@
 // For segment requests, it writes real batches to a simulated disk and reads them with the production
 // `SegmentInspector`, so the byte-level pages show Kafka's actual format.
 
-import type { DecoderChoices, MessageOutputs } from '../../main/contract/endpoints/messages.ts';
-import type { MoveOutputs } from '../../main/contract/endpoints/moves.ts';
-import type { SegmentOutputs } from '../../main/contract/endpoints/segments.ts';
-import type { ConfigKind, ConfigView, TopicOutputs } from '../../main/contract/endpoints/topics.ts';
+import type { DecoderChoices, MessageEndpointOutputs } from '../../main/contract/endpoints/messages.ts';
+import type { ReassignmentEndpointOutputs } from '../../main/contract/endpoints/moves.ts';
+import type { SegmentEndpointOutputs } from '../../main/contract/endpoints/segments.ts';
+import type { ConfigKind, ConfigView, TopicEndpointOutputs } from '../../main/contract/endpoints/topics.ts';
 import { compileFilter, FilterError } from '../../main/cluster/messages/filter-expression.ts';
 import { compileRecordMatcher } from '../../main/cluster/messages/match.ts';
 import { RecordDecoder } from '../../main/cluster/messages/record-decoder.ts';
@@ -53,17 +53,17 @@ export class FixtureTopicEndpoints {
       case 'topic.validate':
         return this.#validate(input);
       case 'topic.configs':
-        return { configs: this.#configs(topic) } satisfies TopicOutputs['topic.configs'];
+        return { configs: this.#configs(topic) } satisfies TopicEndpointOutputs['topic.configs'];
       case 'topic.configDefaults':
-        return { configs: this.#configs('') } satisfies TopicOutputs['topic.configDefaults'];
+        return { configs: this.#configs('') } satisfies TopicEndpointOutputs['topic.configDefaults'];
       case 'topic.alterConfigs':
         return this.#alterConfigs(topic, input);
       case 'topic.addPartitions':
         return this.#addPartitions(topic, input);
       case 'topic.electLeaders':
-        return { results: [] } satisfies TopicOutputs['topic.electLeaders'];
+        return { results: [] } satisfies TopicEndpointOutputs['topic.electLeaders'];
       case 'topic.electionLosses':
-        return { losses: this.#losses(topic) } satisfies TopicOutputs['topic.electionLosses'];
+        return { losses: this.#losses(topic) } satisfies TopicEndpointOutputs['topic.electionLosses'];
       case 'partitions.move':
         return this.#move(input);
       case 'topic.offsetsAt':
@@ -73,9 +73,9 @@ export class FixtureTopicEndpoints {
             offset: Math.max(0, endOf(one) - 500),
             timestamp: Number(input['wallMs']),
           })),
-        } satisfies TopicOutputs['topic.offsetsAt'];
+        } satisfies TopicEndpointOutputs['topic.offsetsAt'];
       case 'topic.deleteRecords':
-        return { results: [] } satisfies TopicOutputs['topic.deleteRecords'];
+        return { results: [] } satisfies TopicEndpointOutputs['topic.deleteRecords'];
       case 'messages.positions':
         return this.#positions(topic, input);
       case 'messages.read':
@@ -88,7 +88,9 @@ export class FixtureTopicEndpoints {
           decoderFor(topic, input),
         );
       case 'messages.checkExpression':
-        return { problem: problemOf(String(input['expression'])) } satisfies MessageOutputs['messages.checkExpression'];
+        return {
+          problem: problemOf(String(input['expression'])),
+        } satisfies MessageEndpointOutputs['messages.checkExpression'];
       case 'messages.produce':
         return this.#produce(topic, input);
       case 'messages.produceMany':
@@ -97,7 +99,7 @@ export class FixtureTopicEndpoints {
             const { partition, baseOffset } = this.#produce(topic, record);
             return { partition, offset: baseOffset ?? -1 };
           }),
-        } satisfies MessageOutputs['messages.produceMany'];
+        } satisfies MessageEndpointOutputs['messages.produceMany'];
       case 'messages.import': {
         const results = unpackRecords(Buffer.from(String(input['records']), 'base64')).map(
           ({ partition, key, value }) => {
@@ -116,7 +118,7 @@ export class FixtureTopicEndpoints {
             const { partition, baseOffset } = this.#produce(String(input['target']), { key, value });
             return { partition, offset: baseOffset ?? -1 };
           }),
-        } satisfies MessageOutputs['messages.copy'];
+        } satisfies MessageEndpointOutputs['messages.copy'];
       default:
         return this.#inspect(endpoint, input);
     }
@@ -200,7 +202,7 @@ export class FixtureTopicEndpoints {
     return null;
   }
 
-  #losses(topic: string): TopicOutputs['topic.electionLosses']['losses'] {
+  #losses(topic: string): TopicEndpointOutputs['topic.electionLosses']['losses'] {
     return this.#partitions(topic)
       .filter(({ leader }) => leader < 0)
       .map((one) => {
@@ -218,7 +220,7 @@ export class FixtureTopicEndpoints {
   /**
    * Simulates a reassignment that completes after `moveMs`, with no intermediate progress. Null `replicas` cancel it.
    */
-  #move(input: Input): MoveOutputs['partitions.move'] {
+  #move(input: Input): ReassignmentEndpointOutputs['partitions.move'] {
     const moves = input['moves'] as { topic: string; partition: number; replicas: number[] | null }[];
     for (const { topic, partition, replicas } of moves) {
       const one = this.#partition(topic, partition);
@@ -250,7 +252,7 @@ export class FixtureTopicEndpoints {
     return { refused: [], limitedBefore: [] };
   }
 
-  #positions(topic: string, input: Input): MessageOutputs['messages.positions'] {
+  #positions(topic: string, input: Input): MessageEndpointOutputs['messages.positions'] {
     const wanted = input['partitions'] as number[] | null;
     const partitions = this.#partitions(topic).filter((one) => wanted === null || wanted.includes(one.partition));
     const bounds = partitions.map((one) => ({
@@ -274,7 +276,7 @@ export class FixtureTopicEndpoints {
     return { positions, bounds, unanswered: [] };
   }
 
-  async #read(topic: string, input: Input): Promise<MessageOutputs['messages.read']> {
+  async #read(topic: string, input: Input): Promise<MessageEndpointOutputs['messages.read']> {
     const positions = input['positions'] as { partition: number; offset: number }[];
     const until = new Map((input['until'] as typeof positions).map((one) => [one.partition, one.offset]));
     const endFor = (partition: number): number =>
@@ -283,7 +285,7 @@ export class FixtureTopicEndpoints {
       await new Promise((resolve) => setTimeout(resolve, 100));
     const match = compileRecordMatcher({ text: String(input['text']), expression: String(input['expression']) });
     const decoder = decoderFor(topic, input);
-    const messages: MessageOutputs['messages.read']['messages'][number][] = [];
+    const messages: MessageEndpointOutputs['messages.read']['messages'][number][] = [];
     const share = Math.ceil(Number(input['limit']) / Math.max(1, positions.length));
     let scanned = 0;
     let scannedBytes = 0;
@@ -319,7 +321,7 @@ export class FixtureTopicEndpoints {
     };
   }
 
-  #produce(topic: string, input: Input): MessageOutputs['messages.produce'] {
+  #produce(topic: string, input: Input): MessageEndpointOutputs['messages.produce'] {
     const partition = this.#partition(topic, Number(input['partition'] ?? 0));
     const bytes = (name: string): Buffer | null =>
       input[name] === null ? null : Buffer.from(String(input[name]), 'base64');
@@ -335,7 +337,7 @@ export class FixtureTopicEndpoints {
     offset: number,
     previewBytes: number,
     decoder: RecordDecoder,
-  ): MessageOutputs['messages.one'] {
+  ): MessageEndpointOutputs['messages.one'] {
     const { batch, record } = this.#record(partition, offset);
     const view = buildMessageView({ ...partition, transaction: 'none' }, batch, record, previewBytes);
     return { ...view, decoded: decoder.view(record, previewBytes) };
@@ -410,7 +412,7 @@ export class FixtureTopicEndpoints {
     throw refusal('UNKNOWN_ENDPOINT', `There is no ${endpoint}.`);
   }
 
-  #replicas(partition: FixturePartition): SegmentOutputs['partition.replicas'] {
+  #replicas(partition: FixturePartition): SegmentEndpointOutputs['partition.replicas'] {
     for (const { brokerId } of partition.replicas) this.#write(partition, brokerId);
     const { topic } = partition;
     return {

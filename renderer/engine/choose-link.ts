@@ -1,7 +1,7 @@
 // Chooses the transport to the engine (the app's backend). In Electron, this is the IPC bridge that the preload script
 // exposes. In a browser, it is a WebSocket to the page's own origin, authenticated with the page's token.
 
-import type { Bridge } from '../../main/contract/contract.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
 import { createElectronLink } from './electron-link.ts';
 import type { EngineLink } from './engine-link.ts';
 import { obtainToken } from './page-token.ts';
@@ -9,7 +9,7 @@ import { createWebSocketLink } from './web-socket-link.ts';
 
 declare global {
   interface Window {
-    readonly highwater?: Bridge;
+    readonly highwater?: EngineTransport;
   }
 }
 

@@ -2,7 +2,7 @@
 // one implementation for Electron and one for browsers.
 
 import { errorMessage } from '../../main/core/error-message.ts';
-import type { Bridge, ErrorResponse } from '../../main/contract/contract.ts';
+import type { EngineTransport, ErrorResponse } from '../../main/contract/contract.ts';
 
 export type ConnectionState =
   | { readonly phase: 'connecting' }
@@ -13,7 +13,7 @@ export type ConnectionState =
   | { readonly phase: 'rejected'; readonly reason: string };
 
 export type EngineLink = {
-  readonly bridge: Bridge;
+  readonly bridge: EngineTransport;
   /** Calls `receive` immediately with the current state, then on every change. Returns an unsubscribe function. */
   watch(receive: (connection: ConnectionState) => void): () => void;
   /** If the link is waiting to reconnect, tries immediately instead of at `retryAtMs`. */
@@ -34,7 +34,7 @@ export class RequestRefused extends Error {
 }
 
 /** Converts any request failure to an `ErrorResponse`, which the screens can display. */
-export function toRefusal(error: unknown): ErrorResponse {
+export function toDisplayableError(error: unknown): ErrorResponse {
   if (error instanceof RequestRefused) return error.refusal;
   if (typeof error === 'object' && error !== null && 'refusal' in error) {
     const { refusal } = error as { refusal: ErrorResponse };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { testClusterView } from '../state/fixtures.test-data.ts';
+import { buildTestClusterView } from '../state/fixtures.test-data.ts';
 import { bufferedDeltasMax, SnapshotSync } from './snapshot-sync.ts';
 
 const delta = (number: number): { number: number } => ({ number });
@@ -7,7 +7,7 @@ const delta = (number: number): { number: number } => ({ number });
 function following(number: number): SnapshotSync {
   const sync = new SnapshotSync();
   sync.connected();
-  sync.snapshot(number, testClusterView());
+  sync.snapshot(number, buildTestClusterView());
   return sync;
 }
 
@@ -19,7 +19,10 @@ test('buffers deltas until the snapshot arrives, then applies only those that ar
   const sync = new SnapshotSync();
   sync.connected();
   for (const number of [4, 5, 6]) expect(sync.delta(delta(number))).toEqual({ do: 'nothing' });
-  expect(sync.snapshot(4, testClusterView())).toMatchObject({ do: 'replace', deltas: [{ number: 5 }, { number: 6 }] });
+  expect(sync.snapshot(4, buildTestClusterView())).toMatchObject({
+    do: 'replace',
+    deltas: [{ number: 5 }, { number: 6 }],
+  });
   expect(sync.delta(delta(7))).toEqual({ do: 'apply', delta: delta(7) });
 });
 
@@ -34,7 +37,7 @@ test('requests another snapshot if there is a gap between the snapshot and the b
   const sync = new SnapshotSync();
   sync.connected();
   sync.delta(delta(7));
-  expect(sync.snapshot(4, testClusterView())).toEqual({ do: 'request-snapshot' });
+  expect(sync.snapshot(4, buildTestClusterView())).toEqual({ do: 'request-snapshot' });
 });
 
 test('applies a duplicate delta only once', () => {
@@ -47,7 +50,7 @@ test('ignores deltas and snapshots while disconnected', () => {
   const sync = following(10);
   sync.disconnected();
   expect(sync.delta(delta(11))).toEqual({ do: 'nothing' });
-  expect(sync.snapshot(11, testClusterView())).toEqual({ do: 'nothing' });
+  expect(sync.snapshot(11, buildTestClusterView())).toEqual({ do: 'nothing' });
   expect(sync.connected()).toEqual({ do: 'request-snapshot' });
 });
 

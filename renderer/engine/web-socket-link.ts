@@ -1,10 +1,10 @@
 // Connects the UI to the app's backend over a WebSocket. Requests time out, subscriptions survive a reconnect, and
 // reconnect attempts use back-off with jitter.
 
-import { ContractClient } from '../../main/contract/client.ts';
+import { EngineApiClient } from '../../main/contract/client.ts';
 import {
   clientMessageBytesMax,
-  type Bridge,
+  type EngineTransport,
   type ClientMessage,
   type Endpoint,
   type HostMessage,
@@ -45,7 +45,7 @@ export function createWebSocketLink(environment: WebSocketEnvironment): EngineLi
     bridge: {
       request: (endpoint, input, workspace) => link.request(endpoint, input, workspace),
       subscribe: link.client.subscribe,
-    } satisfies Bridge,
+    } satisfies EngineTransport,
     watch: (receive) => link.watch(receive),
     retry: () => link.retry(),
     close: () => link.close(),
@@ -54,7 +54,7 @@ export function createWebSocketLink(environment: WebSocketEnvironment): EngineLi
 
 class WebSocketLink {
   readonly #environment: WebSocketEnvironment;
-  readonly client = new ContractClient(
+  readonly client = new EngineApiClient(
     (message) => this.#send(message),
     (refusal) => new RequestRefused(refusal),
   );

@@ -1,13 +1,13 @@
 // The actions that the user can perform on the displayed cluster. Most of them send a request to the engine and show a
 // notice if it fails.
 
-import type { Bridge, InputOf } from '../../main/contract/contract.ts';
+import type { EngineTransport, InputOf } from '../../main/contract/contract.ts';
 import type { IncidentCauseKind, RepairKind } from '../../main/contract/incident-views.ts';
 import { describeFault } from '../../main/core/fault-text.ts';
 import type { BrokerView, Fault, MessageHold } from '../../main/contract/views.ts';
 import { plural } from '../text/format.ts';
 import { brokerStatus } from './matrix-rows.ts';
-import { createErrorNotifyingRequester, type Notifier } from './notices.svelte.ts';
+import { createRequestWithErrorNotice, type Notifier } from './notices.svelte.ts';
 
 export type BrokerAction = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
 
@@ -43,20 +43,20 @@ export function isExternalBroker({ logDir }: BrokerView): boolean {
 }
 
 export class ClusterActions {
-  readonly #bridge: Bridge;
+  readonly #bridge: EngineTransport;
   readonly #notices: Notifier;
-  readonly #requestOrNotify: ReturnType<typeof createErrorNotifyingRequester>;
+  readonly #requestOrNotify: ReturnType<typeof createRequestWithErrorNotice>;
   readonly #showsFaults: () => boolean;
 
   /**
    * `showsFaults` returns whether the current screen already has a Heal button for each injected fault. If so, the
    * notice about a new fault omits its own Heal button.
    */
-  constructor(bridge: Bridge, notices: Notifier, showsFaults = () => false) {
+  constructor(bridge: EngineTransport, notices: Notifier, showsFaults = () => false) {
     this.#showsFaults = showsFaults;
     this.#bridge = bridge;
     this.#notices = notices;
-    this.#requestOrNotify = createErrorNotifyingRequester(bridge, notices);
+    this.#requestOrNotify = createRequestWithErrorNotice(bridge, notices);
   }
 
   async broker(verb: BrokerAction, brokerId: number): Promise<void> {

@@ -4,7 +4,7 @@
 
 import * as v from 'valibot';
 import type { PreferenceImport } from './preference-store.svelte.ts';
-import { schemaEntryName } from './schemas.svelte.ts';
+import { savedSchemaPreferenceName } from './schemas.svelte.ts';
 
 const markerKey = 'highwater.preferencesImported';
 const json = v.pipe(v.string(), v.parseJson());
@@ -24,7 +24,7 @@ export function readBrowserPreferences(page: {
     if (localStorage.getItem(markerKey) !== null) return null;
     const entries = new Map(Object.entries(v.parse(preferencesSchema, localStorage.getItem('highwater.preferences'))));
     for (const schema of v.parse(schemasSchema, localStorage.getItem('highwater.schemas'))) {
-      if (v.is(namedSchema, schema)) entries.set(schemaEntryName(schema.name), schema);
+      if (v.is(namedSchema, schema)) entries.set(savedSchemaPreferenceName(schema.name), schema);
     }
     return entries.size === 0 ? null : { entries, done: () => localStorage.setItem(markerKey, 'true') };
   } catch {

@@ -13,7 +13,7 @@ const burstGapMs = 150;
  */
 const retryGapMs = 1_500;
 /** The UI shows how long after a broker fault an event occurred, but only up to this duration. */
-export const faultTimingWindowMs = 30_000;
+export const maxTimeSinceFaultMs = 30_000;
 
 /**
  * Returns the time used to order events and compute intervals. It is the wall clock, which all processes on the machine
@@ -61,11 +61,11 @@ export function groupIntoBursts(
   return bursts;
 }
 
-/** Returns the time from `fault` to `event`, or null if the event is not within `faultTimingWindowMs` after a fault. */
+/** Returns the time from `fault` to `event`, or null if the event is not within `maxTimeSinceFaultMs` after a fault. */
 export function msSinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
   if (fault === null) return null;
   const since = eventTimeMs(event) - eventTimeMs(fault);
-  return since >= 0 && since <= faultTimingWindowMs ? since : null;
+  return since >= 0 && since <= maxTimeSinceFaultMs ? since : null;
 }
 
 /**

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { packPartitionMetrics } from '../../main/contract/partition-metrics.ts';
-import { journalEventsKeptMax } from '../../main/contract/views.ts';
+import { maxRetainedJournalEvents } from '../../main/contract/views.ts';
 import { buildClusterModel, applyDelta } from './cluster-model.ts';
-import { testEvent, testPartition, testTopic, testClusterView } from './fixtures.test-data.ts';
+import { testEvent, testPartition, testTopic, buildTestClusterView } from './fixtures.test-data.ts';
 
 test('sorts partitions by number and lists user topics first', () => {
   const names = ['drill-payments', 'lab-compaction', 'orders', 'a'];
   const topics = [testTopic('__consumer_offsets', 1, true), ...names.map((name) => testTopic(name, 1))];
-  const model = buildClusterModel(testClusterView({ topics }));
+  const model = buildClusterModel(buildTestClusterView({ topics }));
   expect(model.topics.map((topic) => topic.topic)).toEqual([
     'a',
     'orders',
@@ -20,7 +20,7 @@ test('sorts partitions by number and lists user topics first', () => {
 
 test('reuses the objects that a delta does not change', () => {
   const before = buildClusterModel(
-    testClusterView({
+    buildTestClusterView({
       topics: [testTopic('orders', 2), testTopic('payments', 1)],
       partitions: [testPartition('orders', 0), testPartition('orders', 1), testPartition('payments', 0)],
     }),
@@ -37,7 +37,7 @@ test('reuses the objects that a delta does not change', () => {
 });
 
 test("applies a partition's metrics update only to that partition, and ignores unknown topics", () => {
-  const before = buildClusterModel(testClusterView());
+  const before = buildClusterModel(buildTestClusterView());
   const moved = testPartition('orders', 1, { logEndOffset: 120, highWatermark: 110, messagesInPerSecond: 4.26 });
   const after = applyDelta(before, {
     number: 1,
@@ -52,7 +52,7 @@ test("applies a partition's metrics update only to that partition, and ignores u
 });
 
 test('does not mutate the previous model', () => {
-  const before = buildClusterModel(testClusterView());
+  const before = buildClusterModel(buildTestClusterView());
   applyDelta(before, {
     number: 1,
     partitions: [testPartition('orders', 0, { leader: 3 })],
@@ -63,13 +63,13 @@ test('does not mutate the previous model', () => {
 });
 
 test('removes the partitions of a removed topic', () => {
-  const model = applyDelta(buildClusterModel(testClusterView()), { number: 1, removedTopics: ['orders'] });
+  const model = applyDelta(buildClusterModel(buildTestClusterView()), { number: 1, removedTopics: ['orders'] });
   expect(model.topics).toEqual([]);
   expect(model.partitions.has('orders')).toBe(false);
 });
 
 test('keeps only the new partitions of a topic that is deleted and recreated in one delta', () => {
-  const model = applyDelta(buildClusterModel(testClusterView()), {
+  const model = applyDelta(buildClusterModel(buildTestClusterView()), {
     number: 1,
     removedTopics: ['orders'],
     topics: [testTopic('orders', 1)],
@@ -82,7 +82,7 @@ test('keeps only the new partitions of a topic that is deleted and recreated in 
 test('removes a partition whose topic name contains dashes', () => {
   const model = applyDelta(
     buildClusterModel(
-      testClusterView({
+      buildTestClusterView({
         topics: [testTopic('a-1', 2)],
         partitions: [testPartition('a-1', 0), testPartition('a-1', 1)],
       }),
@@ -93,7 +93,7 @@ test('removes a partition whose topic name contains dashes', () => {
 });
 
 test('sorts partitions that arrive out of order', () => {
-  const model = applyDelta(buildClusterModel(testClusterView({ topics: [], partitions: [] })), {
+  const model = applyDelta(buildClusterModel(buildTestClusterView({ topics: [], partitions: [] })), {
     number: 1,
     partitions: [testPartition('x', 2), testPartition('x', 0), testPartition('x', 1)],
   });
@@ -101,22 +101,22 @@ test('sorts partitions that arrive out of order', () => {
 });
 
 test('drops the oldest event when the event limit is exceeded', () => {
-  const events = Array.from({ length: journalEventsKeptMax }, (_, index) =>
+  const events = Array.from({ length: maxRetainedJournalEvents }, (_, index) =>
     testEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
   );
-  const model = applyDelta(buildClusterModel(testClusterView({ events })), {
+  const model = applyDelta(buildClusterModel(buildTestClusterView({ events })), {
     number: 1,
-    events: [testEvent(journalEventsKeptMax, journalEventsKeptMax, { kind: 'cluster.ready', readyMs: 2 })],
+    events: [testEvent(maxRetainedJournalEvents, maxRetainedJournalEvents, { kind: 'cluster.ready', readyMs: 2 })],
   });
-  expect(model.events).toHaveLength(journalEventsKeptMax);
+  expect(model.events).toHaveLength(maxRetainedJournalEvents);
   expect(model.events[0]?.sequence).toBe(1);
-  expect(model.events.at(-1)?.sequence).toBe(journalEventsKeptMax);
+  expect(model.events.at(-1)?.sequence).toBe(maxRetainedJournalEvents);
 });
 
 test('merges events from several processes in time order', () => {
   const ready = { kind: 'cluster.ready', readyMs: 1 } as const;
   const model = buildClusterModel(
-    testClusterView({ events: [testEvent(1, 100, ready, 'broker-1'), testEvent(2, 300, ready, 'broker-1')] }),
+    buildTestClusterView({ events: [testEvent(1, 100, ready, 'broker-1'), testEvent(2, 300, ready, 'broker-1')] }),
   );
   const after = applyDelta(model, {
     number: 1,

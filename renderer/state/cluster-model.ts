@@ -5,7 +5,7 @@ import {
   type BrokerView,
   type ClusterDelta,
   type ClusterView,
-  journalEventsKeptMax,
+  maxRetainedJournalEvents,
   type GroupView,
   type JournalEvent,
   type PartitionView,
@@ -59,7 +59,7 @@ export function applyDelta(model: ClusterModel, delta: ClusterDelta): ClusterMod
 }
 
 /**
- * Merges new events in time order and keeps the newest `journalEventsKeptMax`. Each process reports separately, so a
+ * Merges new events in time order and keeps the newest `maxRetainedJournalEvents`. Each process reports separately, so a
  * new event can be older than a known one.
  */
 function mergeEvents(known: readonly JournalEvent[], added: readonly JournalEvent[]): readonly JournalEvent[] {
@@ -68,7 +68,7 @@ function mergeEvents(known: readonly JournalEvent[], added: readonly JournalEven
   for (let newest = known[settled - 1]; newest && eventTimeMs(newest) > earliest; newest = known[settled - 1])
     settled -= 1;
   const moving = [...known.slice(settled), ...added].sort((a, b) => eventTimeMs(a) - eventTimeMs(b));
-  return [...known.slice(0, settled), ...moving].slice(-journalEventsKeptMax);
+  return [...known.slice(0, settled), ...moving].slice(-maxRetainedJournalEvents);
 }
 
 function merge<Item, Key>(

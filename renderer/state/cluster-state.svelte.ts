@@ -3,7 +3,7 @@
 // countdowns.
 
 import { errorMessage } from '../../main/core/error-message.ts';
-import type { Bridge } from '../../main/contract/contract.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
 import type { EngineLink, ConnectionState } from '../engine/engine-link.ts';
 import { SnapshotSync, type SnapshotSyncAction } from '../engine/snapshot-sync.ts';
 import { type ClusterModel, buildClusterModel, applyDelta } from './cluster-model.ts';
@@ -33,7 +33,7 @@ export class ClusterState {
   snapshotProblem = $state<string | null>(null);
 
   readonly history = new WorkloadHistory();
-  readonly bridge: Bridge;
+  readonly bridge: EngineTransport;
   readonly responses: ResponseCache;
   readonly #link: EngineLink;
   readonly #sync = new SnapshotSync();

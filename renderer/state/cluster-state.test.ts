@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Bridge } from '../../main/contract/contract.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 import { ClusterState } from './cluster-state.svelte.ts';
 
@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 test('stops retrying a failed snapshot request after unsubscribing', async () => {
   const request = vi.fn(() => Promise.reject(new Error('the cluster is stopped')));
   const link: EngineLink = {
-    bridge: { request, subscribe: () => () => undefined } as unknown as Bridge,
+    bridge: { request, subscribe: () => () => undefined } as unknown as EngineTransport,
     watch: (listener) => {
       listener({ phase: 'connected' });
       return () => undefined;

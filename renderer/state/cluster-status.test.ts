@@ -1,36 +1,38 @@
 import { expect, test } from 'vitest';
 import { buildClusterModel } from './cluster-model.ts';
 import { clusterStatus } from './cluster-status.ts';
-import { testPartition, testClusterView } from './fixtures.test-data.ts';
+import { testPartition, buildTestClusterView } from './fixtures.test-data.ts';
 
 test('reports under-replication as degraded, and a missing controller or partition leader as unavailable', () => {
-  expect(clusterStatus(buildClusterModel(testClusterView()))).toBe('ready');
+  expect(clusterStatus(buildClusterModel(buildTestClusterView()))).toBe('ready');
   expect(
     clusterStatus(
-      buildClusterModel(testClusterView({ partitions: [testPartition('orders', 0, { inSyncReplicas: [1] })] })),
+      buildClusterModel(buildTestClusterView({ partitions: [testPartition('orders', 0, { inSyncReplicas: [1] })] })),
     ),
   ).toBe('degraded');
   expect(
     clusterStatus(
-      buildClusterModel(testClusterView({ quorum: { leaderId: null, epoch: 1, highWatermark: null, nodes: [] } })),
+      buildClusterModel(buildTestClusterView({ quorum: { leaderId: null, epoch: 1, highWatermark: null, nodes: [] } })),
     ),
   ).toBe('unavailable');
   expect(
-    clusterStatus(buildClusterModel(testClusterView({ partitions: [testPartition('orders', 0, { leader: -1 })] }))),
+    clusterStatus(
+      buildClusterModel(buildTestClusterView({ partitions: [testPartition('orders', 0, { leader: -1 })] })),
+    ),
   ).toBe('unavailable');
 });
 
 test('a leaderless partition makes the cluster unavailable even if its reported state is degraded', () => {
   const partitions = [testPartition('orders', 0, { leader: -1 })];
-  expect(clusterStatus(buildClusterModel(testClusterView({ state: 'degraded', partitions })))).toBe('unavailable');
-  expect(clusterStatus(buildClusterModel(testClusterView({ state: 'degraded' })))).toBe('degraded');
+  expect(clusterStatus(buildClusterModel(buildTestClusterView({ state: 'degraded', partitions })))).toBe('unavailable');
+  expect(clusterStatus(buildClusterModel(buildTestClusterView({ state: 'degraded' })))).toBe('degraded');
 });
 
 test('keeps the starting state that the engine reports, regardless of partition health', () => {
   expect(
     clusterStatus(
       buildClusterModel(
-        testClusterView({ state: 'starting', partitions: [testPartition('orders', 0, { inSyncReplicas: [1] })] }),
+        buildTestClusterView({ state: 'starting', partitions: [testPartition('orders', 0, { inSyncReplicas: [1] })] }),
       ),
     ),
   ).toBe('starting');

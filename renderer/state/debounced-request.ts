@@ -1,13 +1,13 @@
 // Debounces requests to the backend, for example to validate a form once the user pauses typing.
 
 import type { ErrorResponse } from '../../main/contract/contract.ts';
-import { toRefusal } from '../engine/engine-link.ts';
+import { toDisplayableError } from '../engine/engine-link.ts';
 
 /**
  * Sends a request after `delayMs` and reports its result. The returned function cancels the request or, if it was
  * already sent, ignores its response. Use that function as the cleanup of an effect.
  */
-export function requestDebounced<Response>(
+export function sendDebouncedRequest<Response>(
   delayMs: number,
   request: () => Promise<Response>,
   onresponse: (response: Response) => void,
@@ -17,7 +17,7 @@ export function requestDebounced<Response>(
   const timer = setTimeout(() => {
     request().then(
       (response) => isCancelled || onresponse(response),
-      (error: unknown) => isCancelled || onrefusal?.(toRefusal(error)),
+      (error: unknown) => isCancelled || onrefusal?.(toDisplayableError(error)),
     );
   }, delayMs);
   return () => {

@@ -1,7 +1,7 @@
 // Tracks the progress of the current drill (a scripted failure scenario). The progress so far is requested on connect,
 // and the engine pushes later updates.
 
-import { mergeClientMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
+import { mergeClientTimelineEvents } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
@@ -67,7 +67,7 @@ export class DrillProgressTracker {
       steps: [...known.steps.slice(0, from), ...progress.steps],
       // A push can repeat samples that the page already has, so append only the newer ones.
       samples: [...kept, ...progress.samples.filter((sample) => sample.atMs > newest)],
-      marks: mergeClientMarks(isLong ? known.marks.slice(-onCallMarksMax) : known.marks, progress.marks),
+      marks: mergeClientTimelineEvents(isLong ? known.marks.slice(-onCallMarksMax) : known.marks, progress.marks),
     };
   }
 }

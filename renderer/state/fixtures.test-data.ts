@@ -39,7 +39,7 @@ export function testEvent(
   return { id: `${source}:${sequence}`, source, sequence, wallMs: monotonicMs, monotonicMs, cause, entry };
 }
 
-export function testClusterView(changes: Partial<ClusterView> = {}): ClusterView {
+export function buildTestClusterView(changes: Partial<ClusterView> = {}): ClusterView {
   return {
     clusterId: 'c',
     bootstrap: '127.0.0.1:19092',

@@ -12,7 +12,7 @@ type Options<Values extends FormValues> = {
   readonly write: (values: NoInfer<Values>) => void;
 };
 
-export type RememberedFormHandle = {
+export type FormDraftHandle = {
   /** Resets the form and forgets its input. Call it when the form is cancelled or its input has been used. */
   discard(): void;
 };
@@ -25,7 +25,7 @@ export function rememberForm<Values extends FormValues>(
   store: PreferenceStore,
   name: string,
   { schema, read, write }: Options<Values>,
-): RememberedFormHandle {
+): FormDraftHandle {
   const entry = `form:${name}`;
   const defaults = untrack(read);
   let isRestored = false;

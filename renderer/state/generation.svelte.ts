@@ -2,9 +2,9 @@
 // batch at a time, so writing stops when the page closes. The backend sets the pace by delaying its responses, because
 // browsers throttle timers in hidden tabs.
 
-import type { Bridge, InputOf, ErrorResponse } from '../../main/contract/contract.ts';
-import { type GenerationBatch, runGeneration } from '../../main/serde/generator/generation-run.ts';
-import { toRefusal } from '../engine/engine-link.ts';
+import type { EngineTransport, InputOf, ErrorResponse } from '../../main/contract/contract.ts';
+import { type GeneratedMessageBatch, runMessageGenerator } from '../../main/serde/generator/generation-run.ts';
+import { toDisplayableError } from '../engine/engine-link.ts';
 
 export type MessageGeneratorOptions = {
   readonly topic: string;
@@ -26,11 +26,11 @@ export class MessageGeneratorRun {
   perSecond = $state<number | null>(null);
   isRunning = $state(true);
   tookMs = $state(0);
-  readonly #bridge: Bridge;
+  readonly #bridge: EngineTransport;
   #begun = 0;
   #samples: { readonly atMs: number; readonly written: number }[] = [];
 
-  constructor(bridge: Bridge, choices: MessageGeneratorOptions) {
+  constructor(bridge: EngineTransport, choices: MessageGeneratorOptions) {
     this.#bridge = bridge;
     this.choices = choices;
   }
@@ -51,14 +51,14 @@ export class MessageGeneratorRun {
   async run(): Promise<void> {
     const { perSecond, forMs } = this.choices;
     this.#samples = [{ atMs: performance.now(), written: this.written }];
-    await runGeneration(
+    await runMessageGenerator(
       { perSecond, forMs, total: null, from: this.#begun },
       {
         nowMs: () => performance.now(),
         pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
         isRunning: () => this.isRunning,
         ask: (batch) => this.#writeBatch(batch),
-        onRefused: ({ count }, error) => this.#refused(count, toRefusal(error)),
+        onRefused: ({ count }, error) => this.#refused(count, toDisplayableError(error)),
         onPortion: (tookMs) => {
           this.tookMs = tookMs;
           this.#measure();
@@ -68,7 +68,7 @@ export class MessageGeneratorRun {
     this.isRunning = false;
   }
 
-  async #writeBatch(batch: GenerationBatch): Promise<void> {
+  async #writeBatch(batch: GeneratedMessageBatch): Promise<void> {
     const { topic, plan } = this.choices;
     const response = await this.#bridge.request('messages.generate', { topic, plan, ...batch });
     this.written += response.written;
@@ -94,9 +94,9 @@ export class MessageGeneratorRun {
 
 export class MessageGeneratorRuns {
   runs = $state.raw<readonly MessageGeneratorRun[]>([]);
-  readonly #bridge: Bridge;
+  readonly #bridge: EngineTransport;
 
-  constructor(bridge: Bridge) {
+  constructor(bridge: EngineTransport) {
     this.#bridge = bridge;
   }
 

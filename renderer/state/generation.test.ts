@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Bridge } from '../../main/contract/contract.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
 import { MessageGeneratorRuns, type MessageGeneratorOptions } from './generation.svelte.ts';
 
 const plan: MessageGeneratorOptions['plan'] = {
@@ -20,7 +20,7 @@ function engine(refuses: (call: number) => boolean = () => false) {
     await new Promise((resolve) => setTimeout(resolve, input.atLeastMs));
     return { written: input.count, failed: 0, bytes: input.count, problem: null };
   };
-  return { asked, generations: new MessageGeneratorRuns({ request } as unknown as Bridge) };
+  return { asked, generations: new MessageGeneratorRuns({ request } as unknown as EngineTransport) };
 }
 
 beforeEach(() => void vi.useFakeTimers());

@@ -2,7 +2,7 @@
 // which may come from the response cache, stays visible while the next request is in flight.
 
 import type { ErrorResponse } from '../../main/contract/contract.ts';
-import { toRefusal } from '../engine/engine-link.ts';
+import { toDisplayableError } from '../engine/engine-link.ts';
 
 export class RequestState<Value> {
   value = $state.raw<Value | null>(null);
@@ -28,7 +28,7 @@ export class RequestState<Value> {
       this.value = value;
       this.refusal = null;
     } catch (error) {
-      if (number === this.#latestRequest) this.refusal = toRefusal(error);
+      if (number === this.#latestRequest) this.refusal = toDisplayableError(error);
     } finally {
       if (number === this.#latestRequest) this.loading = false;
     }

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import { buildClusterModel } from './cluster-model.ts';
-import { testPartition, testTopic, testClusterView } from './fixtures.test-data.ts';
+import { testPartition, testTopic, buildTestClusterView } from './fixtures.test-data.ts';
 import {
   replicaLag,
   isLeaderless,
   buildReplicaMatrixRows,
   partitionTotalText,
-  matrixStructureKey,
+  topicLayoutCacheKey,
   partitionsWithoutPreferredLeader,
   emptyListTitle,
   type MatrixRowOptions,
 } from './matrix-rows.ts';
 
 const { topics, partitions } = buildClusterModel(
-  testClusterView({
+  buildTestClusterView({
     topics: [testTopic('orders', 2), testTopic('payments', 1), testTopic('__consumer_offsets', 1, true)],
     partitions: [
       testPartition('orders', 0),
@@ -70,15 +70,15 @@ test('matrixStructureKey changes with the partition count, but not with partitio
     testPartition('orders', 0, { leader: 2 }),
     testPartition('orders', 1),
   ]);
-  expect(matrixStructureKey(topics, moved)).toBe(matrixStructureKey(topics, partitions));
-  expect(matrixStructureKey(topics, new Map(partitions).set('orders', [testPartition('orders', 0)]))).not.toBe(
-    matrixStructureKey(topics, partitions),
+  expect(topicLayoutCacheKey(topics, moved)).toBe(topicLayoutCacheKey(topics, partitions));
+  expect(topicLayoutCacheKey(topics, new Map(partitions).set('orders', [testPartition('orders', 0)]))).not.toBe(
+    topicLayoutCacheKey(topics, partitions),
   );
 });
 
 test('matrixStructureKey changes with the replication factor', () => {
   const grown = topics.map((topic) => ({ ...topic, replicationFactor: 2 }));
-  expect(matrixStructureKey(grown, partitions)).not.toBe(matrixStructureKey(topics, partitions));
+  expect(topicLayoutCacheKey(grown, partitions)).not.toBe(topicLayoutCacheKey(topics, partitions));
 });
 
 test("replicaLag returns a replica's lag in records, or null if its log end offset is unknown", () => {

@@ -3,7 +3,7 @@
 
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
 import { formatCount } from '../text/format.ts';
-import { sumKnownRates, type RateSum } from './rate-sum.ts';
+import { sumKnownRates, type TotalRecordRate } from './rate-sum.ts';
 
 export type ReplicaMatrixRow =
   | { readonly kind: 'topic'; readonly key: string; readonly topic: TopicView; readonly folded: boolean }
@@ -78,7 +78,7 @@ export function buildReplicaMatrixRows(
  * Returns a key that changes when topics, partition counts or replication factors change. The matrix uses it to avoid
  * rebuilding its rows on every cluster update.
  */
-export function matrixStructureKey(
+export function topicLayoutCacheKey(
   topics: readonly TopicView[],
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
 ): string {
@@ -176,7 +176,7 @@ export type TopicHealthSummary = {
   readonly refusing: number;
   /** Number of partitions that are being reassigned. */
   readonly moving: number;
-  readonly messagesIn: RateSum;
+  readonly messagesIn: TotalRecordRate;
 };
 
 /**

@@ -1,7 +1,7 @@
 // Toast notifications for successful actions, warnings and errors.
 
-import type { Bridge, Endpoint, ErrorResponse, InputOf, OutputOf } from '../../main/contract/contract.ts';
-import { toRefusal } from '../engine/engine-link.ts';
+import type { EngineTransport, Endpoint, ErrorResponse, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import { toDisplayableError } from '../engine/engine-link.ts';
 
 export type Notice = {
   readonly id: number;
@@ -20,7 +20,7 @@ export type Notifier = Pick<Notices, 'done' | 'warn' | 'refused'>;
  * Returns a function that sends a request. If the request fails, that function shows an error notice and resolves to
  * undefined.
  */
-export function createErrorNotifyingRequester(bridge: Bridge, notices: Notifier) {
+export function createRequestWithErrorNotice(bridge: EngineTransport, notices: Notifier) {
   return async <Name extends Endpoint>(
     endpoint: Name,
     input: InputOf<Name>,
@@ -29,7 +29,7 @@ export function createErrorNotifyingRequester(bridge: Bridge, notices: Notifier)
     try {
       return await bridge.request(endpoint, input);
     } catch (error) {
-      notices.refused(whatFailed, toRefusal(error));
+      notices.refused(whatFailed, toDisplayableError(error));
       return undefined;
     }
   };

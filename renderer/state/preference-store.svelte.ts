@@ -6,7 +6,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import * as v from 'valibot';
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { PreferenceScope } from '../../main/contract/endpoints/preferences.ts';
-import { type EngineLink, toRefusal } from '../engine/engine-link.ts';
+import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
 
 /**
  * Writes are throttled to this interval while the user types, because the engine syncs a file to disk for each write.
@@ -123,7 +123,7 @@ export class PreferenceStore {
       await link.bridge.request('preferences.write', { scope, name, value });
       return true;
     } catch (error) {
-      const refusal = toRefusal(error);
+      const refusal = toDisplayableError(error);
       if (refusal.code === 'DISCONNECTED' || refusal.code === 'BUSY') this.#unsent.add(name);
       else this.#report('Preferences were not saved', refusal);
       return false;
@@ -132,7 +132,9 @@ export class PreferenceStore {
 
   async #load(): Promise<void> {
     const { link, scope, imported = null } = this.#options;
-    const stored = await link.bridge.request('preferences.read', { scope }).catch((error: unknown) => toRefusal(error));
+    const stored = await link.bridge
+      .request('preferences.read', { scope })
+      .catch((error: unknown) => toDisplayableError(error));
     if ('code' in stored && stored.code === 'DISCONNECTED') return;
     // Do not report UNKNOWN_WORKSPACE, because the screen already shows that the cluster does not exist.
     if ('code' in stored && stored.code !== 'UNKNOWN_WORKSPACE') this.#report('Preferences were not loaded', stored);

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Bridge } from '../../main/contract/contract.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
 import { type ConnectionState, type EngineLink, RequestRefused } from '../engine/engine-link.ts';
 import { readBrowserPreferences } from './browser-preferences.ts';
 import { type PreferenceImport, PreferenceStore } from './preference-store.svelte.ts';
@@ -23,7 +23,7 @@ function fakeEngine(isPersistent = true) {
     return null;
   };
   const link: EngineLink = {
-    bridge: { request } as unknown as Bridge,
+    bridge: { request } as unknown as EngineTransport,
     watch(receive) {
       notify = receive;
       receive({ phase: 'connected' });

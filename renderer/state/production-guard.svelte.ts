@@ -2,10 +2,10 @@
 // intercepts the page's requests to the backend, so individual dialogs and menus do not have to implement it.
 
 import { untrack } from 'svelte';
-import { endpointEffect } from '../../main/contract/changes.ts';
+import { classifyRequestImpact } from '../../main/contract/changes.ts';
 import { type EngineLink, RequestRefused } from '../engine/engine-link.ts';
 
-export type ProductionConfirmation = {
+export type DestructiveActionPrompt = {
   readonly cluster: string;
   readonly endpoint: string;
   readonly input: unknown;
@@ -19,7 +19,7 @@ const notConfirmed = {
 };
 
 export class ProductionGuard {
-  question = $state.raw<ProductionConfirmation | null>(null);
+  question = $state.raw<DestructiveActionPrompt | null>(null);
   readonly #guardedName: () => string | null;
   #latestConfirmation = 0;
 
@@ -40,7 +40,7 @@ export class ProductionGuard {
           // Read the name without tracking it. Otherwise an effect that sends a request would rerun on every update of
           // the cluster list.
           const cluster = untrack(this.#guardedName);
-          if (cluster !== null && endpointEffect(endpoint, input) === 'loss')
+          if (cluster !== null && classifyRequestImpact(endpoint, input) === 'loss')
             await this.#confirm(cluster, endpoint, input);
           return link.bridge.request(endpoint, input);
         },

@@ -1,15 +1,15 @@
 // Sums the record rates of several partitions, topics or brokers. A missing rate is treated as unknown, not as zero.
 
-import { formatRate, unknown } from '../text/format.ts';
+import { formatRate, unknownValueText } from '../text/format.ts';
 
-export type RateSum = {
+export type TotalRecordRate = {
   /** Sum of the known rates, or null if all are unknown. */
   readonly perSecond: number | null;
   /** Whether at least one rate is unknown. */
   readonly isPartial: boolean;
 };
 
-export function sumKnownRates(rates: readonly (number | null)[]): RateSum {
+export function sumKnownRates(rates: readonly (number | null)[]): TotalRecordRate {
   const known = rates.filter((rate) => rate !== null);
   const isUnknown = rates.length > 0 && known.length === 0;
   return {
@@ -18,7 +18,7 @@ export function sumKnownRates(rates: readonly (number | null)[]): RateSum {
   };
 }
 
-export function combineRateSums(sums: readonly RateSum[]): RateSum {
+export function combineRateSums(sums: readonly TotalRecordRate[]): TotalRecordRate {
   const { perSecond, isPartial } = sumKnownRates(sums.map((sum) => sum.perSecond));
   return { perSecond, isPartial: isPartial || sums.some((sum) => sum.isPartial) };
 }
@@ -27,7 +27,7 @@ export function combineRateSums(sums: readonly RateSum[]): RateSum {
  * Formats a sum. A complete sum looks like `40` and a partial one like `≥ 40`. A partial sum with no known traffic is
  * shown as `—`.
  */
-export function formatRateSum({ perSecond, isPartial }: RateSum): string {
+export function formatRateSum({ perSecond, isPartial }: TotalRecordRate): string {
   if (!isPartial) return formatRate(perSecond);
-  return (perSecond ?? 0) === 0 ? unknown : `≥ ${formatRate(perSecond)}`;
+  return (perSecond ?? 0) === 0 ? unknownValueText : `≥ ${formatRate(perSecond)}`;
 }

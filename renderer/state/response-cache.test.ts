@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Bridge } from '../../main/contract/contract.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
 import { ResponseCache } from './response-cache.ts';
 
 /** Creates a cache on top of a fake backend, which responds with the request's sequence number. */
 function createCache(): ResponseCache {
   let asked = 0;
-  const bridge = { request: () => Promise.resolve({ configs: [], asked: ++asked }) } as unknown as Bridge;
+  const bridge = { request: () => Promise.resolve({ configs: [], asked: ++asked }) } as unknown as EngineTransport;
   return new ResponseCache(bridge);
 }
 
@@ -27,7 +27,7 @@ test('evicts the oldest responses', async () => {
 
 test('keeps the previous response when a request fails', async () => {
   const requests = [Promise.resolve({ configs: [] }), Promise.reject(new Error('no broker answers'))];
-  const cache = new ResponseCache({ request: () => requests.shift() } as unknown as Bridge);
+  const cache = new ResponseCache({ request: () => requests.shift() } as unknown as EngineTransport);
   await cache.request('topic.configs', { topic: 'orders' });
   await expect(cache.request('topic.configs', { topic: 'orders' })).rejects.toThrow('no broker answers');
   expect(cache.last('topic.configs', { topic: 'orders' })).toEqual({ configs: [] });

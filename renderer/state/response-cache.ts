@@ -1,16 +1,16 @@
 // Caches recent responses by request, so that a reopened screen can show them immediately while it refreshes them. The
 // cache is bounded and is discarded when the user leaves the cluster's page.
 
-import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import type { EngineTransport, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 
 const responsesMax = 64;
 
 export class ResponseCache {
-  readonly #bridge: Bridge;
+  readonly #bridge: EngineTransport;
   /** Responses by request key, oldest first. */
   readonly #known = new Map<string, unknown>();
 
-  constructor(bridge: Bridge) {
+  constructor(bridge: EngineTransport) {
     this.#bridge = bridge;
   }
 

@@ -78,7 +78,7 @@ export const replicaStatusStyles: Readonly<Record<ReplicaView['state'], StatusSt
 };
 
 /** Style of a replica that a reassignment is adding and that has not caught up yet. */
-export const copyingReplicaStyle: StatusStyle = {
+export const incomingReplicaStyle: StatusStyle = {
   word: 'copying',
   shape: 'half',
   tone: 'accent',
@@ -143,7 +143,7 @@ export const clusterStatusStyles: Readonly<Record<ClusterStatus, StatusStyle>> =
   },
 };
 
-export const profileDescriptions: Readonly<Record<NonNullable<ClusterView['profile']>, string>> = {
+export const timingProfileDescriptions: Readonly<Record<NonNullable<ClusterView['profile']>, string>> = {
   laptop:
     'Timing profile “laptop”: shorter session, fetch and election timeouts than Kafka’s defaults, so that a drill takes a second instead of ten.',
   kafka: 'Timing profile “kafka”: Kafka’s own timeouts.',

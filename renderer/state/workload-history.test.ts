@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { testClusterView } from './fixtures.test-data.ts';
+import { buildTestClusterView } from './fixtures.test-data.ts';
 import { WorkloadHistory } from './workload-history.ts';
 
-const { workload } = testClusterView();
+const { workload } = buildTestClusterView();
 
 test('drops the oldest samples and keeps the rest in order', () => {
   const history = new WorkloadHistory();

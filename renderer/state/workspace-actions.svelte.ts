@@ -1,11 +1,11 @@
 // Actions on workspaces (local clusters and saved connections). This module also tracks which workspace dialog is open.
 
-import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import type { EngineTransport, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { formatBytes } from '../text/format.ts';
 import { losesDataOnStop } from './workspace-words.ts';
 import { saveFile } from '../ui/save-file.ts';
-import { createErrorNotifyingRequester, type Notices } from './notices.svelte.ts';
+import { createRequestWithErrorNotice, type Notices } from './notices.svelte.ts';
 
 /** A project file that was dropped on the page, and the other files of the same drop. */
 export type DroppedProjectFiles = {
@@ -25,14 +25,14 @@ export type WorkspaceDialog =
 
 export class WorkspaceActions {
   dialog = $state.raw<WorkspaceDialog | null>(null);
-  readonly #bridge: Bridge;
+  readonly #bridge: EngineTransport;
   readonly #notices: Notices;
-  readonly #requestOrNotify: ReturnType<typeof createErrorNotifyingRequester>;
+  readonly #requestOrNotify: ReturnType<typeof createRequestWithErrorNotice>;
 
-  constructor(bridge: Bridge, notices: Notices) {
+  constructor(bridge: EngineTransport, notices: Notices) {
     this.#bridge = bridge;
     this.#notices = notices;
-    this.#requestOrNotify = createErrorNotifyingRequester(bridge, notices);
+    this.#requestOrNotify = createRequestWithErrorNotice(bridge, notices);
   }
 
   open(dialog: WorkspaceDialog): void {

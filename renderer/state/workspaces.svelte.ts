@@ -3,7 +3,7 @@
 
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { type EngineLink, toRefusal } from '../engine/engine-link.ts';
+import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
 
 export class WorkspacesState {
   /** Null until the first response arrives. */
@@ -42,7 +42,7 @@ export class WorkspacesState {
     try {
       this.#update(await this.#link.bridge.request('workspaces.list', {}));
     } catch (error) {
-      this.refusal = toRefusal(error);
+      this.refusal = toDisplayableError(error);
     }
   }
 

@@ -1,6 +1,6 @@
 // Formats dates and times in the time zone that the user selected.
 
-import { formatTimeOfDayWithMillis, unknown } from './format.ts';
+import { formatTimeOfDayWithMillis, unknownValueText } from './format.ts';
 import { shiftToSelectedZone } from './time-zone.ts';
 
 /** Formats the date and time to the second, for example for the start of a drill run. */
@@ -40,7 +40,7 @@ export function formatDateTimeInput(wallMs: number): string {
  * plain number.
  */
 export function formatDateTime(wallMs: number): string {
-  if (wallMs < 0) return unknown;
+  if (wallMs < 0) return unknownValueText;
   const at = shiftToSelectedZone(wallMs);
   if (Number.isNaN(at.getTime())) return String(wallMs);
   const two = (value: number): string => String(value).padStart(2, '0');

@@ -16,13 +16,13 @@ export function missingTopicText({ external }: Pick<ClusterView, 'external'>): s
     : 'It was deleted, never existed in this cluster, or this user may not describe it.';
 }
 
-export type EnvironmentStyle = {
+export type EnvironmentBadgeStyle = {
   readonly word: string;
   readonly tone: 'plain' | 'accent' | 'lost';
   readonly meaning: string;
 };
 
-export const environmentStyles: Readonly<Record<Environment, EnvironmentStyle>> = {
+export const environmentStyles: Readonly<Record<Environment, EnvironmentBadgeStyle>> = {
   local: { word: 'local', tone: 'plain', meaning: 'A cluster for experiments that Highwater did not start.' },
   test: { word: 'test', tone: 'accent', meaning: 'A shared cluster whose data can be recreated.' },
   production: {

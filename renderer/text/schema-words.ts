@@ -1,7 +1,7 @@
 // Labels and descriptions for schema types and compatibility levels, and a parser for schema references.
 
 import type { CompatibilityLevel, SchemaKind, SubjectView } from '../../main/contract/endpoints/schemas.ts';
-import { unknown } from './format.ts';
+import { unknownValueText } from './format.ts';
 
 export const schemaKindLabels: Readonly<Record<SchemaKind, string>> = {
   AVRO: 'Avro',
@@ -30,7 +30,7 @@ type Levels = Pick<SubjectView, 'level' | 'builtInLevel'>;
  * unknown.
  */
 export function compatibilityLevelText({ level, builtInLevel }: Levels, globalLevel: string | null): string {
-  if (level === undefined) return unknown;
+  if (level === undefined) return unknownValueText;
   if (builtInLevel !== undefined) return `${builtInLevel} (built-in default)`;
   return level ?? `${globalLevel ?? ''} (default)`.trimStart();
 }

@@ -10,7 +10,7 @@
 <script lang="ts">
   import { onDestroy, tick, type Snippet } from 'svelte';
   import type { ErrorResponse } from '../../main/contract/contract.ts';
-  import { toRefusal } from '../engine/engine-link.ts';
+  import { toDisplayableError } from '../engine/engine-link.ts';
   import Button from './Button.svelte';
   import { getFallbackErrorReporter } from './late-refusal.ts';
   import RefusalBox from './RefusalBox.svelte';
@@ -66,8 +66,8 @@
     try {
       await onsubmit?.();
     } catch (error) {
-      if (isClosed) reportLateRefusal(`“${what}” failed`, toRefusal(error));
-      else refusal = toRefusal(error);
+      if (isClosed) reportLateRefusal(`“${what}” failed`, toDisplayableError(error));
+      else refusal = toDisplayableError(error);
       // In a form that scrolls, the error would otherwise be hidden behind the footer.
       void tick().then(() => form.querySelector(':scope > .refusal')?.scrollIntoView({ block: 'center' }));
     } finally {

@@ -4,9 +4,9 @@
   accessible name depends on it.
 -->
 <script lang="ts">
-  import type { TooltipTermExplainer, TermExplanation } from './explainer.ts';
+  import type { GlossaryLookup, TermExplanation } from './explainer.ts';
 
-  const { explainer }: { explainer: TooltipTermExplainer } = $props();
+  const { explainer }: { explainer: GlossaryLookup } = $props();
   const showAfterMs = 350;
   const margin = 8;
   /** Limits the tooltip's length for long text, such as a message value. */

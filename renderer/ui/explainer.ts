@@ -8,7 +8,7 @@ export type TermExplanation = {
   readonly box: DOMRect;
 };
 
-export type TooltipTermExplainer = {
+export type GlossaryLookup = {
   /** Explains the word at a point in the element's own text, or returns null if it needs no explanation. */
   atPoint(element: Element, x: number, y: number): TermExplanation | null;
   /** Explains the label of a control that received keyboard focus. */

@@ -7,7 +7,7 @@
   import ListFilter from '@lucide/svelte/icons/list-filter';
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
-  import { journalEventsKeptMax, type JournalEvent } from '../../main/contract/views.ts';
+  import { maxRetainedJournalEvents, type JournalEvent } from '../../main/contract/views.ts';
   import { schemasTopic } from '../../main/core/internal-topics.ts';
   import EventInspector from '../features/events/EventInspector.svelte';
   import {
@@ -121,7 +121,9 @@
           ? plural(events.length, 'event')
           : `${formatCount(found.length)} of ${plural(events.length, 'event')}`}</span
       >
-      {#if events.length >= journalEventsKeptMax}<span>the last {formatCount(journalEventsKeptMax)} are kept</span>{/if}
+      {#if events.length >= maxRetainedJournalEvents}<span
+          >the last {formatCount(maxRetainedJournalEvents)} are kept</span
+        >{/if}
       {#if chosen !== '' && selected === null}<span>the linked event is no longer in the journal</span>{/if}
       {#if cluster.paused}<span class="paused">Paused, {plural(cluster.heldBack, 'update')} pending</span>{/if}
     {/snippet}

@@ -24,7 +24,7 @@
     formatCount,
     formatDuration,
     plural,
-    unknown,
+    unknownValueText,
   } from '../text/format.ts';
   import { describeRequestOutcome, requestDurationMs } from '../features/requests/request-words.ts';
   import Button from '../ui/Button.svelte';
@@ -126,7 +126,7 @@
     id: 'client',
     label: 'Client',
     width: 130,
-    text: (row) => row.clientId ?? unknown,
+    text: (row) => row.clientId ?? unknownValueText,
     quiet: true,
     hideable: true,
   };

@@ -5,9 +5,9 @@
   import { getModel, getPage } from '../state/context.ts';
   import type { Density, Theme } from '../state/preferences.svelte.ts';
   import { formatDateTime } from '../text/date-time.ts';
-  import { formatDuration, unknown } from '../text/format.ts';
+  import { formatDuration, unknownValueText } from '../text/format.ts';
   import type { TimeZone } from '../text/time-zone.ts';
-  import { profileDescriptions } from '../state/status-styles.ts';
+  import { timingProfileDescriptions } from '../state/status-styles.ts';
   import Button from '../ui/Button.svelte';
   import CopyButton from '../ui/CopyButton.svelte';
   import PageHead from '../ui/PageHead.svelte';
@@ -44,7 +44,13 @@
         ]),
     { name: 'Brokers', value: model.current.brokers.map((broker) => broker.id).join(', '), copy: false },
     ...(facts.external === null
-      ? [{ name: 'Ready in', value: facts.readyMs === null ? unknown : formatDuration(facts.readyMs), copy: false }]
+      ? [
+          {
+            name: 'Ready in',
+            value: facts.readyMs === null ? unknownValueText : formatDuration(facts.readyMs),
+            copy: false,
+          },
+        ]
       : []),
   ]);
   function securedRows({ bootstrap, protocol, isBetweenNodes, tls }: SecuredListenerView) {
@@ -129,7 +135,7 @@
         {#if facts.profile !== null}
           <dt>Timing profile</dt>
           <dd class="profile">
-            <b>{facts.profile}</b><span>{profileDescriptions[facts.profile].replace(/^[^:]*: /, '')}</span>
+            <b>{facts.profile}</b><span>{timingProfileDescriptions[facts.profile].replace(/^[^:]*: /, '')}</span>
           </dd>
         {/if}
       </dl>

@@ -10,7 +10,7 @@ import { findElectronBinary } from '../../build/starting/electron-binary.mjs';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { createTemporaryDirectory } from '../support/cluster.ts';
 import { selectLauncherForProject } from '../support/electron-double/launch.ts';
-import { writeReportResults } from '../support/reports.ts';
+import { writeFiguresToReport } from '../support/reports.ts';
 import { findProjectRoot, pollUntil } from './clusters/cluster.ts';
 import { formatSamples } from './report.ts';
 
@@ -88,4 +88,4 @@ if (findElectronBinary() === null) console.error('Electron is not measured, beca
 else rows.push(await measure('the desktop app on Electron', startOnElectron));
 console.log(rows.join('\n'));
 if (process.argv.includes('--write-docs'))
-  writeReportResults('benchmarks', 'npm run bench-first-screen', rows.join('\n'), 'first screen');
+  writeFiguresToReport('benchmarks', 'npm run bench-first-screen', rows.join('\n'), 'first screen');

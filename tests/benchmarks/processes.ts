@@ -27,7 +27,7 @@ export function readThreadCpuMs(pids: readonly number[]): number {
 }
 
 /** Returns the total proportional set size (PSS), which divides each shared page among the processes that share it. */
-export function readProportionalSetBytes(pids: Iterable<number>): number {
+export function readPssBytes(pids: Iterable<number>): number {
   let kilobytes = 0;
   for (const pid of pids) {
     const rollup = readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8');

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { isProfileName, brokerConfigProfiles, type ProfileName } from '../../main/cluster/supervisor/profiles.ts';
 import { startApacheKafka } from './clusters/apache-cluster.ts';
-import { writeReportResults } from '../support/reports.ts';
+import { writeFiguresToReport } from '../support/reports.ts';
 import { type BenchmarkCluster, type ProductName } from './clusters/cluster.ts';
 import { startHighwater } from './clusters/highwater-cluster.ts';
 import { ClusterObserver } from './observer.ts';
@@ -149,7 +149,7 @@ async function main(): Promise<number> {
   const pages = new Set(chosen.map(({ report }) => report ?? 'benchmarks'));
   const report = pages.size === 1 ? ([...pages][0] ?? 'benchmarks') : 'benchmarks';
   if (values['write-docs'] === true)
-    writeReportResults(report, `npm run bench -- ${shownArguments()}`, `${circumstances}\n\n${table}`);
+    writeFiguresToReport(report, `npm run bench -- ${shownArguments()}`, `${circumstances}\n\n${table}`);
   return failures === 0 ? 0 : 1;
 }
 

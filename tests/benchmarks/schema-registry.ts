@@ -4,7 +4,7 @@
 import { TestCluster } from '../support/cluster.ts';
 import { pause } from './clusters/cluster.ts';
 import { median } from './parts/figures.ts';
-import { readProportionalSetBytes } from './processes.ts';
+import { readPssBytes } from './processes.ts';
 
 const rounds = 10;
 const restMs = 1000;
@@ -17,7 +17,7 @@ async function costOf(...options: string[]): Promise<Cost> {
   const ms = performance.now() - startedMs;
   await pause(restMs);
   const { supervisorPid, brokers } = cluster.ready;
-  const bytes = readProportionalSetBytes([supervisorPid, ...brokers.map(({ pid }) => pid)]);
+  const bytes = readPssBytes([supervisorPid, ...brokers.map(({ pid }) => pid)]);
   await cluster.down();
   return { ms, megabytes: bytes / 1e6 };
 }

@@ -17,7 +17,7 @@ import { createRealClientEnvironment } from './real-world.ts';
 import { describeDifferingReplicas } from './replica-files.ts';
 import { FaultInjector, type CampaignFaultKind } from './fault-injector.ts';
 
-export type CampaignOptions = {
+export type FaultCampaignOptions = {
   readonly seed: number;
   readonly durationMs: number;
   readonly brokers?: number;
@@ -47,7 +47,7 @@ const injectorCount = 2;
 /** Relative to the project root, where npm runs both the script and the tests. */
 const brokerScript = resolve('dist/broker/process.js');
 
-export async function runCampaign(options: CampaignOptions): Promise<CampaignOutcome> {
+export async function runFaultCampaign(options: FaultCampaignOptions): Promise<CampaignOutcome> {
   const { seed, durationMs, note } = options;
   const directory = mkdtempSync(join(tmpdir(), 'highwater-campaign-'));
   const box: { campaign: Campaign | null } = { campaign: null };

@@ -2,7 +2,7 @@
 // cluster under load, and prints the verdict. Run `npm run build` first.
 
 import { parseArgs } from 'node:util';
-import { runCampaign } from './campaign.ts';
+import { runFaultCampaign } from './campaign.ts';
 
 const { values } = parseArgs({
   options: {
@@ -13,7 +13,7 @@ const { values } = parseArgs({
   },
 });
 
-const { counts, faultCounts, refusedSequences, violations, directory } = await runCampaign({
+const { counts, faultCounts, refusedSequences, violations, directory } = await runFaultCampaign({
   seed: Number(values.seed),
   durationMs: Number(values.minutes) * 60_000,
   brokers: Number(values.brokers),

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
-import type { OutageOutcome, RehearsalResult } from '../../main/contract/rehearsal-result.ts';
+import type { OutageOutcome, OutageRehearsalResult } from '../../main/contract/rehearsal-result.ts';
 import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
 import { runCommand } from '../compatibility/clients.ts';
 import { resolveCliPath } from '../compatibility/kafka-opens/nodes.ts';
@@ -21,7 +21,7 @@ type Outage = {
   readonly downBefore: readonly number[];
 };
 
-type CheckOutput = OutageOutcome & { readonly rehearsal: RehearsalResult };
+type CheckOutput = OutageOutcome & { readonly rehearsal: OutageRehearsalResult };
 
 const outages: readonly Outage[] = [
   ...brokerIds.map((id) => ({ without: `broker:${id}`, killed: [id], downBefore: [] })),

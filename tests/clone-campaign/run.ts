@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { CloneReport } from '../../main/contract/clone-views.ts';
-import { present } from '../../main/core/assert.ts';
+import { assertDefined } from '../../main/core/assert.ts';
 import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
 import { buildClusterOptions, guestCredentials } from '../compatibility/answers/settings.ts';
@@ -108,17 +108,17 @@ async function verifyClone(home: string, report: CloneReport, source: Source): P
   assert.equal(records.length, expected.length);
   const masks = new Map<string, string | undefined>();
   for (const [index, { topic, partition, timestamp, problem, fields }] of records.entries()) {
-    const original = present(expected[index], 'an original');
+    const original = assertDefined(expected[index], 'an original');
     assert.deepEqual(
       [topic, partition, timestamp, problem],
       [original.topic, original.partition, original.timestamp, null],
     );
-    for (const path of keptPaths) assert.equal(fields[path], present(original.fields[path], path));
-    for (const path of maskedPaths) assert.notEqual(present(fields[path], path), original.fields[path]);
+    for (const path of keptPaths) assert.equal(fields[path], assertDefined(original.fields[path], path));
+    for (const path of maskedPaths) assert.notEqual(assertDefined(fields[path], path), original.fields[path]);
     // Check that equal inputs get the same mask in every topic. `value.tier` is skipped in the schemaless topic
     // `plain`, where it is masked as free text instead of as an enum.
     for (const path of ['key', 'value.email', 'value.id', ...(topic === 'plain' ? [] : ['value.tier'])]) {
-      const input = present(original.fields[path], path);
+      const input = assertDefined(original.fields[path], path);
       assert.equal(fields[path], masks.get(input) ?? fields[path], `${path} has another mask in ${topic}`);
       masks.set(input, fields[path]);
     }
@@ -126,7 +126,7 @@ async function verifyClone(home: string, report: CloneReport, source: Source): P
   const nextTimestamps = (all: readonly ReadRecord[], { offsets }: Description) =>
     Object.entries(offsets).map(([name, offset]) => {
       const next = all.find((each) => name.endsWith(` ${each.topic}-${each.partition}`) && each.offset >= offset);
-      return `${name} ${present(next, `the next record of ${name}`).timestamp}`;
+      return `${name} ${assertDefined(next, `the next record of ${name}`).timestamp}`;
     });
   assert.deepEqual(nextTimestamps(records, description).sort(), nextTimestamps(expected, source.description).sort());
   const files = await requireNoPrivateText(home, source);
@@ -195,7 +195,7 @@ async function main(jars: string): Promise<void> {
   try {
     const address = { bootstrap: kafka.bootstrap, schemaRegistryUrl: registry.ready.schemaRegistryUrl };
     await runClients('seed', address);
-    const { host, loginPort } = present(kafka.nodes[0], 'a node');
+    const { host, loginPort } = assertDefined(kafka.nodes[0], 'a node');
     const login = ['--bootstrap', `${host}:${loginPort}`, '--registry', address.schemaRegistryUrl ?? ''];
     login.push('--protocol', 'SASL_PLAINTEXT', '--mechanism', 'PLAIN', '--user', guestCredentials.name);
     await runSteps({ ...(await readCluster(address)), login }, address);

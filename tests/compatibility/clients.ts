@@ -54,7 +54,7 @@ export const pinnedVersions = {
 const programOf = (name: string, file: string): string =>
   join(findProjectRoot(), 'tests/compatibility/clients', name, file);
 
-export const matrixClients: readonly ClientUnderTest[] = [
+export const clientsUnderTest: readonly ClientUnderTest[] = [
   { name: 'kcat', codecs, canDelete: false, prepare: prepareKcat },
   {
     name: 'confluent-kafka',

@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { findProjectRoot, type BenchmarkCluster } from '../benchmarks/clusters/cluster.ts';
 import { ClusterObserver } from '../benchmarks/observer.ts';
 import { brokerConfigProfiles } from '../../main/cluster/supervisor/profiles.ts';
-import { matrixClients, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
+import { clientsUnderTest, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
 import { runClientSubcommand } from './member.ts';
 import { countComparedCases, compareResults, type OutputDifference } from './programs/differences.ts';
 import { ensureKafkaJars } from './programs/jvm.ts';
@@ -17,7 +17,7 @@ import {
   allCasesPassed,
   mergeResults,
   thirdPartyPrograms,
-  programBrokerConfigs,
+  thirdPartyTestBrokerConfigs,
   runProgram,
 } from './programs/run-programs.ts';
 import { formatDifferenceList, renderReport, formatClientMatrixTable, type ClientMatrixRow } from './report.ts';
@@ -26,7 +26,7 @@ import { saveRequestedVersions } from './asked-versions.ts';
 import { VersionRecordingProxy } from './tap.ts';
 import { attachToRunningCluster, startTargetCluster, type BrokerImplementation, type TargetCluster } from './target.ts';
 
-const names = [...matrixClients, ...thirdPartyPrograms].map(({ name }) => name);
+const names = [...clientsUnderTest, ...thirdPartyPrograms].map(({ name }) => name);
 const usage = `usage: npm run clients -- [options]
   --bootstrap HOST:PORT,…  run only the client matrix, against a running cluster of three brokers
                            (kcat needs num.partitions 4 and replication factor 3)
@@ -89,7 +89,7 @@ async function main(): Promise<number> {
     const found: ProgramResult[] = [];
     for (const program of wanted) {
       // Each program gets a fresh cluster, because some make irreversible changes such as upgrading kraft.version.
-      const target = await start(whose, setting, programBrokerConfigs);
+      const target = await start(whose, setting, thirdPartyTestBrokerConfigs);
       try {
         if (target.cluster === null) return [];
         // Save after every case, so that an interrupted run keeps its results.
@@ -161,7 +161,7 @@ async function runMatrix(
   bootstrap: string | null,
   notesVersions: boolean,
 ): Promise<ClientMatrixRow[]> {
-  const wanted = matrixClients.filter(({ name }) => only.includes(name));
+  const wanted = clientsUnderTest.filter(({ name }) => only.includes(name));
   if (wanted.length === 0) return [];
   const configs = { ...brokerConfigProfiles.laptop, 'num.partitions': '4' };
   const target = bootstrap === null ? await start(product, setting, configs) : await attachToRunningCluster(bootstrap);
@@ -199,7 +199,7 @@ async function start(
 }
 
 async function rowOf(
-  client: (typeof matrixClients)[number],
+  client: (typeof clientsUnderTest)[number],
   setting: InstallOptions,
   around: Omit<ClientMatrixContext, 'suffix'>,
 ): Promise<ClientMatrixRow> {

@@ -13,7 +13,7 @@ import { ConnectorsPage } from '../e2e/pages/connectors-page.ts';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { ConnectWorker, prepareConnectClassPath } from './connect-worker.ts';
-import { connectCampaignSteps, type ConnectCampaignContext } from './steps.ts';
+import { kafkaConnectTestSteps, type KafkaConnectTestContext } from './steps.ts';
 
 const { values } = parseArgs({
   options: {
@@ -51,7 +51,7 @@ try {
   cleanUps.push(() => browser.close());
   const page = await (await browser.newContext()).newPage();
   page.setDefaultTimeout(60_000);
-  const campaign: ConnectCampaignContext = {
+  const campaign: KafkaConnectTestContext = {
     cluster,
     workers,
     directory,
@@ -66,7 +66,7 @@ try {
     socket.on('framereceived', ({ payload }) => campaign.received.push(String(payload))),
   );
 
-  for (const [title, step] of Object.entries(connectCampaignSteps)) {
+  for (const [title, step] of Object.entries(kafkaConnectTestSteps)) {
     const startedMs = performance.now();
     await step(campaign).catch(async (error: unknown) => {
       console.error(`FAILED  ${title}\n${await page.locator('body').ariaSnapshot()}`);

@@ -10,7 +10,7 @@ import { runHighwaterCli, type TestCluster } from '../support/cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
 import type { ConnectWorker } from './connect-worker.ts';
 
-export type ConnectCampaignContext = {
+export type KafkaConnectTestContext = {
   readonly cluster: TestCluster;
   /** The two Connect workers. Only the first is running at the start, so it becomes the leader. */
   readonly workers: readonly [ConnectWorker, ConnectWorker];
@@ -30,7 +30,7 @@ const fileConnectors = 'org.apache.kafka.connect.file';
 const linesOf = (path: string): string[] =>
   existsSync(path) ? readFileSync(path, 'utf8').split('\n').slice(0, -1) : [];
 
-async function startCreating({ connectors }: ConnectCampaignContext, name: string, className: string): Promise<void> {
+async function startCreating({ connectors }: KafkaConnectTestContext, name: string, className: string): Promise<void> {
   await connectors.openList();
   await connectors.click('Create connector…');
   await connectors.field('Name').fill(name);
@@ -38,7 +38,7 @@ async function startCreating({ connectors }: ConnectCampaignContext, name: strin
 }
 
 async function pasteConfig(
-  { connectors }: ConnectCampaignContext,
+  { connectors }: KafkaConnectTestContext,
   name: string,
   config: Record<string, string>,
 ): Promise<void> {
@@ -48,7 +48,7 @@ async function pasteConfig(
   await expect(connectors.dialog).toContainText('Valid.');
 }
 
-export const connectCampaignSteps: Readonly<Record<string, (campaign: ConnectCampaignContext) => Promise<void>>> = {
+export const kafkaConnectTestSteps: Readonly<Record<string, (campaign: KafkaConnectTestContext) => Promise<void>>> = {
   async 'add the workers to a running local cluster'({ page, connectors, cluster, workers, capture }) {
     await page.goto(`${cluster.ready.uiUrl}#/connectors`);
     await connectors.click('Add workers…');

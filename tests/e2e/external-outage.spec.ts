@@ -4,7 +4,7 @@
 import { expect, test as base } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
-import { present } from '../../main/core/assert.ts';
+import { assertDefined } from '../../main/core/assert.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
@@ -55,12 +55,12 @@ test('shows a frozen broker as unreachable, and keeps the last known state when 
   await page.goBack();
 
   const pids = theirs.ready.brokers.map(({ pid }) => pid);
-  process.kill(present(pids[1], 'the pid of broker 2'), 'SIGSTOP');
+  process.kill(assertDefined(pids[1], 'the pid of broker 2'), 'SIGSTOP');
   await expect(head(2)).toContainText('Unreachable');
   await expect(head(2)).toContainText(/Last seen \d\d:\d\d:\d\d/);
   await expect(bar).toContainText('2 of 3 brokers up');
   await expect(bar).toContainText('Live');
-  process.kill(present(pids[1], 'the pid of broker 2'), 'SIGCONT');
+  process.kill(assertDefined(pids[1], 'the pid of broker 2'), 'SIGCONT');
   await expect(bar).toContainText('3 of 3 brokers up');
 
   for (const pid of pids) process.kill(pid, 'SIGKILL');

@@ -7,7 +7,7 @@
 import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { test } from '../support/ui-cluster.ts';
 
 test('the key skew lab predicts and reproduces a hot partition, and splitting the hot keys drains the lag', async ({
@@ -136,7 +136,7 @@ test('the compaction lab removes old updates without losing a key @extended', as
 test('the retention lab deletes old segments of the lab topic only', async ({ cluster, page }) => {
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'fixtures', 1);
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   await producer.send({ topic: 'fixtures', messages: [{ value: 'from 2020', timestamp: `${Date.UTC(2020, 0)}` }] });
   await producer.disconnect();
 

@@ -4,7 +4,7 @@
 import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
 import { countWebSocketFrames } from '../support/count-frames.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 
 test('the live message list does not restart its query when the cluster updates or a row is selected', async ({
   page,
@@ -17,7 +17,7 @@ test('the live message list does not restart its query when the cluster updates 
     const reads = countWebSocketFrames(page, '"messages.read"');
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/orders?from=live`);
     await expect.poll(() => reads.sent).toBeGreaterThan(0);
-    const producer = await connectRetryingProducer(kafka);
+    const producer = await startRetryingProducer(kafka);
     await producer.send({ topic: 'orders', messages: [{ value: 'first order' }] });
     await producer.disconnect();
 

@@ -3,7 +3,7 @@
 import { externalClusterFuzzTarget } from './answers/app.ts';
 import { interBrokerFuzzTarget } from './answers/brokers.ts';
 import { connectionTestFuzzTarget } from './answers/doctor.ts';
-import { drillClientsFuzzTarget } from './answers/drill-clients.ts';
+import { workloadClientsFuzzTarget } from './answers/drill-clients.ts';
 import { kafkajsFuzzTarget } from './answers/kafkajs.ts';
 import { brokerWireFuzzTarget } from './broker-wire.ts';
 import { requestSizeScalingFuzzTarget } from './doubling.ts';
@@ -24,7 +24,7 @@ export const fuzzTargets: readonly FuzzTarget[] = [
   metadataRecoveryFuzzTarget,
   brokerWireFuzzTarget,
   externalClusterFuzzTarget,
-  drillClientsFuzzTarget,
+  workloadClientsFuzzTarget,
   interBrokerFuzzTarget,
   connectionTestFuzzTarget,
   kafkajsFuzzTarget,

@@ -7,17 +7,17 @@ import { resolve } from 'node:path';
 import { parseArgs, promisify } from 'node:util';
 import { connectInProcess } from '../../app/cli/in-process.ts';
 import { connectToRunningCluster } from '../../app/cli/running.ts';
-import type { Bridge } from '../../main/contract/contract.ts';
-import { groupReadOffset } from '../../main/contract/lag-views.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
+import { getGroupPosition } from '../../main/contract/lag-views.ts';
 import type { GroupView } from '../../main/contract/views.ts';
-import { present } from '../../main/core/assert.ts';
+import { assertDefined } from '../../main/core/assert.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';
 import { buildClusterOptions } from '../compatibility/answers/settings.ts';
 import { retry } from '../compatibility/kafka-opens/wire.ts';
-import { retentionMs, seededGroups, seedGroups, shareGroupId, type LagTestGroupsFixture } from './seed.ts';
+import { retentionMs, seededGroups, seedGroups, shareGroupId, type SeededLagGroups } from './seed.ts';
 
 const extraGroups = 2000;
 const toolTimeoutMs = 600_000;
@@ -32,7 +32,7 @@ async function describeWithTool(jars: string, tool: string, args: readonly strin
     maxBuffer: 64 * 1024 * 1024,
   });
   const lines = out.split('\n').map((line) => line.trim().split(/\s+/));
-  const header = present(
+  const header = assertDefined(
     lines.find(([first]) => first === 'GROUP'),
     `a table in ${out.slice(0, 2000)}`,
   );
@@ -46,14 +46,14 @@ function rowsOf(groups: readonly GroupView[]): string[] {
       // For a committed offset beyond the log end, Kafka's tool prints a negative lag, while Highwater shows a warning.
       // Compute the negative value for the comparison.
       const lag = each.isBeyondEnd === true ? (each.logEndOffset ?? 0) - (each.committedOffset ?? 0) : each.lag;
-      const figures = [groupReadOffset(each), ...(protocolType === 'share' ? [] : [each.logEndOffset]), lag];
+      const figures = [getGroupPosition(each), ...(protocolType === 'share' ? [] : [each.logEndOffset]), lag];
       return [groupId, each.topic, each.partition, ...figures.map((figure) => figure ?? '-')].join(' ');
     }),
   );
   return rows.sort();
 }
 
-async function compareWithTools(jars: string, bootstrap: string, { request }: Bridge): Promise<number> {
+async function compareWithTools(jars: string, bootstrap: string, { request }: EngineTransport): Promise<number> {
   const server = ['--bootstrap-server', bootstrap];
   const names = ['GROUP', 'TOPIC', 'PARTITION'];
   const consumers = await describeWithTool(
@@ -80,9 +80,9 @@ async function compareWithTools(jars: string, bootstrap: string, { request }: Br
  * Checks the figures that Kafka's tools do not report, such as the age of a group's oldest unread record. The expected
  * values come from the records that `seedGroups` wrote.
  */
-async function checkTimes({ request }: Bridge, seeded: LagTestGroupsFixture): Promise<void> {
+async function checkTimes({ request }: EngineTransport, seeded: SeededLagGroups): Promise<void> {
   const timesOf = async (groupId: string) =>
-    present((await request('groups.lagTimes', { groupIds: [groupId] }))[0], groupId);
+    assertDefined((await request('groups.lagTimes', { groupIds: [groupId] }))[0], groupId);
   for (const { groupId, topic, unread } of [...seededGroups, { groupId: shareGroupId, topic: 'plain', unread: 25 }]) {
     const beforeMs = Date.now();
     const { partitions, timeBehindMs, expiresInMs } = await timesOf(groupId);
@@ -110,7 +110,7 @@ async function checkCluster(
   jars: string,
   bootstrap: string,
   extra: number,
-  connect: () => Promise<Bridge>,
+  connect: () => Promise<EngineTransport>,
 ): Promise<void> {
   const seeded = await seedGroups(bootstrap, extra);
   try {

@@ -29,13 +29,13 @@ export const seededGroups = [
   { groupId: 'g-open', topic: 'open', committed: 3, unread: 3 },
 ] as const;
 
-export type LagTestGroupsFixture = { timestampAt(offset: number): number; close(): Promise<void> };
+export type SeededLagGroups = { timestampAt(offset: number): number; close(): Promise<void> };
 
 /**
  * Creates the topics and the groups in `seededGroups`. It also creates a share group, the group `g-two` with a live
  * member, and `extraGroups` more idle groups.
  */
-export async function seedGroups(bootstrap: string, extraGroups: number): Promise<LagTestGroupsFixture> {
+export async function seedGroups(bootstrap: string, extraGroups: number): Promise<SeededLagGroups> {
   const kafka = createKafkaJsClient(bootstrap);
   const firstMs = Date.now() - 2 * hourMs;
   const timestampAt = (offset: number): number => firstMs + offset * 1000;

@@ -9,7 +9,7 @@ import { spawn } from 'node:child_process';
 import { chromium, type Page } from '@playwright/test';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
-import { writeReportResults } from '../support/reports.ts';
+import { writeFiguresToReport } from '../support/reports.ts';
 
 const understoodMsMax = 120_000;
 const drillMsMax = 60_000;
@@ -64,7 +64,7 @@ try {
   if (app.pid !== undefined) process.kill(-app.pid, 'SIGTERM');
   await ended;
 }
-if (process.argv.includes('--write-docs')) writeReportResults('onboarding', 'npm run onboarding', rows.join('\n'));
+if (process.argv.includes('--write-docs')) writeFiguresToReport('onboarding', 'npm run onboarding', rows.join('\n'));
 
 async function firstDrill(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Start the first drill' }).click();

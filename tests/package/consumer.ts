@@ -118,7 +118,7 @@ export function extractDrillSummary(output: string): string {
  * Compiles the project's TypeScript files, including the package's declarations. Resolves with the compiler's output,
  * and rejects if there are type errors.
  */
-export function checkTypes(
+export function typeCheckProject(
   project: string,
   compiler: 'typescript' | '@typescript/native',
   resolution: (typeof moduleResolutions)[number],

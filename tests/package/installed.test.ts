@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
   checkoutRoot,
-  checkTypes,
+  typeCheckProject,
   createProject,
   leaderCrashDrillArguments,
   extractDrillSummary,
@@ -62,5 +62,5 @@ test('a CommonJS module starts a cluster', async () => {
 });
 
 test.each(moduleResolutions)('the types compile with moduleResolution %s', async (resolution) => {
-  expect(await checkTypes(project, '@typescript/native', resolution)).toBe('');
+  expect(await typeCheckProject(project, '@typescript/native', resolution)).toBe('');
 });

@@ -10,7 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import {
   checkoutRoot,
-  checkTypes,
+  typeCheckProject,
   createProject,
   leaderCrashDrillArguments,
   extractDrillSummary,
@@ -107,7 +107,7 @@ async function checkInstall(name: string, source: string, nodesToUse: readonly s
   await check(`npm install from ${name}`, () => installPackage(project, source));
   for (const node of nodesToUse) await useInstalledPackage(project, node);
   for (const resolution of moduleResolutions)
-    await check(`types under ${resolution}`, () => checkTypes(project, 'typescript', resolution));
+    await check(`types under ${resolution}`, () => typeCheckProject(project, 'typescript', resolution));
 }
 
 async function checkSingleExecutable(clone: string): Promise<string> {

@@ -1,7 +1,7 @@
 // Stores the results of `npm run probes` as one JSON line per finished run, and formats the table that summarizes them.
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { services, type ProbedService } from './services.ts';
+import { probedServices, type ProbedService } from './services.ts';
 
 /**
  * The result of a probe or drill command. `broken` means that it found a defect. `error` means that it reported no
@@ -31,19 +31,19 @@ export type ServiceTestOutcome = {
   readonly wrong: string | null;
 };
 
-export type ServiceTestResult = ServiceTestRun &
+export type ProbedServiceTestResult = ServiceTestRun &
   ServiceTestOutcome & { readonly seconds: number; readonly commit: string };
 
 export function isSameRun(one: ServiceTestRun, other: ServiceTestRun): boolean {
   return (['service', 'kind', 'isLoaded', 'number'] as const).every((key) => one[key] === other[key]);
 }
 
-export function readResults(file: string): ServiceTestResult[] {
+export function readResults(file: string): ProbedServiceTestResult[] {
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
-  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as ServiceTestResult);
+  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as ProbedServiceTestResult);
 }
 
-export function appendResult(file: string, result: ServiceTestResult): void {
+export function appendResult(file: string, result: ProbedServiceTestResult): void {
   appendFileSync(file, `${JSON.stringify(result)}\n`);
 }
 
@@ -58,7 +58,7 @@ export function explainWrongVerdict(truth: ProbedService['truth'], verdict: Prob
   return verdict === right || verdict === 'undecided' ? null : `the service is ${truth}, but was called ${verdict}`;
 }
 
-const count = (results: readonly ServiceTestResult[], verdict: ProbeOrDrillVerdict): number =>
+const count = (results: readonly ProbedServiceTestResult[], verdict: ProbeOrDrillVerdict): number =>
   results.filter((each) => each.verdict === verdict).length;
 const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
 const table = (head: readonly string[], rows: readonly string[]): string =>
@@ -66,11 +66,12 @@ const table = (head: readonly string[], rows: readonly string[]): string =>
 
 const verdictHead = ['passed', 'broken', 'undecided', 'wrong', 'drill fails', 'fixed, it passes'];
 
-function verdictCells(results: readonly ServiceTestResult[]): (string | number)[] {
-  const ofKind = (kind: ServiceTestRun['kind']): ServiceTestResult[] => results.filter((each) => each.kind === kind);
+function verdictCells(results: readonly ProbedServiceTestResult[]): (string | number)[] {
+  const ofKind = (kind: ServiceTestRun['kind']): ProbedServiceTestResult[] =>
+    results.filter((each) => each.kind === kind);
   const probes = ofKind('probe');
   const wrong = probes.filter((each) => each.wrong !== null).length;
-  const share = (runs: readonly ServiceTestResult[], verdict: ProbeOrDrillVerdict): string =>
+  const share = (runs: readonly ProbedServiceTestResult[], verdict: ProbeOrDrillVerdict): string =>
     runs.length === 0 ? '' : `${count(runs, verdict)} of ${runs.length}`;
   return [
     ...(['passed', 'broken', 'undecided'] as const).map((verdict) => count(probes, verdict)),
@@ -81,17 +82,17 @@ function verdictCells(results: readonly ServiceTestResult[]): (string | number)[
 }
 
 /** Formats the results as Markdown, with totals, a row for each probed service, and the unexpected results. */
-export function formatResults(results: readonly ServiceTestResult[]): string {
-  const resultsOf = (name: string): ServiceTestResult[] => results.filter(({ service }) => service === name);
+export function formatResults(results: readonly ProbedServiceTestResult[]): string {
+  const resultsOf = (name: string): ProbedServiceTestResult[] => results.filter(({ service }) => service === name);
   const totals = [false, true].flatMap((isLoaded) =>
     (['sound', 'weak', 'untestable'] as const).flatMap((truth) => {
-      const own = services
+      const own = probedServices
         .flatMap((service) => (service.truth === truth ? resultsOf(service.name) : []))
         .filter((each) => each.isLoaded === isLoaded);
       return own.length === 0 ? [] : [row([isLoaded ? 'yes' : 'no', truth, ...verdictCells(own)])];
     }),
   );
-  const rows = services.flatMap(({ name, about, truth }) => {
+  const rows = probedServices.flatMap(({ name, about, truth }) => {
     const own = resultsOf(name);
     const seconds = own.flatMap((each) => (each.kind === 'probe' ? [each.seconds] : [])).sort((a, b) => a - b);
     const median = seconds[Math.floor(seconds.length / 2)];
@@ -100,7 +101,7 @@ export function formatResults(results: readonly ServiceTestResult[]): string {
   const wrong = results.flatMap(({ service, kind, wrong: why }) =>
     why === null ? [] : [`- ${service}, ${kind}: ${why}`],
   );
-  const missing = services.map(({ name }) => name).filter((name) => resultsOf(name).length === 0);
+  const missing = probedServices.map(({ name }) => name).filter((name) => resultsOf(name).length === 0);
   return [
     `Measured at ${[...new Set(results.map(({ commit }) => commit))].join(', ')}.`,
     table(['with --load', 'truth', ...verdictHead], totals),

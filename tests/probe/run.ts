@@ -12,7 +12,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { MissingPrerequisiteError, runCommand } from '../compatibility/clients.ts';
-import { writeReportResults } from '../support/reports.ts';
+import { writeFiguresToReport } from '../support/reports.ts';
 import { startPostgres, type PostgresServer } from './postgres.ts';
 import { buildProgram } from './programs.ts';
 import {
@@ -23,8 +23,8 @@ import {
   type ServiceTestOutcome,
   type ServiceTestRun,
 } from './results.ts';
-import { findService, services, type ProbedService } from './services.ts';
-import { findSavedDrill, runDrill, runProbe, type PreparedService } from './trials.ts';
+import { findService, probedServices, type ProbedService } from './services.ts';
+import { findSavedDrill, runDrill, runProbe, type ProbedServiceSetup } from './trials.ts';
 
 const { values } = parseArgs({
   options: {
@@ -53,14 +53,14 @@ const resultsDirectory = resolve(values.results ?? join(install.cache, 'probe', 
 const resultsFile = join(resultsDirectory, 'results.jsonl');
 const results = readResults(resultsFile);
 const commit = (await runCommand('git', ['rev-parse', '--short', 'HEAD']).catch(() => 'an unknown commit')).trim();
-const selected = services.filter(({ name }) => values.only.split(',').some((text) => name.includes(text)));
+const selected = probedServices.filter(({ name }) => values.only.split(',').some((text) => name.includes(text)));
 if (selected.length === 0) throw new Error(`no service has "${values.only}" in its name`);
 
 const stopping = new AbortController();
 setMaxListeners(parallel, stopping.signal);
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stopping.abort());
 
-const prepared = new Map<string, PreparedService>();
+const prepared = new Map<string, ProbedServiceSetup>();
 /** The command line of each selected service and of its corrected version, by service name. */
 const commands = new Map<string, readonly string[]>();
 const servers: { postgres: PostgresServer | null } = { postgres: null };
@@ -82,7 +82,7 @@ type Job = { readonly run: ServiceTestRun; readonly start: () => Promise<Service
  * Lists the test runs for one service. The `highwater probe` runs come first. If one of them has found the service's
  * known bug, replays of the saved failure scenario follow.
  */
-function listJobs(own: PreparedService): Job[] {
+function listJobs(own: ProbedServiceSetup): Job[] {
   const { name, truth, fixedBy, runsMin = 0 } = own.service;
   const { signal } = stopping;
   const series = (
@@ -179,7 +179,7 @@ try {
 
 const limit = values.for === undefined ? '' : ` --for ${values.for}`;
 const command = `npm run probes -- --runs ${runs} --drills ${drills} --parallel ${parallel}${limit}${isLoaded ? ' --load' : ''}`;
-if (results.length > 0) writeReportResults('probes', command, formatResults(results));
+if (results.length > 0) writeFiguresToReport('probes', command, formatResults(results));
 const wrong = results.filter((each) => each.wrong !== null && selected.some(({ name }) => name === each.service));
 const open = nextJob() === undefined ? '' : ' The campaign is not finished; the same command continues it.';
 console.log(`${results.length} results in ${resultsFile}; ${wrong.length} of the selected are wrong.${open}`);

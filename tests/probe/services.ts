@@ -250,7 +250,7 @@ const javaServices: readonly ProbedService[] = [
   ),
 ];
 
-export const services: readonly ProbedService[] = [
+export const probedServices: readonly ProbedService[] = [
   ...goServices,
   ...nodeServices,
   ...pythonServices,
@@ -264,7 +264,7 @@ export const services: readonly ProbedService[] = [
 ];
 
 export function findService(name: string): ProbedService {
-  const found = services.find((each) => each.name === name);
+  const found = probedServices.find((each) => each.name === name);
   if (found === undefined) throw new Error(`there is no service ${name}`);
   return found;
 }

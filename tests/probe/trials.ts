@@ -19,7 +19,7 @@ import {
 } from './results.ts';
 import { fixedPortPlaceholder, type ProbedService } from './services.ts';
 
-export type PreparedService = {
+export type ProbedServiceSetup = {
   readonly service: ProbedService;
   readonly command: readonly string[];
   /** The working directory for all runs of the service. It holds their output and saved drills. */
@@ -45,7 +45,7 @@ const runMsMax = 60 * 60_000;
 const exitGraceMs = 10_000;
 
 const fileOf = (
-  { directory }: PreparedService,
+  { directory }: ProbedServiceSetup,
   { kind, isLoaded, number }: ServiceTestRun,
   extension: string,
 ): string => join(directory, `${kind}-${isLoaded ? 'loaded' : 'idle'}-${number}.${extension}`);
@@ -54,13 +54,13 @@ const fileOf = (
  * Returns the path of the YAML failure scenario that `highwater probe --save` wrote in the given run, or null if there
  * is none.
  */
-export function findSavedDrill(prepared: PreparedService, probe: ServiceTestRun): string | null {
+export function findSavedDrill(prepared: ProbedServiceSetup, probe: ServiceTestRun): string | null {
   const file = fileOf(prepared, probe, 'yaml');
   return existsSync(file) ? file : null;
 }
 
 export async function runProbe(
-  prepared: PreparedService,
+  prepared: ProbedServiceSetup,
   run: ServiceTestRun,
   duration: string | undefined,
   signal: AbortSignal,
@@ -103,10 +103,10 @@ export async function runProbe(
  * and must pass.
  */
 export async function runDrill(
-  prepared: PreparedService,
+  prepared: ProbedServiceSetup,
   run: ServiceTestRun,
   saved: string,
-  fixed: Pick<PreparedService, 'service' | 'command'> | null,
+  fixed: Pick<ProbedServiceSetup, 'service' | 'command'> | null,
   signal: AbortSignal,
 ): Promise<ServiceTestOutcome> {
   const file = fixed === null ? saved : join(prepared.directory, 'fixed.yaml');
@@ -140,7 +140,7 @@ export async function runDrill(
 const firstLine = (text: string): string => text.trim().split('\n')[0] ?? '';
 
 async function runHighwater(
-  prepared: PreparedService,
+  prepared: ProbedServiceSetup,
   run: ServiceTestRun,
   args: readonly string[],
   signal: AbortSignal,

@@ -10,7 +10,7 @@ import { envelopeApi } from '../../main/wire/protocol/messages/envelope.ts';
 import { encodeRequest, readResponseHeader } from '../../main/wire/protocol/headers.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
 import { authorizerConfig, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 // These constants cannot be imported by name, because Node does not detect them as exports of the CommonJS module.
@@ -66,7 +66,7 @@ const entry = {
 
 test('with an authorizer, replication works and the super user can produce and consume', async () => {
   await createTopic(kafka, 'plain', 2);
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   await producer.send({ topic: 'plain', acks: -1, messages: [{ value: 'one' }, { value: 'two' }] });
   await producer.disconnect();
   const read = await readAllRecords(kafka, 'plain');

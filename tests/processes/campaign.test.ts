@@ -2,11 +2,11 @@
 // run campaign` runs longer ones.
 
 import { expect, test } from 'vitest';
-import { runCampaign } from '../campaign/campaign.ts';
+import { runFaultCampaign } from '../campaign/campaign.ts';
 
 test('30 seconds of random faults cause no lost, duplicated or reordered records @extended', async () => {
   const story: string[] = [];
-  const { counts, faultCounts, violations } = await runCampaign({
+  const { counts, faultCounts, violations } = await runFaultCampaign({
     seed: 4,
     durationMs: 30_000,
     note: (text) => story.push(text),

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { run } from '../../app/cli/commands/check.ts';
-import { runCaptured } from '../../app/cli/console.test-kit.ts';
+import { runAndCaptureOutput } from '../../app/cli/console.test-kit.ts';
 import { TestCluster } from '../support/cluster.ts';
 
 let cluster: TestCluster;
@@ -15,7 +15,7 @@ beforeAll(async () => {
 
 afterAll(() => cluster.down());
 
-const check = (...options: string[]) => runCaptured(run, ['--bootstrap', cluster.ready.bootstrap, ...options]);
+const check = (...options: string[]) => runAndCaptureOutput(run, ['--bootstrap', cluster.ready.bootstrap, ...options]);
 
 test('check prints and saves its findings, and fails on them only with --fail-on', async () => {
   const path = join(cluster.ready.dataDir, 'check.html');

@@ -14,8 +14,8 @@ import {
   createTemporaryDirectory,
   TestCluster,
 } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
-import { present } from '../../main/core/assert.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { assertDefined } from '../../main/core/assert.ts';
 
 const cleanUps: (() => unknown)[] = [];
 
@@ -56,7 +56,7 @@ test('up --json prints its ready line, stops on SIGTERM, and keeps the data for 
   }
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'kept', 2);
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   await producer.send({ topic: 'kept', acks: -1, messages: [{ key: 'a', value: '1', partition: 1 }] });
   await producer.disconnect();
   expect(await cluster.down()).toBe(0);
@@ -189,7 +189,7 @@ test('status output larger than the pipe buffer is not truncated', async () => {
 
 test('up reports a broker that exits unexpectedly', async () => {
   const cluster = await up('--ephemeral');
-  process.kill(present(cluster.ready.brokers[1], 'broker 2').pid, 'SIGKILL');
+  process.kill(assertDefined(cluster.ready.brokers[1], 'broker 2').pid, 'SIGKILL');
   await eventually('it is reported', () => cluster.output.includes('broker 2 exited unexpectedly on SIGKILL'));
   expect(cluster.output).toContain('highwater broker start 2');
 });

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { withCluster } from '../../app/cli/open-cluster.ts';
 import { run as cloneCommand } from '../../app/cli/commands/clone.ts';
 import { run as clusterCommand } from '../../app/cli/commands/cluster.ts';
-import { runCaptured } from '../../app/cli/console.test-kit.ts';
+import { runAndCaptureOutput } from '../../app/cli/console.test-kit.ts';
 import { cliPath, createTemporaryDirectory, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
@@ -109,7 +109,7 @@ test('a clone has the source’s topics, schemas and masked records, but no secr
   expect(await read(clone)).toEqual({ ...(await read(source)), offsets });
   expect((await output(clone, 'consume people')).match(/"email"/g)).toHaveLength(3);
 
-  const compare = () => runCaptured(clusterCommand, ['compare', dataDir, ...asReader]);
+  const compare = () => runAndCaptureOutput(clusterCommand, ['compare', dataDir, ...asReader]);
   expect(await compare()).toMatchObject({ code: 0, stdout: expect.stringContaining('No differences in 2 topics') });
   await output(clone, 'topic create extra');
   expect(await compare()).toMatchObject({ code: 1, stdout: expect.stringMatching(/topic extra +exists +no +yes/) });
@@ -119,7 +119,7 @@ test('a clone has the source’s topics, schemas and masked records, but no secr
 test('clone never overwrites an existing directory or file, and requires confirmation', async () => {
   mkdirSync(inScratch('taken'));
   writeFileSync(inScratch('taken/notes.txt'), 'mine');
-  const clone = (...args: string[]) => runCaptured(cloneCommand, [...asReader, ...args]);
+  const clone = (...args: string[]) => runAndCaptureOutput(cloneCommand, [...asReader, ...args]);
   expect((await clone('--to', inScratch('taken'), '--yes')).stderr).toContain('is not empty');
   expect((await clone('--to', source.ready.dataDir, '--yes')).stderr).toContain('is not empty');
   expect((await clone('--save', inScratch('taken/notes.txt'))).stderr).toContain('already exists');

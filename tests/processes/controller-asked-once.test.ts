@@ -3,7 +3,7 @@
 // unknown.
 
 import { afterEach, expect, test } from 'vitest';
-import { requestRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
+import { sendRequestToRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
 import {
   TopicAdminWorkload,
   type RoundRobinRequestSender,
@@ -47,7 +47,7 @@ async function holdResponses(
   };
   const faults = async (): Promise<readonly ActiveFault[]> => (await fetchRunningClusterView(dataDir)).faults;
   while (!isDone()) {
-    const { id } = await requestRunningCluster(dataDir, 'fault.add', { fault });
+    const { id } = await sendRequestToRunningCluster(dataDir, 'fault.add', { fault });
     let isLost = false;
     await eventually(
       'the answer went on or was lost',
@@ -55,7 +55,7 @@ async function holdResponses(
         const own = (await faults()).find((each) => each.id === id);
         if (own?.held !== undefined && !isLost && (counts.late + counts.lost) % lostOneIn === lostOneIn - 1) {
           isLost = true;
-          await requestRunningCluster(dataDir, 'fault.drop', { faultId: id });
+          await sendRequestToRunningCluster(dataDir, 'fault.drop', { faultId: id });
         }
         return own === undefined || isDone();
       },
@@ -64,7 +64,7 @@ async function holdResponses(
     if (isLost) counts.lost++;
     else counts.late++;
   }
-  await requestRunningCluster(dataDir, 'fault.clearAll', {});
+  await sendRequestToRunningCluster(dataDir, 'fault.clearAll', {});
 }
 
 test('a forwarded admin request is not retried, and its response never misreports the outcome', async () => {

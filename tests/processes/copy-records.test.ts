@@ -2,11 +2,11 @@
 // resuming, and schema ids.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openTarget, type CliClusterConnection } from '../../app/cli/open-cluster.ts';
+import { connectToCluster, type CliClusterConnection } from '../../app/cli/open-cluster.ts';
 import { copyRecords } from '../../main/cluster/copy/copy-records.ts';
 import type { CopyOptions } from '../../main/cluster/copy/copy-types.ts';
-import type { Bridge } from '../../main/contract/contract.ts';
-import { SchemaTranslator } from '../../main/contract/schema-translator.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
+import { SchemaIdTranslator } from '../../main/contract/schema-translator.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { TestCluster } from '../support/cluster.ts';
@@ -14,13 +14,13 @@ import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 let clusters: readonly TestCluster[] = [];
 let connections: readonly CliClusterConnection[] = [];
-let source: Bridge['request'];
+let source: EngineTransport['request'];
 /**
  * A read-only connection to the source cluster. It rejects every change, so a successful copy proves that the source
  * was only read.
  */
-let readOnlySource: Bridge['request'];
-let target: Bridge['request'];
+let readOnlySource: EngineTransport['request'];
+let target: EngineTransport['request'];
 
 beforeAll(async () => {
   const small = ['--brokers', '1', '--config', 'transaction.state.log.num.partitions=1'];
@@ -28,7 +28,7 @@ beforeAll(async () => {
   const [from, to] = await Promise.all([up(), up()]);
   clusters = [from, to];
   const open = ({ ready: { dataDir } }: TestCluster, readOnly: boolean): Promise<CliClusterConnection> =>
-    openTarget(
+    connectToCluster(
       { kind: 'local', dataDir, name: dataDir, selector: '', registryUrl: undefined },
       { readOnly, needsView: false },
     );
@@ -80,7 +80,7 @@ function optionsFor(topic: string, changes: Partial<CopyOptions> = {}): CopyOpti
   };
 }
 
-async function read(request: Bridge['request'], topic: string) {
+async function read(request: EngineTransport['request'], topic: string) {
   const positions = [0, 1].map((partition) => ({ partition, offset: 0 }));
   const limits = { limit: 1000, scanMax: 10_000, waitMs: 0, previewBytes: 1000, control: false };
   const found = [];
@@ -149,7 +149,7 @@ test('resumes without duplicates after a cancellation, a lost request and a lost
   expect(await read(target, 'resumed')).toHaveLength(cancelled.copied);
 
   for (const isWritten of [false, true]) {
-    const failing: Bridge['request'] = async (endpoint, input) => {
+    const failing: EngineTransport['request'] = async (endpoint, input) => {
       if (endpoint !== 'messages.import') return target(endpoint, input);
       if (isWritten) await target(endpoint, input);
       throw new Error('connection lost');
@@ -173,7 +173,7 @@ test('reads no faster than the rate limit', async () => {
 test('a schema id is translated to the id of the same schema in the target', async () => {
   const avro = (name: string, fields: readonly (readonly [string, string])[]) =>
     JSON.stringify({ type: 'record', name, fields: fields.map(([field, type]) => ({ name: field, type })) });
-  const register = (request: Bridge['request'], subject: string, text: string) =>
+  const register = (request: EngineTransport['request'], subject: string, text: string) =>
     request('schemas.register', { subject, kind: 'AVRO', text, references: [] });
   await register(source, 'money', avro('Money', [['cents', 'int']]));
   const { id } = await source('schemas.register', {
@@ -190,7 +190,7 @@ test('a schema id is translated to the id of the same schema in the target', asy
   // The key is an 8-byte integer that happens to start like a Confluent wire-format header with schema id 2. The
   // translation must leave the key unchanged.
   const record = { partition: 0, key: Uint8Array.of(0, 0, 0, 0, 2, 9, 9, 9), value, headers: [], timestamp: null };
-  const translate = () => new SchemaTranslator({ ...sides, registers: false }).translate(record);
+  const translate = () => new SchemaIdTranslator({ ...sides, registers: false }).translate(record);
   expect(await translate()).toMatch(/target’s registry does not have/);
   await copyRecords(optionsFor('payments'));
   expect((await read(target, 'payments'))[0]?.value).toBe('{"amount":{"cents":42}}');

@@ -6,13 +6,13 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
-import { generateRebalanceLabDrill, rebalanceEvents } from '../../main/rehearsal/labs/models/rebalance-lab.ts';
-import { findRunRebalances } from '../../main/rehearsal/timeline/rebalance-comparison.ts';
+import { generateRebalanceComparisonDrill, rebalanceEvents } from '../../main/rehearsal/labs/models/rebalance-lab.ts';
+import { findRebalancesInRun } from '../../main/rehearsal/timeline/rebalance-comparison.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { runDrillOnFreshCluster } from '../../main/host/run-drill.ts';
 import { fetchProducerQuota, setQuota } from '../../main/rehearsal/drills/drill-admin.ts';
-import { removeEarlierTopic } from '../../main/rehearsal/drills/earlier-run.ts';
+import { removeLeftoverDrillTopic } from '../../main/rehearsal/drills/earlier-run.ts';
 import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import {
@@ -97,10 +97,10 @@ test('the rebalance timeline and the drill verdict agree on how long a crashed m
   const death = rebalanceEvents.find(({ name }) => name === 'dies');
   if (death === undefined) throw new Error('the rebalance lab has no "dies" event');
   const file = join(directory(), 'death.yaml');
-  writeFileSync(file, generateRebalanceLabDrill(death));
+  writeFileSync(file, generateRebalanceComparisonDrill(death));
   const run = await engine.runDrill(file, 1);
   expect(run.state).toBe('passed');
-  const turns = findRunRebalances(run);
+  const turns = findRebalancesInRun(run);
   expect(turns).toHaveLength(3);
   const crashes = run.marks.filter(({ kind }) => kind === 'crashed');
   expect(crashes).toHaveLength(3);
@@ -282,7 +282,9 @@ test('a scenario’s setup does not delete an existing topic whose contents cann
   await client.refresh(['drill-payments']);
   const leader = client.leaderOf('drill-payments', 1);
   await engine.supervisor.kill(leader);
-  await expect(removeEarlierTopic(client, runtime.clock, 'drill-payments')).rejects.toThrow(/its contents are unknown/);
+  await expect(removeLeftoverDrillTopic(client, runtime.clock, 'drill-payments')).rejects.toThrow(
+    /its contents are unknown/,
+  );
   await engine.supervisor.start(leader);
   expect((await readAllRecords(kafka, 'drill-payments')).map(({ value }) => value)).toEqual(['a payment of ours']);
 });

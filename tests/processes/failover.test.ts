@@ -4,7 +4,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Kafka } from 'kafkajs';
 import { TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { ContinuousProducer } from '../support/steady-writer.ts';
 
 const topic = 'payments';
@@ -33,7 +33,7 @@ async function survives(victims: (status: ClusterStatusJson) => number[], first:
     'all replicas in sync',
     (status) => everyIsrFull(status) && status.quorum.leader !== null,
   );
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   const writer = new ContinuousProducer(producer, topic, partitions, first);
   await writer.progress(50);
   const killed = [...new Set(victims(before))];

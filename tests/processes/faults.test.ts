@@ -9,7 +9,7 @@ import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { eventually, runHighwaterCli, isAlive, TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
-import { connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 let cluster: TestCluster | null = null;
@@ -93,7 +93,7 @@ test('a broker whose only disk is full exits, as in Kafka, and another broker ta
 
 test('a power loss discards unsynced data, which the broker then recovers from other replicas', async () => {
   const { cluster, leader } = await up();
-  const producer = await connectRetryingProducer(createKafkaJsClient(cluster.ready.bootstrap));
+  const producer = await startRetryingProducer(createKafkaJsClient(cluster.ready.bootstrap));
   const messages = Array.from({ length: 50 }, (_, index) => ({ partition: 0, value: String(index) }));
   await producer.send({ topic, acks: -1, messages });
   const log = join(cluster.ready.brokers[leader - 1]?.logDir ?? '', `${topic}-0`, '00000000000000000000.log');

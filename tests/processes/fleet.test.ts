@@ -15,7 +15,7 @@ import {
   TestCluster,
   type ClusterStatusJson,
 } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { ContinuousProducer } from '../support/steady-writer.ts';
 
 const topic = 'payments';
@@ -40,7 +40,7 @@ const held = (status: ClusterStatusJson, id: number) =>
 test('adding and removing brokers under load keeps every acknowledged record in order', async () => {
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, topic, partitions);
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   const writer = new ContinuousProducer(producer, topic, partitions);
   await writer.progress(50);
 

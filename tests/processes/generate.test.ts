@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
-import { connectMessageHandlers, readPartition } from '../support/messages.ts';
+import { createTestMessageHandlers, readPartition } from '../support/messages.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
 const directory = createTemporaryDirectory();
@@ -29,7 +29,7 @@ afterAll(async () => {
 const generate = (...args: string[]) => runHighwaterCli('generate', ...args, '--data', join(directory.path, 'data'));
 
 async function valuesOf(topic: string): Promise<readonly string[]> {
-  const { messages, close } = connectMessageHandlers(cluster);
+  const { messages, close } = createTestMessageHandlers(cluster);
   const records = await readPartition(messages, topic);
   close();
   return records.map(({ key, value }) => `${textOf(key)} ${Buffer.from(value ?? []).toString('hex')}`);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Consumer, Kafka } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { eventually, TestCluster } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const topic = 'journal';
 const groupId = 'readers';
@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 async function write(first: number, count: number): Promise<string[]> {
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   const values = Array.from({ length: count }, (_, index) => String(first + index));
   const messages = values.map((value) => ({ key: `key-${value}`, value }));
   await producer.send({ topic, acks: -1, messages });

@@ -14,10 +14,10 @@ import {
 } from '../../main/serde/records/record-text.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { encodePartDraft, draftFromRecord } from '../../renderer/features/messages/record-draft.ts';
+import { encodeKeyOrValueBytes, draftFromRecord } from '../../renderer/features/messages/record-draft.ts';
 import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
-import { type MessageHandlers, connectMessageHandlers, readPartition } from '../support/messages.ts';
+import { type MessageHandlers, createTestMessageHandlers, readPartition } from '../support/messages.ts';
 
 let cluster: TestCluster;
 let messages: MessageHandlers;
@@ -25,7 +25,7 @@ let close: () => void;
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
-  ({ messages, close } = connectMessageHandlers(cluster));
+  ({ messages, close } = createTestMessageHandlers(cluster));
 });
 
 afterAll(async () => {
@@ -94,9 +94,9 @@ test('random records are unchanged after an export and import, and after the act
       ...how,
       topic: again,
       partition: 0,
-      key: encoded(encodePartDraft(key)),
-      value: encoded(encodePartDraft(value)),
-      headers: headers.map((header) => ({ key: header.key, value: encoded(encodePartDraft(header.value)) })),
+      key: encoded(encodeKeyOrValueBytes(key)),
+      value: encoded(encodeKeyOrValueBytes(value)),
+      headers: headers.map((header) => ({ key: header.key, value: encoded(encodeKeyOrValueBytes(header.value)) })),
       count: 1,
     });
   }

@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { afterAll, expect, test } from 'vitest';
 import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const mechanisms = ['--sasl', '--config', 'sasl.enabled.mechanisms=PLAIN,OAUTHBEARER'];
 const prefix = 'listener.name.sasl_plaintext.oauthbearer.sasl';
@@ -47,7 +47,7 @@ test('accepts unsecured tokens and rejects expired ones', async () => {
   await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'open', 1, 1);
   const unsecured = (seconds: number) => () => `${part({ alg: 'none' })}.${part(claims('alice', seconds))}.`;
   const kafka = kafkaWith(cluster, unsecured(600));
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   await producer.send({ topic: 'open', acks: -1, messages: [{ value: 'by token' }] });
   await producer.disconnect();
   expect((await readAllRecords(kafka, 'open')).map(({ value }) => value)).toEqual(['by token']);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { ProjectReport } from '../../main/host/project/project-report.ts';
 import { createTemporaryDirectory, eventually, TestCluster, type ClusterReadyJson } from '../support/cluster.ts';
-import { connectMessageHandlers, readPartition } from '../support/messages.ts';
+import { createTestMessageHandlers, readPartition } from '../support/messages.ts';
 
 const directory = createTemporaryDirectory();
 let cluster: TestCluster | null = null;
@@ -31,7 +31,7 @@ async function up(text: string): Promise<{ running: TestCluster; report: Project
 }
 
 async function valuesOf(running: TestCluster, topic: string): Promise<string[]> {
-  const { messages, close } = connectMessageHandlers(running);
+  const { messages, close } = createTestMessageHandlers(running);
   const records = await readPartition(messages, topic).finally(close);
   return records.map(({ value }) => Buffer.from(value ?? []).toString('hex'));
 }

@@ -4,7 +4,7 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 type Node = {
   readonly id: number;
@@ -51,7 +51,7 @@ const idsOf = (nodes: readonly Node[]) => nodes.map(({ id }) => id);
 test('a voter is removed and added again while a producer writes', async () => {
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'voters', 1);
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   const acknowledged: string[] = [];
   let isStopped = false;
   const writing = (async () => {

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { RehearsalResult } from '../../main/contract/rehearsal-result.ts';
+import type { OutageRehearsalResult } from '../../main/contract/rehearsal-result.ts';
 import { cliPath, createTemporaryDirectory, eventually, isAlive, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
@@ -49,7 +49,7 @@ test(
     const before = await source.status();
     const check = startCheck('--without', 'broker:2', '--rehearse', '--with-fix', '--json');
     expect(await check.ended, check.output.stdout + check.output.stderr).toBe(0);
-    const json = JSON.parse(check.output.stdout) as Record<'rehearsal' | 'rehearsalWithFix', RehearsalResult>;
+    const json = JSON.parse(check.output.stdout) as Record<'rehearsal' | 'rehearsalWithFix', OutageRehearsalResult>;
     expect(json.rehearsal).toMatchObject({
       observed: { offline: ['single-0'], writesRefused: ['pair-0'], groupsStopped: ['billing'], quorumLost: false },
       responses: { writesRefused: { 'pair-0': 'NOT_ENOUGH_REPLICAS' } },

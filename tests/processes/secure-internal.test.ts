@@ -13,7 +13,7 @@ import {
   createTemporaryDirectory,
   TestCluster,
 } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const topic = 'inside';
 const dayMs = 86_400_000;
@@ -47,7 +47,7 @@ describe.each([
     const isEncrypted = options.includes('--tls');
     expect(await certificateAt(first?.controllerPort ?? 0)).toBe(isEncrypted ? 'highwater-broker' : null);
 
-    const producer = await connectRetryingProducer(kafka);
+    const producer = await startRetryingProducer(kafka);
     const values = Array.from({ length: 60 }, (__, index) => `value ${index}`);
     await producer.send({ topic, acks: -1, messages: values.map((value) => ({ key: value, value })) });
     const transactional = kafka.producer({ transactionalId: 'inside', idempotent: true, maxInFlightRequests: 1 });

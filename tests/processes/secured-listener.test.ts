@@ -3,7 +3,7 @@
 import { Kafka, logLevel, type SASLOptions } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const topic = 'secrets';
 const password = 'a"b\\c,=d';
@@ -37,7 +37,7 @@ const logins = mechanisms.map((mechanism) => ({ mechanism, username: 'alice', pa
 test('a client can produce with PLAIN and SCRAM, and continues after a broker restart', async () => {
   const written: string[] = [];
   for (const login of logins) {
-    const producer = await connectRetryingProducer(securedKafka(login));
+    const producer = await startRetryingProducer(securedKafka(login));
     const values = Array.from({ length: 30 }, (_, index) => `${login.mechanism}-${index}`);
     await producer.send({ topic, acks: -1, messages: values.map((value) => ({ key: value, value })) });
     if (login.mechanism === 'scram-sha-512') {

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { encodeRequest } from '../../main/wire/protocol/headers.ts';
 import { describeConfigsApi } from '../../main/wire/protocol/messages/describe-configs.ts';
 import { fetchApi } from '../../main/wire/protocol/messages/fetch.ts';
-import type { Api, Writable } from '../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../main/wire/protocol/schema.ts';
 import { eventually, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
@@ -38,7 +38,12 @@ afterAll(async () => {
 });
 
 /** Opens a connection, sends the request `times` times in one write, and never reads. */
-async function sendAndNeverRead<Q, P>(api: Api<Q, P>, version: number, request: Writable<Q>, times = 1): Promise<void> {
+async function sendAndNeverRead<Q, P>(
+  api: Api<Q, P>,
+  version: number,
+  request: Encodable<Q>,
+  times = 1,
+): Promise<void> {
   const [host = '', port = ''] = cluster.ready.bootstrap.split(':');
   const socket = connect({ host, port: Number(port) });
   silent.push(socket);

@@ -9,7 +9,7 @@ import { PassThrough } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { run as completeNames } from '../../app/cli/complete-names.ts';
-import { runCaptured } from '../../app/cli/console.test-kit.ts';
+import { runAndCaptureOutput } from '../../app/cli/console.test-kit.ts';
 import { connectInProcess } from '../../app/cli/in-process.ts';
 import { readMessages } from '../../app/cli/mcp/find-records.ts';
 import type { EndpointHandlers } from '../../main/contract/host.ts';
@@ -19,20 +19,20 @@ import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { authorizerConfig, cliPath, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
 import { serveJson } from '../support/loopback-http.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
-import { connectMessageHandlers, readPartition } from '../support/messages.ts';
+import { createTestMessageHandlers, readPartition } from '../support/messages.ts';
 import { createCommandRunner, type CommandRunner } from '../support/terminal-commands.ts';
 
 const orderSchema = '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}';
 let cluster: TestCluster;
 let run: CommandRunner;
-let direct: ReturnType<typeof connectMessageHandlers>;
+let direct: ReturnType<typeof createTestMessageHandlers>;
 
 beforeAll(async () => {
   const settings = [authorizerConfig, 'offsets.topic.num.partitions=1', 'transaction.state.log.num.partitions=1'];
   const configs = settings.flatMap((setting) => ['--config', setting]);
   cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...configs);
   run = createCommandRunner('--data', cluster.ready.dataDir);
-  direct = connectMessageHandlers(cluster);
+  direct = createTestMessageHandlers(cluster);
 });
 
 afterAll(async () => {
@@ -284,7 +284,7 @@ test('consume creates no group, and the group command lists, resets and deletes 
   await output('group reset billing --topic ranges --to latest --yes');
   expect(await json('group describe')).toMatchObject([{ groupId: 'billing', members: [], totalLag: 0 }]);
   const words = ['group', 'delete', '--bootstrap', ...`"${cluster.ready.bootstrap}"`.split(/(:)/)];
-  expect((await runCaptured(completeNames, words)).stdout).toBe('billing\n');
+  expect((await runAndCaptureOutput(completeNames, words)).stdout).toBe('billing\n');
   await output('group delete billing --yes');
   expect(await json('group list')).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { issueCertificate, type CertificateWithKey } from '../../main/cluster/se
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { eventually, TestCluster } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 const dayMs = 86_400_000;
@@ -55,7 +55,7 @@ test('the broker reloads an overwritten certificate when the keystore location i
 
   await createTopic(createKafkaJsClient(bootstrap), 'lasting', 1, 1);
   const kafka = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING, ssl: { ca: authority.certificate } });
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   const before = await endMsAt(address);
   const path = join(tls, 'broker.pem');
   await renew('CN=somebody-else', 800);

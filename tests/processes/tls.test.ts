@@ -7,7 +7,7 @@ import kafkajs, { Kafka, logLevel, type SASLOptions } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createAuthority, issueCertificate, readCertificate } from '../../main/cluster/security/certificates.ts';
 import { authorizerConfig, runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 // These constants cannot be imported by name, because Node does not detect them as exports of the CommonJS module.
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs;
@@ -51,7 +51,7 @@ describe('a TLS listener that requests client certificates', () => {
   });
 
   test('an ACL for a certificate’s subject authorizes the client, even after a broker restart', async () => {
-    const refused = await connectRetryingProducer(tlsKafka(cluster, withCertificate(cluster), undefined, 0))
+    const refused = await startRetryingProducer(tlsKafka(cluster, withCertificate(cluster), undefined, 0))
       .then(
         (producer) => producer.send({ topic, messages: [{ value: 'no' }] }),
         (error: unknown) => Promise.reject(error as Error),
@@ -72,7 +72,7 @@ describe('a TLS listener that requests client certificates', () => {
     await admin.disconnect();
     await cluster.untilInformed();
     const kafka = tlsKafka(cluster, withCertificate(cluster));
-    const producer = await connectRetryingProducer(kafka);
+    const producer = await startRetryingProducer(kafka);
     const values = Array.from({ length: 50 }, (_, index) => `value ${index}`);
     await producer.send({ topic, acks: -1, messages: values.map((value) => ({ key: value, value })) });
     await cluster.broker('kill', 1);
@@ -135,7 +135,7 @@ describe('a TLS listener with SASL', () => {
   test.each(['plain', 'scram-sha-256', 'scram-sha-512'] as const)('%s works over TLS', async (mechanism) => {
     const ssl = { ca: filesOf(cluster, 'ca.pem') };
     const login = (password: string) => ({ mechanism, username: 'alice', password }) as SASLOptions;
-    const producer = await connectRetryingProducer(tlsKafka(cluster, ssl, login('secret')));
+    const producer = await startRetryingProducer(tlsKafka(cluster, ssl, login('secret')));
     const [written] = await producer.send({ topic, acks: -1, messages: [{ value: mechanism }] });
     expect(written?.errorCode).toBe(0);
     await producer.disconnect();

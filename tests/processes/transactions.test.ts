@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { Kafka } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, connectRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const program = fileURLToPath(new URL('./delivery-program.mjs', import.meta.url));
 const count = 300;
@@ -20,7 +20,7 @@ beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral');
   kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'numbers', 1);
-  const producer = await connectRetryingProducer(kafka);
+  const producer = await startRetryingProducer(kafka);
   for (let first = 0; first < count; first += batchSize) {
     const messages = Array.from({ length: batchSize }, (_, index) => ({ value: String(first + index) }));
     await producer.send({ topic: 'numbers', acks: -1, messages });

@@ -9,7 +9,7 @@ import { readMessages } from '../../app/cli/mcp/find-records.ts';
 import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { MessageEndpointHandlers } from '../../main/cluster/messages/messages.ts';
-import type { Bridge } from '../../main/contract/contract.ts';
+import type { EngineTransport } from '../../main/contract/contract.ts';
 import type { EndpointHandlers } from '../../main/contract/host.ts';
 import { LogBackedRegistry } from '../../main/registry/server/log-backed-registry.ts';
 import { createLocalSchemaHandlers } from '../../main/registry/server/schema-screens.ts';
@@ -59,8 +59,9 @@ export async function startMessageSearchHarness() {
     ...new MessageEndpointHandlers(connect(), runtime, () => schemas).handlers(),
   } as EndpointHandlers;
   const client = connectInProcess({ handlers, subscribe: () => () => undefined });
-  const request: Bridge['request'] = (endpoint, input) => world.settle(client.request(endpoint, input), 60_000);
-  const bridge: Bridge = { request, subscribe: client.subscribe };
+  const request: EngineTransport['request'] = (endpoint, input) =>
+    world.settle(client.request(endpoint, input), 60_000);
+  const bridge: EngineTransport = { request, subscribe: client.subscribe };
 
   /** Registers a schema, and returns a function that encodes a value with that schema in Confluent's framing. */
   async function register(subject: string, kind: 'AVRO' | 'PROTOBUF', text: string) {
@@ -121,7 +122,7 @@ export async function startMessageSearchHarness() {
 }
 
 /** Returns the sorted "partition-offset" names of the records that each client found. */
-export function collectFoundOffsetsPerClient({
+export function collectSearchResultsPerClient({
   feed,
   lines,
   mcp,
@@ -133,7 +134,7 @@ export function collectFoundOffsetsPerClient({
 
 export function buildExpectedOffsetsPerClient(
   places: readonly string[],
-): ReturnType<typeof collectFoundOffsetsPerClient> {
+): ReturnType<typeof collectSearchResultsPerClient> {
   return { page: places.toSorted(), export: places.toSorted(), mcp: places.toSorted() };
 }
 

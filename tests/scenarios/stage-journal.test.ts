@@ -10,7 +10,7 @@ import type { JournalEvent } from '../../main/contract/views.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
 import { parseRunFile } from '../../main/rehearsal/drills/run-file.ts';
 import { LiveDiagramBuilder } from '../../renderer/features/stage/live-stage.ts';
-import { StageReplay } from '../../renderer/features/stage/stage-replay.ts';
+import { ReplayDiagramBuilder } from '../../renderer/features/stage/stage-replay.ts';
 import { isDown, type ClusterDiagramState } from '../../renderer/features/stage/stage-state.ts';
 import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';
 
@@ -69,7 +69,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
   (drill) => {
     const run = load(drill);
     const events = inOrder(run);
-    const replay = new StageReplay(run);
+    const replay = new ReplayDiagramBuilder(run);
 
     test('the replayed diagram shows the state that the event journal implies, at each event and 1 ms earlier', () => {
       for (const { atMs } of events.filter((event) => event.atMs > 0)) {
@@ -115,7 +115,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
     test('the HTML report’s embedded data yields the same cluster diagram as the full recording', () => {
       const report = renderHtmlReport(run, { script: '', sha256: 'hash' });
       const data = /id="replay-data">(.*?)<\/script>/.exec(report)?.[1] ?? '';
-      const embedded = new StageReplay((JSON.parse(data) as { run: DrillReplayData }).run);
+      const embedded = new ReplayDiagramBuilder((JSON.parse(data) as { run: DrillReplayData }).run);
       for (const atMs of [...replay.stops(topic), run.elapsedMs])
         expect(embedded.at(atMs, topic)).toEqual(replay.at(atMs, topic));
       expect(data.match(/.{20}(__consumer_offsets|127\.0\.0\.1|\/data)/g)).toBeNull();
@@ -124,13 +124,13 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
 );
 
 function captionsOf(run: DrillRunRecord): readonly string[] {
-  const replay = new StageReplay(run);
+  const replay = new ReplayDiagramBuilder(run);
   return [...replay.stops(topic), run.elapsedMs].map((atMs) => replay.at(atMs, topic).caption.text);
 }
 
 test('with acks=1, the diagram shows the old leader’s log diverging and being truncated, and counts the lost records', () => {
   const run = load('acks-one-loses');
-  const replay = new StageReplay(run);
+  const replay = new ReplayDiagramBuilder(run);
   const oldLeader = (atMs: number) => replay.at(atMs, topic).partitions[0]?.replicas[0];
   const lost = (atMs: number) => replay.at(atMs, topic).producers.map((producer) => producer.lost);
   expect(oldLeader(2000)).toMatchObject({ role: 'leader', logEndOffset: 336, divergesAt: null });
@@ -151,7 +151,7 @@ test('captions say "nothing is lost" only if the drill could read the logs back'
 });
 
 test('the diagram shows an isolated leader being fenced, and the producer later switching to the new leader', () => {
-  const replay = new StageReplay(load('minority-partition'));
+  const replay = new ReplayDiagramBuilder(load('minority-partition'));
   const at = (atMs: number) => replay.at(atMs, topic);
   const targets = (atMs: number) =>
     at(atMs).links.flatMap(({ kind, brokerId }) => (kind === 'produce' ? [brokerId] : []));
@@ -162,7 +162,7 @@ test('the diagram shows an isolated leader being fenced, and the producer later 
 });
 
 test('the diagram shows a controller election’s votes, and shows the dead broker’s session countdown only after the election', () => {
-  const replay = new StageReplay(load('controller-crash'));
+  const replay = new ReplayDiagramBuilder(load('controller-crash'));
   expect(replay.at(1400, topic)).toMatchObject({ controllerId: null, brokers: [{ session: null }, {}, {}] });
   expect(replay.at(1596, topic).brokers).toMatchObject([
     { vote: null, session: { leftMs: 1000 } },
@@ -183,7 +183,7 @@ test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
   'in the scenario %s, the diagram shows a producer as connected when its writes resume',
   (drill) => {
     const run = load(drill);
-    const replay = new StageReplay(run);
+    const replay = new ReplayDiagramBuilder(run);
     const recoveries = run.marks.filter(({ kind }) => kind === 'recovered');
     expect(recoveries).not.toEqual([]);
     for (const { atMs, client } of recoveries) {
@@ -196,7 +196,7 @@ test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
 
 test('the diagram shows no replication traffic before a new leader’s first write or after the run ends', () => {
   const run = load('minority-partition');
-  const replay = new StageReplay(run);
+  const replay = new ReplayDiagramBuilder(run);
   const takeover = replay.stops(topic).find((atMs) => replay.at(atMs, topic).caption.text.includes('took over'));
   for (const atMs of [takeover ?? NaN, run.elapsedMs]) {
     const links = replay.at(atMs, topic).links.filter(({ kind }) => kind === 'replicate');
@@ -205,14 +205,14 @@ test('the diagram shows no replication traffic before a new leader’s first wri
 });
 
 test('captions describe a dead leader, a frozen controller, a blocked producer and the end of a network partition', () => {
-  const replay = new StageReplay(load('acks-one-loses'));
+  const replay = new ReplayDiagramBuilder(load('acks-one-loses'));
   expect(replay.at(1188, topic).caption.text).toMatch(/Broker 1 is down\..*a frozen controller/);
   expect(replay.at(2732, topic).caption.text).toMatch(/safe writes again.*Writes from quick are blocked/);
   expect(captionsOf(load('minority-partition')).join()).toContain('between broker 2 and the other brokers is healed');
 });
 
 test('the link between two voters has the label "vote" only briefly after an election', () => {
-  const replay = new StageReplay(load('controller-crash'));
+  const replay = new ReplayDiagramBuilder(load('controller-crash'));
   const label = (atMs: number) => replay.at(atMs, topic).links.find(({ key }) => key === 'replicate 2 3')?.label;
   expect([label(1596), label(2600)]).toEqual(['vote', null]);
 });
@@ -220,7 +220,7 @@ test('the link between two voters has the label "vote" only briefly after an ele
 test('the caption for a killed broker states whether that broker was the active controller', () => {
   const killCaptions = (drill: string): string[] => {
     const run = load(drill);
-    const replay = new StageReplay(run);
+    const replay = new ReplayDiagramBuilder(run);
     const killedMs = run.events.find(({ entry }) => entry.kind === 'process.killed')?.atMs ?? NaN;
     // Check the caption twice: at the kill, and 150 ms later, after the cluster view has been updated.
     return [killedMs, killedMs + 150].map((atMs) => replay.at(atMs, topic).caption.text);

@@ -17,10 +17,10 @@ import { chromium, type Page } from '@playwright/test';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
 import type { JournalKind } from '../../main/core/journal.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
-import { readReportReplayScript } from '../../main/rehearsal/drills/report/replay.ts';
+import { loadReplayPlayerScript } from '../../main/rehearsal/drills/report/replay.ts';
 import { parseRunFile } from '../../main/rehearsal/drills/run-file.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { StageReplay } from '../../renderer/features/stage/stage-replay.ts';
+import { ReplayDiagramBuilder } from '../../renderer/features/stage/stage-replay.ts';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { animatePngs, type AnimationFrame } from './small-png.ts';
 
@@ -79,7 +79,7 @@ async function openReport(run: DrillRunRecord): Promise<Page> {
   page.on('pageerror', (error) => {
     throw error;
   });
-  await page.setContent(renderHtmlReport(run, readReportReplayScript(nodeRuntime().disk, 'dist/drills')));
+  await page.setContent(renderHtmlReport(run, loadReplayPlayerScript(nodeRuntime().disk, 'dist/drills')));
   await page.addStyleTag({
     content: `@font-face{font-family:'Inter Variable';font-weight:100 900;src:url(data:font/woff2;base64,${font})}`,
   });
@@ -98,7 +98,7 @@ function timesOf({ events, topics }: DrillRunRecord, ...kinds: readonly JournalK
 }
 
 async function writeSequence(page: Page, run: DrillRunRecord, directory: string): Promise<void> {
-  const stops = new StageReplay(run).stops(run.topics[0] ?? '');
+  const stops = new ReplayDiagramBuilder(run).stops(run.topics[0] ?? '');
   const stopAt = (atMs: number | undefined) => stops.find((stop) => stop >= (atMs ?? Infinity));
   const faults = timesOf(run, 'process.killed', 'process.paused', 'fault.added');
   const [firstFaultMs = 0, lastFaultMs = 0] = [faults[0], faults.at(-1)];

@@ -25,7 +25,7 @@ import { SimulatedClient } from './clients/simulated-client.ts';
 import { TopicTailReader } from './clients/tail-reader.ts';
 import { RecordDeleter } from './clients/trimmer.ts';
 import { VoterAdmin } from './clients/voter-admin.ts';
-import type { VoterChangeMode } from './fault-plan.ts';
+import type { QuorumMembershipMode } from './fault-plan.ts';
 import type { HistoryRecorder } from './history-recorder.ts';
 import { readDirectoryId } from './log-directories.ts';
 import { pickOptionalTopics, type OptionalTopic } from './side-topics.ts';
@@ -37,7 +37,7 @@ export type ClientFleetOptions = {
   readonly history: HistoryRecorder;
   /** The log directories that replicas can move between. Empty if each broker has only one. */
   readonly directories: readonly string[];
-  readonly voters: VoterChangeMode;
+  readonly voters: QuorumMembershipMode;
   readonly isVoterAdminPatient: boolean;
   /** Optional topics (see side-topics.ts) to include regardless of the seed. */
   readonly sideTopics: readonly string[];
@@ -71,9 +71,14 @@ const topics = ['orders', 'events'] as const;
 const copiesTopic = 'copies';
 export const copiersGroupName = 'copiers';
 /** The topics that exactly-once copying depends on. */
-export const copierTopics: readonly string[] = [topics[0], copiesTopic, '__consumer_offsets', '__transaction_state'];
+export const transactionalCopyTopics: readonly string[] = [
+  topics[0],
+  copiesTopic,
+  '__consumer_offsets',
+  '__transaction_state',
+];
 /** The topics that the KIP-848 consumer group depends on. */
-export const consumerProtocolGroupTopics: readonly string[] = [topics[1], '__consumer_offsets'];
+export const kip848GroupTopics: readonly string[] = [topics[1], '__consumer_offsets'];
 /** The topic that the share group consumes. */
 const jobsTopic = 'jobs';
 /** The topics that the share group depends on. */

@@ -38,17 +38,17 @@ export type FaultKind =
  * - `transaction.ending`: a client sends EndTxn.
  * - `records.deleted`: a client has received a successful DeleteRecords response.
  * - `voter.leaving`: a client sends RemoveRaftVoter to the quorum leader.
- * - `InterBrokerRequestTrigger`: a broker has sent one of the requests in `requestTriggers`.
+ * - `InterBrokerRequestTrigger`: a broker has sent one of the requests in `interBrokerFaultTriggers`.
  */
 export type FaultTriggerEvent =
   'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | InterBrokerRequestTrigger;
-export type InterBrokerRequestTrigger = (typeof requestTriggers)[number];
+export type InterBrokerRequestTrigger = (typeof interBrokerFaultTriggers)[number];
 
 /**
  * Inter-broker requests that can trigger a fault. They are so rare and brief that a randomly timed fault would seldom
  * hit one.
  */
-export const requestTriggers = [
+export const interBrokerFaultTriggers = [
   'WriteTxnMarkers.sent',
   'AlterPartition.sent',
   'AddPartitionsToTxn.sent',
@@ -82,7 +82,7 @@ export type FaultEpisode = readonly PlannedFault[];
  * - `changing`: an admin client upgrades kraft.version, then removes and adds voters during the faults.
  * - `joining`: kraft.version is upgraded at the start, and non-voters join automatically.
  */
-export type VoterChangeMode = 'fixed' | 'changing' | 'joining';
+export type QuorumMembershipMode = 'fixed' | 'changing' | 'joining';
 
 export type FaultPlan = {
   readonly brokerCount: number;
@@ -97,7 +97,7 @@ export type FaultPlan = {
   readonly hasTwoDirectories: boolean;
   /** Throttles moves between log directories, so that they take seconds. */
   readonly hasSlowMoves: boolean;
-  readonly voters: VoterChangeMode;
+  readonly voters: QuorumMembershipMode;
   /**
    * If true, the admin client stops changing voters once a RemoveRaftVoter request has taken a long time, and resumes
    * after the cluster has recovered. Otherwise a later change could hide a wrong voter set from the checks.
@@ -212,7 +212,7 @@ export function planFaults(seed: number): FaultPlan {
   }
   const ofVoters = seededRandom(seed, 'voters');
   const isDynamic = brokerCount >= 3 && ofVoters.below(dynamicOneIn) === 0;
-  const voters: VoterChangeMode = !isDynamic ? 'fixed' : ofVoters.below(2) === 0 ? 'changing' : 'joining';
+  const voters: QuorumMembershipMode = !isDynamic ? 'fixed' : ofVoters.below(2) === 0 ? 'changing' : 'joining';
   for (const fault of planVoterChangeFaults(ofVoters, brokerCount, voters, episodes[0] ?? [])) add(fault);
   const hasSlowMoves = hasTwoDirectories && ofDirectories.below(2) === 0;
   const isVoterAdminPatient = voters === 'changing' && seededRandom(seed, 'patience').below(2) === 0;
@@ -309,7 +309,7 @@ function planRequestTriggeredFaults(random: Random, brokerCount: number): Planne
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 100 + random.below(500)) {
     // In half of the cases, drop the connection before the request can arrive.
     const delayMs = random.below(2) === 0 ? 0 : random.next();
-    const on = requestTriggers[Math.max(0, random.below(5) - 1)] ?? 'WriteTxnMarkers.sent';
+    const on = interBrokerFaultTriggers[Math.max(0, random.below(5) - 1)] ?? 'WriteTxnMarkers.sent';
     faults.push({ atMs, forMs: 0, kind: 'drop-connections', broker: 1, other: 2, on, delayMs });
   }
   return faults;
@@ -319,7 +319,7 @@ function planRequestTriggeredFaults(random: Random, brokerCount: number): Planne
 function planVoterChangeFaults(
   random: Random,
   brokerCount: number,
-  voters: VoterChangeMode,
+  voters: QuorumMembershipMode,
   others: FaultEpisode,
 ): PlannedFault[] {
   if (voters === 'joining') {

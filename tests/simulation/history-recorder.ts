@@ -10,7 +10,7 @@ import {
   type HistoryEvent,
   type IsrSnapshot,
   type ProducerDeliverySettings,
-  type RecordName,
+  type SentRecordId,
   type StoredRecord,
   type TransactionEvent,
   type UncleanShutdown,
@@ -27,7 +27,7 @@ type TransactionDetails = Omit<TransactionEvent, 'type' | 'atMs'>;
 type OffsetFetchDetails = Omit<Extract<HistoryEvent, { type: 'committedRead' }>, 'type' | 'atMs'>;
 
 /** A batch that the leader rejected with OUT_OF_ORDER_SEQUENCE_NUMBER. */
-export type OutOfOrderBatch = RecordName & {
+export type OutOfOrderBatch = SentRecordId & {
   readonly topic: string;
   readonly partition: number;
   readonly leader: number;

@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { writeReportResults } from '../support/reports.ts';
+import { writeFiguresToReport } from '../support/reports.ts';
 import { mutations, type SourceMutation } from './mutation-list.ts';
 import { testedSeeds } from './tested-seeds.ts';
 
@@ -82,5 +82,5 @@ let foundCount = 0;
 for (const mutation of chosen) if (await tryOut(mutation)) foundCount++;
 console.log(`${foundCount} of ${chosen.length} found`);
 if (values['write-docs'] === true)
-  writeReportResults('mutations', `npm run mutations -- --seeds ${values.seeds}`, rows.join('\n'));
+  writeFiguresToReport('mutations', `npm run mutations -- --seeds ${values.seeds}`, rows.join('\n'));
 process.exit(foundCount === chosen.length ? 0 : 1);

@@ -10,7 +10,7 @@ type TopicLayout = {
   readonly assignment: readonly (readonly number[])[];
 };
 
-export type OutageLayout = {
+export type OutageScenario = {
   /** The first `voterCount` brokers are also the voters of the metadata quorum. */
   readonly brokers: readonly { readonly id: number; readonly rack: string }[];
   readonly voterCount: number;
@@ -26,7 +26,7 @@ export type OutageLayout = {
   readonly targets: readonly OutageTarget[];
 };
 
-export function randomOutageLayout(random: Random): OutageLayout {
+export function randomOutageScenario(random: Random): OutageScenario {
   const between = (least: number, most: number): number => least + random.below(most - least + 1);
   const ids = Array.from({ length: between(3, 6) }, (_, index) => index + 1);
   const someIds = (count: number): number[] =>

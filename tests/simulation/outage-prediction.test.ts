@@ -4,7 +4,7 @@
 import { expect, it } from 'vitest';
 import { predictOutage } from '../../main/contract/outage/predict-outage.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { randomOutageLayout } from './outage-layout.ts';
+import { randomOutageScenario } from './outage-layout.ts';
 import { OutageSimulation } from './outage-trial.ts';
 import { seedsTimeoutMs } from './seed-tests.ts';
 
@@ -19,7 +19,7 @@ const seeds = seedCount > 0 ? Array.from({ length: seedCount }, (_, index) => in
 it.each(seeds)(
   'the outage prediction for random layout %i matches the behavior of the simulated brokers',
   async (seed) => {
-    const layout = randomOutageLayout(new SimulatedWorld({ seed }).random);
+    const layout = randomOutageScenario(new SimulatedWorld({ seed }).random);
     const trial = new OutageSimulation(seed, layout);
     await trial.start();
     const before = await trial.describe();

@@ -1,4 +1,4 @@
-// Builds the cluster of an `OutageLayout` on simulated brokers, and checks through the Kafka protocol which operations
+// Builds the cluster of an `OutageScenario` on simulated brokers, and checks through the Kafka protocol which operations
 // still work after the outage.
 
 import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
@@ -14,7 +14,7 @@ import { offsetCommitApi } from '../../main/wire/protocol/messages/offset-commit
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
-import type { OutageLayout } from './outage-layout.ts';
+import type { OutageScenario } from './outage-layout.ts';
 
 /**
  * The time allowed for the cluster to settle. It covers an election, a session timeout and an ISR shrink, one after
@@ -32,12 +32,12 @@ const firstControllerPort = 19192;
 const transactionalIds = ['a', 'b', 'c'];
 
 export class OutageSimulation {
-  readonly #layout: OutageLayout;
+  readonly #layout: OutageScenario;
   readonly #cluster: SimulatedCluster;
   readonly #topicIds = new Map<string, string>();
   #live: readonly number[];
 
-  constructor(seed: number, layout: OutageLayout) {
+  constructor(seed: number, layout: OutageScenario) {
     this.#layout = layout;
     this.#live = layout.brokers.map(({ id }) => id);
     this.#cluster = new SimulatedCluster(seed, layout.voterCount, {
@@ -165,7 +165,7 @@ export class OutageSimulation {
     return responses[0]?.partitionResponses[0]?.errorCode === ErrorCode.NONE;
   }
 
-  async #commit({ groupId, topic, partition }: OutageLayout['groups'][number]): Promise<boolean> {
+  async #commit({ groupId, topic, partition }: OutageScenario['groups'][number]): Promise<boolean> {
     const coordinator = await this.#coordinator(0, groupId);
     if (coordinator === null) return false;
     const topicId = this.#topicIds.get(topic) ?? '';

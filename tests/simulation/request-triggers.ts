@@ -19,6 +19,6 @@ const triggersByApiKey: ReadonlyMap<number, InterBrokerRequestTrigger> = new Map
  */
 const keyPosition = 4;
 
-export function detectRequestTrigger(bytes: Buffer): InterBrokerRequestTrigger | null {
+export function detectFaultTriggerInFrame(bytes: Buffer): InterBrokerRequestTrigger | null {
   return bytes.length < keyPosition + 2 ? null : (triggersByApiKey.get(bytes.readInt16BE(keyPosition)) ?? null);
 }

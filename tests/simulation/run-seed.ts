@@ -11,10 +11,10 @@ import { isLossPermitted, mayHaveLostRecords } from '../../main/rehearsal/delive
 import {
   ClientFleet,
   copiersGroupName,
-  copierTopics,
+  transactionalCopyTopics,
   firstClientNodeId,
   classicGroupName,
-  consumerProtocolGroupTopics,
+  kip848GroupTopics,
   consumerProtocolGroupName,
   shareGroupTopics,
 } from './client-fleet.ts';
@@ -27,7 +27,7 @@ import { SimulationJournal } from './journal.ts';
 import { isReplicaOffline, primaryLogDirectory, secondaryLogDirectory } from './log-directories.ts';
 import { checkTransactionMarkers } from './marker-checks.ts';
 import { PartitionStateHistory } from './metadata-facts.ts';
-import { detectRequestTrigger } from './request-triggers.ts';
+import { detectFaultTriggerInFrame } from './request-triggers.ts';
 import { QuorumTracker } from './quorum-tracker.ts';
 import { offsetsPartitionCount, SimulatedBrokers } from './simulated-brokers.ts';
 import { compareReplicas, readLogEndOffsetsOnDisk, ClusterInvariantChecks } from './world-checks.ts';
@@ -192,7 +192,7 @@ class SeedRun {
       this.#checks.onAcknowledged(leader, partition, startMs, inSyncMin);
     };
     world.network.onData = (from, to, bytes) => {
-      const sent = detectRequestTrigger(bytes);
+      const sent = detectFaultTriggerInFrame(bytes);
       if (sent !== null && from < firstClientNodeId && to < firstClientNodeId) this.#faults.onTrigger(from, sent, to);
     };
     this.#history.onEnding = (coordinator) => this.#faults.onTrigger(coordinator, 'transaction.ending');
@@ -268,7 +268,7 @@ class SeedRun {
         await this.#waitUntilRecovered();
         this.#clients.setPaused(false);
         const facts = { ...this.#history.history, ...this.#readMetadata() };
-        const isCopyingLost = copierTopics.some((topic) => mayHaveLostRecords(topic, facts));
+        const isCopyingLost = transactionalCopyTopics.some((topic) => mayHaveLostRecords(topic, facts));
         await this.#clients.until(() => this.#clients.hasProgressedSince(progress, isCopyingLost));
       },
       recoveryMsMax,
@@ -406,10 +406,10 @@ class SeedRun {
     // not expect those workloads to finish.
     const facts = { ...this.#history.history, ...this.#readMetadata() };
     const mayHave = (topic: string): boolean => mayHaveLostRecords(topic, facts);
-    const isCopyingLost = copierTopics.some(mayHave);
+    const isCopyingLost = transactionalCopyTopics.some(mayHave);
     const lost = {
       isCopyingLost,
-      isReadingLost: consumerProtocolGroupTopics.some(mayHave),
+      isReadingLost: kip848GroupTopics.some(mayHave),
       isSharingLost: shareGroupTopics.some(mayHave),
     };
     await this.#settle('end', () => this.#clients.end(lost), recoveryMsMax);

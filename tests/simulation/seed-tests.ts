@@ -10,7 +10,7 @@ import { runSeed } from './run-seed.ts';
  */
 export const seedsTimeoutMs = 600_000;
 
-export function defineSeedTests(seeds: readonly number[]): void {
+export function defineSimulationTestPerSeed(seeds: readonly number[]): void {
   it.each(seeds)(
     'the simulation with seed %i violates no invariant',
     async (seed) => {

@@ -8,7 +8,7 @@ import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics
 import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { changesPerIteration } from '../../main/broker/replication/assignment-queue.ts';
+import { replicaChangesPerLoopIteration } from '../../main/broker/replication/assignment-queue.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { clientPortOf } from './ports.ts';
 import { SimulatedBrokers } from './simulated-brokers.ts';
@@ -50,7 +50,7 @@ it('applies topic configs after a restart of a broker with many partitions', asy
   await world.runFor(5000);
   const topic = { replicationFactor: 1, assignments: [] };
   const topics = [
-    { ...topic, name: 'others', numPartitions: changesPerIteration + 1, configs: [] },
+    { ...topic, name: 'others', numPartitions: replicaChangesPerLoopIteration + 1, configs: [] },
     { ...topic, name, numPartitions: 1, configs: [{ name: 'max.message.bytes', value: '1000' }] },
   ];
   await world.settle(client.send(1, createTopicsApi, { topics, timeoutMs }, { timeoutMs }), timeoutMs);

@@ -2,13 +2,13 @@
 // - The group must eventually accept or reject every successfully produced record.
 // - Once the group has accepted or rejected a record, no current leader may deliver it again.
 
-import type { IsrSnapshot, RecordName } from '../../main/rehearsal/delivery-checks/history.ts';
+import type { IsrSnapshot, SentRecordId } from '../../main/rehearsal/delivery-checks/history.ts';
 
 /**
  * Identifies a record by its producer, number, partition and offset. The offset alone is not enough, because after a
  * truncation it can hold a different record.
  */
-export type ShareGroupRecord = RecordName & { readonly partition: number; readonly offset: number };
+export type ShareGroupRecord = SentRecordId & { readonly partition: number; readonly offset: number };
 
 type Delivery = { readonly record: ShareGroupRecord; readonly startMs: number; readonly leader: number };
 
@@ -37,7 +37,7 @@ export class ShareDeliveryTracker {
       this.#redeliveries.push({ record, startMs, leader });
   }
 
-  isHandled(record: RecordName): boolean {
+  isHandled(record: SentRecordId): boolean {
     return this.#handled.has(nameOf(record)) || this.#unsure.has(nameOf(record));
   }
 
@@ -58,7 +58,7 @@ export class ShareDeliveryTracker {
   }
 }
 
-function nameOf({ producer, number }: RecordName): string {
+function nameOf({ producer, number }: SentRecordId): string {
   return `${producer}#${number}`;
 }
 

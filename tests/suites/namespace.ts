@@ -13,7 +13,7 @@ function ip(args: string): void {
 }
 
 /** Throws if the client cannot produce and consume. */
-export async function checkClientInNamespace(checkout: string): Promise<void> {
+export async function checkClientFromNetworkNamespace(checkout: string): Promise<void> {
   ip(`netns add ${name}`);
   try {
     ip(`link add ${outer} type veth peer name ${inner}`);

@@ -21,7 +21,7 @@ import {
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { eventually, isAlive } from '../support/cluster.ts';
-import { checkClientInNamespace } from './namespace.ts';
+import { checkClientFromNetworkNamespace } from './namespace.ts';
 
 type Suite = {
   /** Maps each example file to its path in the test project. */
@@ -166,7 +166,7 @@ try {
     if (suite.spawnsCli) await check(`${name}: killed, nothing is left`, () => killRunnerMidTest(path, suite));
   }
   if ((wanted.length === 0 && process.getuid?.() === 0) || wanted.includes('namespace')) {
-    await check('a client in a network namespace of its own', () => checkClientInNamespace(checkout));
+    await check('a client in a network namespace of its own', () => checkClientFromNetworkNamespace(checkout));
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });

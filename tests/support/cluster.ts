@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { clusterStatusJson } from '../../app/cli/commands/status.ts';
-import { requestRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
-import { present } from '../../main/core/assert.ts';
+import { sendRequestToRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
+import { assertDefined } from '../../main/core/assert.ts';
 import { isProcessRunning } from '../../main/runtime/node/process-table.ts';
 import { parsePrometheusText } from './prometheus-text.ts';
 
@@ -104,7 +104,7 @@ export class TestCluster {
   }
 
   get uiUrl(): string {
-    return present(this.ready.uiUrl, 'the URL of the UI');
+    return assertDefined(this.ready.uiUrl, 'the URL of the UI');
   }
 
   get brokerAddresses(): string[] {
@@ -112,7 +112,7 @@ export class TestCluster {
   }
 
   async broker(verb: 'start' | 'stop' | 'kill' | 'pause' | 'resume', brokerId: number): Promise<void> {
-    await requestRunningCluster(this.ready.dataDir, `broker.${verb}`, { brokerId });
+    await sendRequestToRunningCluster(this.ready.dataDir, `broker.${verb}`, { brokerId });
   }
 
   async status(): Promise<ClusterStatusJson> {
@@ -163,9 +163,9 @@ export class TestCluster {
 }
 
 async function appliedOffsetOf({ metricsUrl }: ClusterStatusJson['brokers'][number]): Promise<number> {
-  const text = await (await fetch(present(metricsUrl, 'the address of the metrics'))).text();
+  const text = await (await fetch(assertDefined(metricsUrl, 'the address of the metrics'))).text();
   const metric = parsePrometheusText(text).get('kafka_controller_kafkacontroller_lastappliedrecordoffset');
-  return present(metric?.samples[0], 'the last applied offset').value;
+  return assertDefined(metric?.samples[0], 'the last applied offset').value;
 }
 
 /** Creates a temporary directory. The caller deletes it with `remove`. */

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
-import { ContractClient as Client } from '../../main/contract/client.ts';
+import { EngineApiClient as Client } from '../../main/contract/client.ts';
 import type { HostMessage } from '../../main/contract/contract.ts';
 
 export class WebSocketApiClient extends Client {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { present } from '../../main/core/assert.ts';
+import { assertDefined } from '../../main/core/assert.ts';
 
 /** Sends a request from the page to the main process, through the bridge that the preload script exposes. */
 export function requestThroughBridge(page: Page, endpoint: string, input: object = {}): Promise<unknown> {
@@ -25,5 +25,5 @@ export function readBrokerPids(dataDir: string): number[] {
 }
 
 export function readFirstBrokerPid(dataDir: string): number {
-  return present(readBrokerPids(dataDir)[0], 'the pid of the first broker');
+  return assertDefined(readBrokerPids(dataDir)[0], 'the pid of the first broker');
 }

@@ -15,7 +15,7 @@ export function createKafkaJsClient(bootstrap: string, clientId = 'test'): Kafka
 }
 
 /** Connects an idempotent producer that retries indefinitely. */
-export async function connectRetryingProducer(kafka: Kafka): Promise<Producer> {
+export async function startRetryingProducer(kafka: Kafka): Promise<Producer> {
   const producer = kafka.producer({
     idempotent: true,
     maxInFlightRequests: 1,

@@ -3,7 +3,7 @@
 
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { MessageEndpointHandlers } from '../../main/cluster/messages/messages.ts';
-import { untruncatedPreviewBytes } from '../../main/contract/endpoints/messages.ts';
+import { unlimitedPreviewBytes } from '../../main/contract/endpoints/messages.ts';
 import type { RecordWithoutPosition } from '../../main/serde/records/record-text.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { messageToRecord } from '../../renderer/features/messages/message-parts.ts';
@@ -11,7 +11,7 @@ import type { TestCluster } from './cluster.ts';
 
 export type MessageHandlers = ReturnType<MessageEndpointHandlers['handlers']>;
 
-export function connectMessageHandlers({ brokerAddresses }: TestCluster): {
+export function createTestMessageHandlers({ brokerAddresses }: TestCluster): {
   readonly messages: MessageHandlers;
   readonly close: () => void;
 } {
@@ -36,7 +36,7 @@ export async function readPartition(
   let positions = [...begin.positions];
   for (let atEnd = false; !atEnd;) {
     const query = { topic, positions, until: [], isolation, text: '', expression: '', control: false };
-    const limits = { limit: 1000, scanMax: 20_000, waitMs: 0, previewBytes: untruncatedPreviewBytes };
+    const limits = { limit: 1000, scanMax: 20_000, waitMs: 0, previewBytes: unlimitedPreviewBytes };
     const response = await messages['messages.read']({ ...query, ...limits });
     found.push(...response.messages.toSorted((a, b) => a.offset - b.offset).map(messageToRecord));
     positions = [...response.positions];

@@ -2,7 +2,7 @@
 
 import { connect, type Socket } from 'node:net';
 import { encodeRequest, readResponseHeader } from '../../main/wire/protocol/headers.ts';
-import type { Api, Writable } from '../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
 
 export class RawClient {
@@ -56,7 +56,7 @@ export class RawClient {
   }
 
   /** Sends a request in the given version and resolves with its response. Throws if the connection closes first. */
-  async ask<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): Promise<P> {
+  async ask<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
     const { chunks } = encodeRequest(api, version, { correlationId: ++this.#correlationId, clientId: 'raw' }, body);
     this.write(Buffer.concat(chunks));
     const frame = await this.frame();

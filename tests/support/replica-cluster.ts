@@ -24,7 +24,7 @@ import { fetchApi } from '../../main/wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../main/wire/protocol/messages/list-offsets.ts';
 import { offsetForLeaderEpochApi } from '../../main/wire/protocol/messages/offset-for-leader-epoch.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
-import type { Api, Writable } from '../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../main/wire/protocol/schema.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import { iterateBatches } from '../../main/wire/records/record-batch.ts';
@@ -64,7 +64,7 @@ export class ReplicaNode {
   canReachController = true;
   private readonly world: SimulatedWorld;
 
-  constructor(cluster: ReplicaCluster, id: BrokerId) {
+  constructor(cluster: ReplicationTestCluster, id: BrokerId) {
     const { world, controller } = cluster;
     this.id = id;
     this.world = world;
@@ -165,7 +165,7 @@ export class ReplicaNode {
   }
 }
 
-export class ReplicaCluster {
+export class ReplicationTestCluster {
   readonly world: SimulatedWorld;
   readonly controller: ScriptedController;
   readonly config: ReplicationConfig;
@@ -231,7 +231,7 @@ export class ReplicaCluster {
   }
 
   /** Sends a request as a client and resolves with the response. Rejects if the connection breaks. */
-  send<Q, P>(nodeId: number, api: Api<Q, P>, request: Writable<Q>, version?: number): Promise<P> {
+  send<Q, P>(nodeId: number, api: Api<Q, P>, request: Encodable<Q>, version?: number): Promise<P> {
     const connections = api.key === fetchApi.key ? this.consumer : this.client;
     return connections.send(nodeId, api, request, version === undefined ? {} : { version });
   }

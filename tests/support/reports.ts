@@ -18,7 +18,7 @@ export function formatProvenanceLine(command: string): string {
   return `\`${command}\`, ${day}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}.`;
 }
 
-export function writeReportResults(name: string, command: string, figures: string, section = 'figures'): void {
+export function writeFiguresToReport(name: string, command: string, figures: string, section = 'figures'): void {
   const marks = { begin: `<!-- ${section} -->`, end: `<!-- end of ${section} -->` };
   const path = resolveReportPath(name);
   const text = readFileSync(path, 'utf8');

@@ -8,13 +8,13 @@ import { run as group } from '../../app/cli/commands/group.ts';
 import { run as produce } from '../../app/cli/commands/produce.ts';
 import { run as schema } from '../../app/cli/commands/schema.ts';
 import { run as topic } from '../../app/cli/commands/topic.ts';
-import { runCaptured, type CapturedRun } from '../../app/cli/console.test-kit.ts';
+import { runAndCaptureOutput, type CapturedRun } from '../../app/cli/console.test-kit.ts';
 
 const runners = { acl, consume, generate, group, produce, schema, topic };
 
 export type CommandRunner = (
   line: string | readonly string[],
-  io?: Parameters<typeof runCaptured>[2],
+  io?: Parameters<typeof runAndCaptureOutput>[2],
 ) => Promise<CapturedRun>;
 
 /**
@@ -26,6 +26,6 @@ export function createCommandRunner(...target: string[]): CommandRunner {
     const [name, ...args] = typeof line === 'string' ? line.split(' ') : line;
     const run = Object.entries(runners).find(([each]) => each === name)?.[1];
     if (run === undefined) throw new Error(`there is no command ${name}`);
-    return runCaptured(run, [...args, ...target], io);
+    return runAndCaptureOutput(run, [...args, ...target], io);
   };
 }

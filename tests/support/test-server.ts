@@ -10,7 +10,7 @@ import {
 } from '../../main/wire/protocol/messages/heartbeat.ts';
 import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../main/wire/protocol/messages/produce.ts';
-import type { Writable } from '../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../main/wire/protocol/schema.ts';
 import { nodeClock } from '../../main/runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../main/runtime/node/node-network.ts';
 import type { Clock, Network } from '../../main/runtime/runtime.ts';
@@ -23,11 +23,11 @@ import { RpcServer, type ServerLimits } from '../../main/wire/net/server.ts';
 export type TestServer = { readonly server: RpcServer; readonly problems: ConnectionProblem[] };
 
 export type TestServerHandlers = {
-  readonly heartbeat?: Handler<HeartbeatRequest, Writable<HeartbeatResponse>>;
-  readonly produce?: Handler<ProduceRequest, Writable<ProduceResponse>>;
+  readonly heartbeat?: Handler<HeartbeatRequest, Encodable<HeartbeatResponse>>;
+  readonly produce?: Handler<ProduceRequest, Encodable<ProduceResponse>>;
 };
 
-export const testFeatures = {
+export const sampleApiVersionsFeatures = {
   supported: [
     { name: 'group.version', minVersion: 0, maxVersion: 1 },
     { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
@@ -59,7 +59,10 @@ export async function startTestServer(
       route(
         apiVersionsApi,
         {},
-        createApiVersionsHandler({ advertised: () => server.router.advertised, features: () => testFeatures }),
+        createApiVersionsHandler({
+          advertised: () => server.router.advertised,
+          features: () => sampleApiVersionsFeatures,
+        }),
       ),
       route(heartbeatApi, {}, handlers.heartbeat ?? (() => ({}))),
       route(produceApi, { isPipelined: true }, handlers.produce ?? (() => null)),

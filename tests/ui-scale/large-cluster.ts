@@ -25,7 +25,7 @@ const openTransactions = 20;
 const createConcurrency = 2;
 
 export const highVolumeTopicName = 'long';
-export const groupTopicName = formatTopicName(0);
+export const consumedTopicName = formatTopicName(0);
 export const groupId = 'fifty';
 
 export function formatTopicName(index: number): string {
@@ -62,7 +62,7 @@ export async function createTopics(client: WebSocketApiClient, size: ClusterSize
  * Fills the topic `long` with small records. It writes 10,000 records per batch, so that millions can be written
  * quickly.
  */
-export async function fillLongTopic(client: WebSocketApiClient, records: number): Promise<void> {
+export async function fillHighVolumeTopic(client: WebSocketApiClient, records: number): Promise<void> {
   let left = Math.ceil(records / recordsPerBatch);
   const produce = async (partition: number): Promise<void> => {
     while (left-- > 0) {
@@ -89,7 +89,7 @@ export async function startMembers(bootstrap: string, count: number): Promise<re
   await Promise.all(
     consumers.map(async (consumer) => {
       await consumer.connect();
-      await consumer.subscribe({ topic: groupTopicName });
+      await consumer.subscribe({ topic: consumedTopicName });
       await consumer.run({ eachMessage: () => Promise.resolve() });
     }),
   );

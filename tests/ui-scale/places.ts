@@ -1,6 +1,6 @@
 // The screens that are measured on the cluster built by large-cluster.ts.
 
-import { groupId, groupTopicName, highVolumeTopicName } from './large-cluster.ts';
+import { groupId, consumedTopicName, highVolumeTopicName } from './large-cluster.ts';
 
 /**
  * The screens whose opening time is measured. Each `ready` selector must match only on its own screen, so that the
@@ -10,13 +10,13 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   { name: 'Topics', hash: '#/topics', ready: row1('Topics') },
   {
     name: 'A topic of 50 partitions',
-    hash: `#/topics/${groupTopicName}`,
-    ready: row1(`Partitions of ${groupTopicName}`),
+    hash: `#/topics/${consumedTopicName}`,
+    ready: row1(`Partitions of ${consumedTopicName}`),
   },
   {
     name: 'Configs of a topic',
-    hash: `#/topics/${groupTopicName}?tab=configs`,
-    ready: row1(`Configs of ${groupTopicName}`),
+    hash: `#/topics/${consumedTopicName}?tab=configs`,
+    ready: row1(`Configs of ${consumedTopicName}`),
   },
   { name: 'A partition', hash: `#/topics/${highVolumeTopicName}/0`, ready: '[aria-label^="Batches"] .body .row' },
   {
@@ -59,8 +59,8 @@ export const scrollableLists: readonly { readonly name: string; readonly hash: s
   { name: 'the topics', hash: '#/topics', scroller: tableOf('Topics') },
   {
     name: 'the partitions of a topic',
-    hash: `#/topics/${groupTopicName}`,
-    scroller: tableOf(`Partitions of ${groupTopicName}`),
+    hash: `#/topics/${consumedTopicName}`,
+    scroller: tableOf(`Partitions of ${consumedTopicName}`),
   },
   {
     name: 'messages',

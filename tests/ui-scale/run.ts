@@ -14,12 +14,12 @@ import { readCpuSeconds, measureMachineCpuPercent } from '../benchmarks/processe
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
-import { writeReportResults } from '../support/reports.ts';
+import { writeFiguresToReport } from '../support/reports.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
 import {
   addQuotasUsersAndTransactions,
   createTopics,
-  fillLongTopic,
+  fillHighVolumeTopic,
   highVolumeTopicName,
   type ClusterSize,
   startMembers,
@@ -68,7 +68,7 @@ try {
   await timed(`${size.topics} topics of ${size.partitions} partitions, RF ${size.replication}`, () =>
     createTopics(client, size),
   );
-  await timed(`${size.records} records in "${highVolumeTopicName}"`, () => fillLongTopic(client, size.records));
+  await timed(`${size.records} records in "${highVolumeTopicName}"`, () => fillHighVolumeTopic(client, size.records));
   const consumers = await timed(`${size.members} members`, () => startMembers(app.ready.bootstrap, size.members));
   const endClients = await timed('limits, users and open transactions', () =>
     addQuotasUsersAndTransactions(client, app.ready.bootstrap),
@@ -118,7 +118,7 @@ try {
   client.close();
   await app.down();
 }
-if (values['write-docs'] === true) writeReportResults('ui-scale', 'npm run ui-scale', rows.join('\n'));
+if (values['write-docs'] === true) writeFiguresToReport('ui-scale', 'npm run ui-scale', rows.join('\n'));
 
 async function scrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<void> {
   await waitUntilScrollable(page, selector);

@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { describeComparison, describeCloneNote } from '../../../main/contract/clone-text.ts';
 import type { ClusterComparison } from '../../../main/contract/comparison-views.ts';
-import { readAndCompare } from '../../../main/host/clone/compare-clusters.ts';
+import { readAndCompareClusters } from '../../../main/host/clone/compare-clusters.ts';
 import type { EndpointRequestFunction } from '../../../main/host/clone/read-source.ts';
 import { printResult, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
@@ -21,7 +21,7 @@ type ClusterNames = { readonly first: string; readonly second: string };
 export async function runCompareCommand(parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   const [first, second] = selectTargets(parsed);
   const pattern = stringOption(parsed, 'topics') ?? '';
-  const comparison = await read(first, (one) => read(second, (other) => readAndCompare([one, other], pattern)));
+  const comparison = await read(first, (one) => read(second, (other) => readAndCompareClusters([one, other], pattern)));
   const names = { first: first.name, second: second.name };
   printResult(io, parsed, { ...names, ...comparison }, formatComparison(comparison, names));
   return comparison.differences.length + comparison.notCompared.length > 0 ? 1 : 0;

@@ -1,7 +1,7 @@
 // Builds the description of a consumer group for `highwater group describe` and for the MCP server.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { listLagWarnings } from '../../../main/contract/lag-views.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -13,7 +13,7 @@ export type GroupDescription = Awaited<ReturnType<typeof describeGroup>>;
  * Returns a group's members, offsets and lag. The result's `partitions` is null if the group's offsets are unknown.
  * Throws ClusterError if the group does not exist.
  */
-export async function describeGroup(request: Bridge['request'], { groups }: ClusterView, groupId: string) {
+export async function describeGroup(request: EngineTransport['request'], { groups }: ClusterView, groupId: string) {
   const detail = await request('groups.describe', { groupId }).catch((error: unknown) => {
     if (error instanceof ClusterError && error.code === 'GROUP_ID_NOT_FOUND') return null;
     throw error;
@@ -42,7 +42,7 @@ const unknownLag = {
  * Returns the group's lag, both in offsets and in time, and how soon retention may delete unread records. Unknown
  * values are null.
  */
-export async function measureLag(request: Bridge['request'], polled: GroupView) {
+export async function measureLag(request: EngineTransport['request'], polled: GroupView) {
   const failures: string[] = [];
   const [times] = await request('groups.lagTimes', { groupIds: [polled.groupId] }).catch((error: unknown) => {
     failures.push(`The time behind is unknown: ${errorMessage(error)}`);

@@ -1,7 +1,7 @@
 // Builds the description of a topic for `highwater topic describe` and for the MCP server.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { ClusterView, TopicView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { didYouMean } from '../usage.ts';
@@ -23,7 +23,7 @@ export function requireTopic({ topics }: ClusterView, name: string): TopicView {
  * `withDefaults` is set, and is null if the configs cannot be read.
  */
 export async function describeTopic(
-  request: Bridge['request'],
+  request: EngineTransport['request'],
   view: ClusterView,
   name: string,
   withDefaults: boolean,

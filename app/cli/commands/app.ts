@@ -13,7 +13,7 @@ import {
   isEphemeral,
   prepareClusters,
   printProjectWarnings,
-  readyLineProcessFields,
+  getVersionsAndPid,
   formatReadyJson,
   formatReadyText,
   createShutdownSignal,
@@ -56,9 +56,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
       void workspaces.resume({ onlyExternal: true });
       removeRedirectFile = open('#/workspaces');
       console.log(
-        asJson
-          ? JSON.stringify({ ...readyLineProcessFields(), uiUrl: ui.url })
-          : `Highwater is at ${ui.url}#/workspaces`,
+        asJson ? JSON.stringify({ ...getVersionsAndPid(), uiUrl: ui.url }) : `Highwater is at ${ui.url}#/workspaces`,
       );
       await end.whenRequested;
       return 0;

@@ -1,7 +1,7 @@
 // `highwater broker start|stop|kill|pause|resume|remove ID` and `highwater broker add`: control the brokers of the
 // cluster that runs in the data directory.
 
-import { requestRunningCluster } from '../running.ts';
+import { sendRequestToRunningCluster } from '../running.ts';
 import { selectLocalDataDir } from '../target/select-target.ts';
 import { commands } from '../command-table.ts';
 import { stringOption } from '../options.ts';
@@ -32,8 +32,8 @@ export async function run(args: string[]): Promise<number> {
   }
   const brokerId = Number(idText);
   if (verb === 'remove')
-    await requestRunningCluster(selectLocalDataDir(parsed), 'broker.remove', { brokerId, waitsForMoves: true });
-  else await requestRunningCluster(selectLocalDataDir(parsed), `broker.${verb}`, { brokerId });
+    await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'broker.remove', { brokerId, waitsForMoves: true });
+  else await sendRequestToRunningCluster(selectLocalDataDir(parsed), `broker.${verb}`, { brokerId });
   console.log(
     parsed.values['json'] === true
       ? JSON.stringify({ broker: brokerId, done: verb })
@@ -45,7 +45,7 @@ export async function run(args: string[]): Promise<number> {
 async function add(parsed: ParsedArguments): Promise<number> {
   const takesShare = parsed.values['empty'] !== true;
   const input = { rack: stringOption(parsed, 'rack') ?? null, takesShare, waitsForMoves: true };
-  const { brokerId } = await requestRunningCluster(selectLocalDataDir(parsed), 'broker.add', input);
+  const { brokerId } = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'broker.add', input);
   const share = takesShare ? 'was added; replicas were moved to it' : 'was added without replicas';
   console.log(parsed.values['json'] === true ? JSON.stringify({ broker: brokerId }) : `broker ${brokerId} ${share}`);
   return 0;

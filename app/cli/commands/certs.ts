@@ -11,7 +11,7 @@ import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-direc
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import {
   issueClientCertificates,
-  defaultCertificateClient,
+  defaultClientCertificateName,
   findConflictingCertificateFiles,
   createCertificates,
   TlsDirectory,
@@ -44,7 +44,7 @@ export async function run(args: string[]): Promise<number> {
     const [first] = parsed.values['force'] === true ? [] : findConflictingCertificateFiles(options);
     if (first !== undefined) throw fileExistsError(first);
     await createCertificates(options);
-    issuedClients = [...new Set([defaultCertificateClient, ...clients])];
+    issuedClients = [...new Set([defaultClientCertificateName, ...clients])];
   } else {
     issuedClients = await issueClientCertificates(options);
     if (issuedClients.length === 0) throw refusal(directory);
@@ -81,7 +81,7 @@ function clientNames(names: readonly string[]): readonly string[] {
 }
 
 function formatResult(directory: TlsDirectory, clients: readonly string[], isNew: boolean): string {
-  const [client = defaultCertificateClient] = clients;
+  const [client = defaultClientCertificateName] = clients;
   const clientFile = directory.clientFile(client);
   const security = { protocol: 'SSL', authorityFile: directory.authorityFile, clientFile, login: null } as const;
   const formatProperties = (settings: readonly (readonly [string, string])[]): string[] =>

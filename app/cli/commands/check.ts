@@ -1,50 +1,50 @@
 // `highwater check`: reports the risks in any Kafka cluster, or predicts the effect of losing the given brokers or
 // racks.
 
-import { observeMsMax } from '../../../main/contract/endpoints/health.ts';
-import { healthCheckNames, findingLevels } from '../../../main/contract/findings.ts';
+import { healthSampleIntervalMsMax } from '../../../main/contract/endpoints/health.ts';
+import { healthCheckNames, healthFindingSeverities } from '../../../main/contract/findings.ts';
 import {
   formatOutageTarget,
   parseOutageTarget,
   type OutageTarget,
 } from '../../../main/contract/outage/outage-targets.ts';
-import type { RehearsalSubject } from '../../../main/contract/rehearsal-views.ts';
-import { notCheckedIds } from '../../../main/host/risks/check-report.ts';
+import type { OutageToRehearse } from '../../../main/contract/rehearsal-views.ts';
+import { uncheckedDataIds } from '../../../main/host/risks/check-report.ts';
 import {
   computeCheckVerdict,
   computeOutageVerdict,
   summarizeCheck,
   summarizeOutage,
-  type CheckThresholdResult,
+  type HealthCheckVerdict,
 } from '../../../main/host/risks/check-summary.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from '../../../main/host/risks/html-report.ts';
 import { parseDurationMs } from '../../../main/rehearsal/drills/drill-values.ts';
 import { commands } from '../command-table.ts';
-import { printResult, processConsole, type CommandConsole } from '../console.ts';
+import { printResult, createProcessConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
 import { choiceOption, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
-import { formatCheck, formatOutage } from '../output/check.ts';
+import { formatHealthCheckSummary, formatOutage } from '../output/check.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
 
 /** The exit code for each verdict. Code 2 is skipped because it means a usage error. */
-const exitCodes: Readonly<Record<CheckThresholdResult, number>> = { passed: 0, failed: 1, incomplete: 3 };
+const exitCodes: Readonly<Record<HealthCheckVerdict, number>> = { passed: 0, failed: 1, incomplete: 3 };
 const incompleteNote = 'highwater: --fail-on cannot pass, because some data could not be read';
 
-export async function run(args: string[], io = processConsole()): Promise<number> {
+export async function run(args: string[], io = createProcessConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.check);
   rejectCombinedOptions(parsed, 'without', 'observe');
   rejectCombinedOptions(parsed, 'without', 'ignore');
   const without = repeatedOptionValues(parsed, 'without').map(parseTarget);
-  const failOn = choiceOption(parsed, 'fail-on', findingLevels);
+  const failOn = choiceOption(parsed, 'fail-on', healthFindingSeverities);
   const subject = rehearsalSubject(parsed, without);
   if (subject !== null) return rehearse(subject, parsed, io);
   const ignored = ignoredIds(parsed);
   const observeMs = observeOption(parsed);
   const reportPath = stringOption(parsed, 'report');
-  const finish = (summary: object, text: string, html: () => string, verdict: CheckThresholdResult | null): number => {
+  const finish = (summary: object, text: string, html: () => string, verdict: HealthCheckVerdict | null): number => {
     printResult(io, parsed, { ...summary, verdict }, text);
     if (reportPath !== undefined) writeFile(reportPath, html());
     if (verdict === 'incomplete') io.note(incompleteNote);
@@ -59,7 +59,12 @@ export async function run(args: string[], io = processConsole()): Promise<number
     }
     const summary = summarizeCheck(await client.request('health.check', { observeMs }));
     const verdict = failOn === undefined ? null : computeCheckVerdict(summary, failOn, ignored);
-    return finish(summary, formatCheck(name, summary), () => renderCheckReportHtml(name, summary), verdict);
+    return finish(
+      summary,
+      formatHealthCheckSummary(name, summary),
+      () => renderCheckReportHtml(name, summary),
+      verdict,
+    );
   });
 }
 
@@ -67,7 +72,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
  * Returns what `--rehearse` should simulate: a risk that the check reported (--finding), or the loss of brokers or
  * racks (--without). Returns null without `--rehearse`.
  */
-function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarget[]): RehearsalSubject | null {
+function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarget[]): OutageToRehearse | null {
   if (parsed.values['rehearse'] !== true) {
     const stray = ['finding', 'with-fix'].find((name) => name in parsed.values);
     if (stray !== undefined) throw new UsageError(`--${stray} needs --rehearse`);
@@ -81,7 +86,7 @@ function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarge
   return { without: without.map(formatOutageTarget) };
 }
 
-async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+async function rehearse(subject: OutageToRehearse, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   // Disconnect as soon as the health check is done. The outage is simulated on a temporary local clone built from this
   // report.
   const { name, report } = await withCluster(
@@ -93,8 +98,8 @@ async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: 
     }),
   );
   // Import lazily: this module loads the code that runs local brokers, which is needed only with --rehearse.
-  const { planRehearsals, runRehearsals } = await import('../rehearse-outage.ts');
-  const plans = planRehearsals(report, subject, parsed.values['with-fix'] === true);
+  const { planOutageRehearsals, runRehearsals } = await import('../rehearse-outage.ts');
+  const plans = planOutageRehearsals(report, subject, parsed.values['with-fix'] === true);
   const outage = summarizeOutage(report.shape, plans.original.without.map(parseTarget));
   const isJson = parsed.values['json'] === true;
   if (!isJson) io.print(formatOutage(name, outage));
@@ -114,7 +119,7 @@ function parseTarget(text: string): OutageTarget {
 function ignoredIds(parsed: ParsedArguments): readonly string[] {
   const ids = repeatedOptionValues(parsed, 'ignore');
   if (ids.length > 0 && !('fail-on' in parsed.values)) throw new UsageError('--ignore needs --fail-on');
-  const known = [...Object.keys(healthCheckNames), ...notCheckedIds];
+  const known = [...Object.keys(healthCheckNames), ...uncheckedDataIds];
   const unknown = ids.find((id) => !known.includes(id.split(':')[0] ?? ''));
   if (unknown === undefined) return ids;
   throw new UsageError(
@@ -126,6 +131,8 @@ function observeOption(parsed: ParsedArguments): number | undefined {
   const written = stringOption(parsed, 'observe');
   if (written === undefined) return undefined;
   const ms = /^(0|\d+(ms|s|m))$/.test(written) ? parseDurationMs(written) : NaN;
-  if (ms <= observeMsMax) return ms;
-  throw new UsageError(`--observe must be a duration like 60s, up to ${observeMsMax / 60_000}m, not "${written}"`);
+  if (ms <= healthSampleIntervalMsMax) return ms;
+  throw new UsageError(
+    `--observe must be a duration like 60s, up to ${healthSampleIntervalMsMax / 60_000}m, not "${written}"`,
+  );
 }

@@ -7,7 +7,11 @@ import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-direc
 import { removeIfEmpty } from '../../../main/cluster/supervisor/own-files.ts';
 import { brokersMax as brokersLimit, schemaRegistryPortOffset } from '../../../main/cluster/supervisor/topology.ts';
 import type { CloneReport } from '../../../main/contract/clone-views.ts';
-import { buildClone, type CloneBuildOptions, type CloneRecordOptions } from '../../../main/host/clone/build-clone.ts';
+import {
+  buildClone,
+  type CloneBuildOptions,
+  type CloneRecordCopyOptions,
+} from '../../../main/host/clone/build-clone.ts';
 import { convertCloneToProject } from '../../../main/host/clone/clone-project.ts';
 import { prepareClone, summarizeClone, type PreparedClone } from '../../../main/host/clone/read-source.ts';
 import {
@@ -22,12 +26,12 @@ import { findFreePortRange } from '../../../main/host/workspaces/port-ranges.ts'
 import { listWorkspacePorts } from '../../../main/host/workspaces/workspace-store.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createProcessConsole, type CommandConsole } from '../console.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { withCluster } from '../open-cluster.ts';
 import { brokerScript, positiveIntegerOption, stringOption } from '../options.ts';
-import { clonePreviewLines, cloneReportLines } from '../output/clone.ts';
-import { buildProjectHeader } from '../output/project-header.ts';
+import { formatClonePreviewLines, formatCloneReportLines } from '../output/clone.ts';
+import { buildProjectFileHeader } from '../output/project-header.ts';
 import { quotePath } from '../output/quote-path.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
@@ -38,7 +42,7 @@ import { isClusterError, UsageError } from '../usage.ts';
 
 const lastFirstPort = 65_535 - schemaRegistryPortOffset;
 
-export async function run(args: string[], io = processConsole()): Promise<number> {
+export async function run(args: string[], io = createProcessConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.clone);
   const { to, save, port, records, selection } = parseCloneOptions(parsed);
   const { disk } = nodeRuntime();
@@ -58,7 +62,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
     const action = resumed ? 'Resume the clone of' : 'Clone';
     const replaces = directory?.isUnfinishedClone === true && !resumed ? ', replacing the incomplete clone there' : '';
     const heading = `${action} ${target.name} to ${to ?? save ?? ''}${replaces}`;
-    const text = [heading, ...clonePreviewLines(summary, records)].join('\n');
+    const text = [heading, ...formatClonePreviewLines(summary, records)].join('\n');
     // Copying unmasked records from a production cluster requires the same confirmation as a destructive change: the
     // user must type the cluster's name.
     const isProduction = target.isProduction === true && records !== null && records.masking === null;
@@ -68,7 +72,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
     const build = { source, prepared, records, resumes: resumed !== null };
     const report = directory && (await buildInterruptibly(io, directory, build, port));
     if (project !== null) writeFile(project.path, project.text, { replaces: false });
-    const lines = [...(report === null ? [] : cloneReportLines(report, to ?? '')), ...(project?.lines ?? [])];
+    const lines = [...(report === null ? [] : formatCloneReportLines(report, to ?? '')), ...(project?.lines ?? [])];
     const json = { dataDir: directory?.path ?? null, file: save ?? null, ...(report ?? summary) };
     printResult(io, parsed, { ...json, notInFile: project?.skipped }, lines.join('\n'));
     return 0;
@@ -102,7 +106,7 @@ function parseCloneOptions(parsed: ParsedArguments) {
 function resumedClone(
   directory: ClusterDirectory,
   read: PreparedClone,
-  records: CloneRecordOptions | null,
+  records: CloneRecordCopyOptions | null,
 ): PreparedClone | null {
   const unfinished = readUnfinishedClone(directory);
   if (unfinished === null || unfinished.isSecretTemporary || !canResumeClone(directory)) return null;
@@ -118,7 +122,7 @@ function resumedClone(
 
 function toProjectFile(path: string, prepared: PreparedClone) {
   const conversion = convertCloneToProject(prepared);
-  const text = renderConvertedProject(buildProjectHeader(path), conversion);
+  const text = renderConvertedProject(buildProjectFileHeader(path), conversion);
   // Parse the generated project file to verify that "up --file" accepts it.
   loadProject({ where: path, text, read: (file) => nodeRuntime().disk.readFile(file) });
   const { skipped } = conversion;

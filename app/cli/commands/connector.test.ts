@@ -2,12 +2,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { writeConnectAccess } from '../../../main/connect/connect-file.ts';
+import { writeConnectSettingsFile } from '../../../main/connect/connect-file.ts';
 import type { ExternalSettings } from '../../../main/contract/connection-views.ts';
 import { serializeWorkspaceFile } from '../../../main/host/workspaces/workspace-file.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { FakeConnectWorker, recordedConnectorPassword } from '../../../tests/support/connect/recorded-worker.ts';
-import { runCaptured } from '../console.test-kit.ts';
+import { runAndCaptureOutput } from '../console.test-kit.ts';
 import { plaintextConnection } from '../target/login-options.ts';
 import { run } from './connector.ts';
 
@@ -23,7 +23,7 @@ afterEach(async () => {
 });
 
 const connector = (line: string, stdin = '') =>
-  runCaptured(run, [...line.split(' '), '--connect', worker.url], { stdin });
+  runAndCaptureOutput(run, [...line.split(' '), '--connect', worker.url], { stdin });
 
 /**
  * Saves a connection in the app's file format, and returns a function that runs `connector` commands against it. The
@@ -33,12 +33,12 @@ function saveConnection(changes: Partial<ExternalSettings>) {
   const settings = { kind: 'external', ...plaintextConnection('kafka.invalid:9092').settings, ...changes } as const;
   mkdirSync(join(directory, 'highwater'));
   writeFileSync(join(directory, 'highwater', 'workspace.json'), serializeWorkspaceFile({ name: 'Shop', settings }));
-  writeConnectAccess(nodeRuntime().disk, directory, {
+  writeConnectSettingsFile(nodeRuntime().disk, directory, {
     settings: { url: worker.url, login: 'bearer', user: '', readOnly: false },
     secrets: { password: 'saved-token', privateKey: null },
   });
   worker.authorization = 'Bearer saved-token';
-  return (line: string) => runCaptured(run, [...line.split(' '), '--data', directory]);
+  return (line: string) => runAndCaptureOutput(run, [...line.split(' '), '--data', directory]);
 }
 
 test("the list and describe subcommands show a connector's state and failure cause, and hide passwords", async () => {

@@ -8,18 +8,18 @@ import { parseConnectorConfig } from '../../../main/contract/connector-config-te
 import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { connectorCommand } from '../connector-command.ts';
-import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createProcessConsole, type CommandConsole } from '../console.ts';
 import { integerOption } from '../options.ts';
 import { formatConnectorDetails, formatConnectors } from '../output/connectors.ts';
 import type { ParsedArguments } from '../parse-options.ts';
-import { readTextFile, selectConnectTarget, type KafkaConnectTarget } from '../target/connect-target.ts';
+import { readTextFile, selectKafkaConnectTarget, type KafkaConnectTarget } from '../target/connect-target.ts';
 import { UsageError } from '../usage.ts';
 
 type Context = { readonly io: CommandConsole; readonly parsed: ParsedArguments; readonly target: KafkaConnectTarget };
 
-export async function run(args: string[], io = processConsole()): Promise<number> {
+export async function run(args: string[], io = createProcessConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('connector', connectorCommand, args);
-  const target = selectConnectTarget(parsed);
+  const target = selectKafkaConnectTarget(parsed);
   if (target.isReadOnly && subcommand !== 'list' && subcommand !== 'describe') {
     const advice = 'change its settings in the app to allow changes';
     throw new ClusterError('READ_ONLY', `${target.name} is read-only: nothing was changed`, advice);

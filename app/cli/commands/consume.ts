@@ -1,29 +1,29 @@
 // `highwater consume`: prints the records of a topic, without joining a group.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import {
-  addReadWarnings,
-  describeReadGaps,
+  accumulateTopicReadWarnings,
+  describeMissingOffsets,
   noReadWarnings,
   describeThrottling,
 } from '../../../main/contract/read-obstacles.ts';
-import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../../main/contract/undecoded.ts';
+import { mergeUndecodedCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
 import { formatCount, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { commands } from '../command-table.ts';
-import { processConsole, type CommandConsole } from '../console.ts';
+import { createProcessConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
 import { partitionsOption, positiveIntegerOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { escapeControlCharacters } from '../output/terminal.ts';
 import { parseArguments } from '../parse-options.ts';
 import { findRangeOfLastRecords } from '../../../main/cluster/messages/last-records.ts';
 import { parsePositionOption, type LogPosition } from '../records/log-position.ts';
-import { readRecordLines, type RecordLinesResponse, type RecordLinesQuery } from '../records/read-lines.ts';
+import { readRecordLines, type RecordLinesResponse, type ConsumeQuery } from '../records/read-lines.ts';
 import { offsetsByPartition, resolveReadRange, type ReadRange } from '../../../main/cluster/messages/read-range.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 
-export async function run(args: string[], io = processConsole()): Promise<number> {
+export async function run(args: string[], io = createProcessConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.consume);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('consume needs the name of one topic');
@@ -34,7 +34,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   const [from, until] = [parsePositionOption(parsed, 'from'), parsePositionOption(parsed, 'until')];
   if (isReversed(from, until)) throw new UsageError('--until is before --from');
   const last = positiveIntegerOption(parsed, 'last');
-  const query: RecordLinesQuery = {
+  const query: ConsumeQuery = {
     topic,
     partitions: partitionsOption(parsed),
     isolation: 'uncommitted' in parsed.values ? 'read_uncommitted' : 'read_committed',
@@ -62,7 +62,12 @@ function isReversed(from: LogPosition | undefined, until: LogPosition | undefine
   return from?.kind === 'time' && until?.kind === 'time' && until.wallMs < from.wallMs;
 }
 
-async function print(client: Bridge, query: RecordLinesQuery, range: ReadRange, io: CommandConsole): Promise<number> {
+async function print(
+  client: EngineTransport,
+  query: ConsumeQuery,
+  range: ReadRange,
+  io: CommandConsole,
+): Promise<number> {
   const report = new ReadReport(query, io);
   // One buffer serves all writes, because each write completes before the next begins.
   let buffer = Buffer.alloc(0);
@@ -102,17 +107,17 @@ function fractionRead({ positions, until }: ReadRange, read: RecordLinesResponse
  */
 class ReadReport {
   count = 0;
-  readonly #query: RecordLinesQuery;
+  readonly #query: ConsumeQuery;
   readonly #io: CommandConsole;
   readonly #reported = new Set<string>();
-  #undecoded: readonly UndecodedCountByReason[] = [];
+  #undecoded: readonly DecodeFailureCount[] = [];
   #readWarnings = noReadWarnings;
   #tombstones = 0;
   #failed = 0;
   #failedReason: string | undefined;
   #failedLookups = 0;
 
-  constructor(query: RecordLinesQuery, io: CommandConsole) {
+  constructor(query: ConsumeQuery, io: CommandConsole) {
     this.#query = query;
     this.#io = io;
   }
@@ -120,7 +125,7 @@ class ReadReport {
   add(read: RecordLinesResponse): void {
     this.count += read.count;
     this.#undecoded = mergeUndecodedCounts(this.#undecoded, read.undecoded);
-    this.#readWarnings = addReadWarnings(this.#readWarnings, read);
+    this.#readWarnings = accumulateTopicReadWarnings(this.#readWarnings, read);
     this.#tombstones += read.tombstones;
     this.#failed += read.failed;
     this.#failedReason ??= read.failedReason;
@@ -146,7 +151,7 @@ class ReadReport {
     if (this.#failed > 0) {
       this.#warn('filter', `the filter failed on ${plural(this.#failed, 'record')}: ${this.#failedReason ?? ''}`);
     }
-    const gaps = describeReadGaps(this.#readWarnings);
+    const gaps = describeMissingOffsets(this.#readWarnings);
     for (const gap of gaps) this.#warn(gap, gap);
     return gaps.length + this.#failed + this.#failedLookups > 0 ? 1 : 0;
   }

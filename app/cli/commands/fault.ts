@@ -4,7 +4,7 @@ import { describeActiveFault, describeFault } from '../../../main/core/fault-tex
 import type { ActiveFault } from '../../../main/contract/views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { buildFaultFromOptions, parseFaultKind } from '../fault-options.ts';
-import { requestRunningCluster, fetchRunningClusterView } from '../running.ts';
+import { sendRequestToRunningCluster, fetchRunningClusterView } from '../running.ts';
 import { selectLocalDataDir } from '../target/select-target.ts';
 import { commands } from '../command-table.ts';
 import { stringOption } from '../options.ts';
@@ -39,7 +39,7 @@ async function add(parsed: ParsedArguments, rest: readonly string[], asJson: boo
   const kind = parseFaultKind(name, parsed);
   if (kind === 'power-loss') return losePower(parsed, asJson);
   const fault = buildFaultFromOptions(kind, brokerOf(parsed), parsed);
-  const active = await requestRunningCluster(selectLocalDataDir(parsed), 'fault.add', { fault });
+  const active = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'fault.add', { fault });
   console.log(asJson ? JSON.stringify(active) : `${active.id}  ${describeFault(fault)}`);
   return 0;
 }
@@ -55,7 +55,9 @@ async function losePower(parsed: ParsedArguments, asJson: boolean): Promise<numb
           .map((broker) => broker.id)
       : (given ?? '').split(',').map((each) => parseBrokerId(each));
   if (ids.length === 0) throw new ClusterError('BROKER_NOT_RUNNING', 'no broker is running', 'start one first');
-  await Promise.all(ids.map((brokerId) => requestRunningCluster(directory, 'broker.powerLoss', { brokerId, torn })));
+  await Promise.all(
+    ids.map((brokerId) => sendRequestToRunningCluster(directory, 'broker.powerLoss', { brokerId, torn })),
+  );
   console.log(
     asJson
       ? JSON.stringify({ brokers: ids, done: 'power-loss' })
@@ -86,8 +88,8 @@ async function heal(
   const directory = selectLocalDataDir(parsed);
   const done = `${verb}ed`;
   let count = ids.length;
-  if (all) ({ cleared: count } = await requestRunningCluster(directory, 'fault.clearAll', {}));
-  else for (const faultId of ids) await requestRunningCluster(directory, 'fault.clear', { faultId });
+  if (all) ({ cleared: count } = await sendRequestToRunningCluster(directory, 'fault.clearAll', {}));
+  else for (const faultId of ids) await sendRequestToRunningCluster(directory, 'fault.clear', { faultId });
   console.log(asJson ? JSON.stringify({ [done]: count }) : `${count} fault${count === 1 ? '' : 's'} ${done}`);
   return 0;
 }
@@ -96,7 +98,7 @@ async function heal(
 async function drop(parsed: ParsedArguments, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
   if (faultId === undefined || more.length > 0) throw new UsageError('fault drop needs exactly one fault id');
-  await requestRunningCluster(selectLocalDataDir(parsed), 'fault.drop', { faultId });
+  await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;
 }

@@ -1,12 +1,12 @@
 // `highwater generate`: fills a topic with generated messages, using the same generator as the app.
 
 import { closeSync, openSync, readSync } from 'node:fs';
-import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
+import type { EngineTransport, InputOf } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import type { RecordPart } from '../../../main/serde/decoders/schema-reference.ts';
 import { decodeTextFile } from '../../../main/serde/file-text.ts';
-import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
+import { runMessageGenerator } from '../../../main/serde/generator/generation-run.ts';
 import { keySkews } from '../../../main/serde/generator/key-skews.ts';
 import { templateExample } from '../../../main/serde/generator/text-template.ts';
 import {
@@ -18,7 +18,7 @@ import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
-import { printResult, processConsole, type CommandConsole } from '../console.ts';
+import { printResult, createProcessConsole, type CommandConsole } from '../console.ts';
 import { choiceOption, positiveIntegerOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { listSubjects } from '../../../main/contract/schema-id-check.ts';
@@ -30,7 +30,7 @@ type Result = { written: number; failed: number; problem: string | null; tookMs:
 
 const exampleValues = { kind: 'template', template: templateExample } as const;
 
-export async function run(args: string[], io = processConsole()): Promise<number> {
+export async function run(args: string[], io = createProcessConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.generate);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('generate needs the name of one topic');
@@ -149,7 +149,7 @@ async function keyPlanFromRegistry(
 }
 
 async function write(
-  client: Bridge,
+  client: EngineTransport,
   generation: Pick<InputOf<'messages.generate'>, 'topic' | 'plan'>,
   pace: { readonly perSecond: number; readonly total: number | null },
   whenEnded: Promise<unknown>,
@@ -158,7 +158,7 @@ async function write(
   const result: Result = { written: 0, failed: 0, problem: null, tookMs: 0 };
   let isRunning = true;
   void whenEnded.then(() => (isRunning = false));
-  await runGeneration(
+  await runMessageGenerator(
     { ...pace, forMs: null, from: 0 },
     {
       nowMs: () => performance.now(),

@@ -3,7 +3,7 @@
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { OffsetTarget } from '../../../main/contract/endpoints/groups.ts';
 import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
-import { listLagWarnings, groupReadOffset } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings, getGroupPosition } from '../../../main/contract/lag-views.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
@@ -13,7 +13,7 @@ import { formatDurationCell, formatExpiryCell } from '../admin/lag-cells.ts';
 import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
-import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createProcessConsole, type CommandConsole } from '../console.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { partitionsOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { formatTable } from '../output/table.ts';
@@ -23,7 +23,7 @@ import { fetchRunningClusterView } from '../running.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 
-export async function run(args: string[], io = processConsole()): Promise<number> {
+export async function run(args: string[], io = createProcessConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('group', commands.group, args);
   const action = { list, describe, reset, delete: remove }[subcommand];
   const readOnly = subcommand === 'list' || subcommand === 'describe';
@@ -98,7 +98,7 @@ function groupText(group: GroupDescription): string {
     [
       each.topic,
       each.partition,
-      groupReadOffset(each),
+      getGroupPosition(each),
       each.logEndOffset,
       each.lag,
       clientOf.get(each.memberId ?? ''),

@@ -10,7 +10,7 @@ import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
 import { repeatedOptionValues, stringOption } from '../options.ts';
-import { buildProjectHeader } from '../output/project-header.ts';
+import { buildProjectFileHeader } from '../output/project-header.ts';
 import { quotePath } from '../output/quote-path.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments } from '../parse-options.ts';
@@ -40,7 +40,7 @@ export function run(args: string[]): Promise<number> {
   const { disk } = nodeRuntime();
   const sources = sourcePaths.map((where) => ({ where, text: readTextFile(disk, where) }));
   const conversion = sources.length === 0 ? null : convertFiles(sources);
-  const header = buildProjectHeader(out);
+  const header = buildProjectFileHeader(out);
   const text = conversion === null ? renderStarterProject(header) : renderConvertedProject(header, conversion);
   const { cluster, topics } = loadProject({ where: out, text, read: (path) => disk.readFile(path) });
   writeFile(out, text);

@@ -5,25 +5,25 @@
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { createMcpServer, type McpClusterConnection } from '../mcp/assistant-server.ts';
-import { ReconnectingCluster } from '../mcp/reconnecting-cluster.ts';
-import { openTarget } from '../open-cluster.ts';
+import { ReconnectingClusterConnection } from '../mcp/reconnecting-cluster.ts';
+import { connectToCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
-import { requestRunningCluster } from '../running.ts';
+import { sendRequestToRunningCluster } from '../running.ts';
 import { summarizeSavedCluster, listSavedClusters } from '../target/saved-clusters.ts';
-import { selectSavedTarget, selectTarget, type ClusterTarget } from '../target/select-target.ts';
+import { selectSavedClusterTarget, selectTarget, type ClusterTarget } from '../target/select-target.ts';
 
 declare const __HIGHWATER_VERSION__: string;
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.mcp);
   const mayChange = parsed.values['allow-changes'] === true;
-  const clusters = new Map<string | undefined, ReconnectingCluster>();
-  const clusterNamed = (name: string | undefined): ReconnectingCluster => {
-    const select = (): ClusterTarget => (name === undefined ? selectTarget(parsed) : selectSavedTarget(name));
+  const clusters = new Map<string | undefined, ReconnectingClusterConnection>();
+  const clusterNamed = (name: string | undefined): ReconnectingClusterConnection => {
+    const select = (): ClusterTarget => (name === undefined ? selectTarget(parsed) : selectSavedClusterTarget(name));
     // Validate the name now, so that an unknown cluster is never added to the cache.
     if (name !== undefined) select();
-    const cluster = clusters.get(name) ?? new ReconnectingCluster(async () => open(select(), !mayChange));
+    const cluster = clusters.get(name) ?? new ReconnectingClusterConnection(async () => open(select(), !mayChange));
     clusters.set(name, cluster);
     return cluster;
   };
@@ -52,13 +52,14 @@ export async function run(args: string[]): Promise<number> {
 }
 
 async function open(target: ClusterTarget, readOnly: boolean): Promise<McpClusterConnection> {
-  const { cluster, client, bootstrap } = await openTarget(target, { readOnly });
+  const { cluster, client, bootstrap } = await connectToCluster(target, { readOnly });
   return {
     bootstrap,
     request: client.request,
     refresh: () => cluster.look(),
     recordToolCall: async (tool, subject) => {
-      if (target.kind === 'local') await requestRunningCluster(target.dataDir, 'assistant.record', { tool, subject });
+      if (target.kind === 'local')
+        await sendRequestToRunningCluster(target.dataDir, 'assistant.record', { tool, subject });
     },
     stop: () => cluster.stop(),
   };

@@ -7,15 +7,19 @@ import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/co
 import { formatCount, formatList, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import type { FileAnalysis, ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
 import { isRecordFieldName, wholeLineColumn, wholeRowColumn } from '../../../main/serde/import/import-format.ts';
-import { extractDecodedJson, type DecodedJson, rowToRecord } from '../../../main/serde/import/import-records.ts';
+import {
+  extractDecodedJson,
+  type DecodedKeyValueJson,
+  rowToRecord,
+} from '../../../main/serde/import/import-records.ts';
 import { UnreadableFile } from '../../../main/serde/import/unreadable-file.ts';
 import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
 import { commands } from '../command-table.ts';
-import { printResult, processConsole, type CommandConsole } from '../console.ts';
+import { printResult, createProcessConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
 import { choiceOption, integerOption, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
-import { withInputRows, type ProduceInputRows } from '../records/input-rows.ts';
+import { withInputRows, type InputRowsToProduce } from '../records/input-rows.ts';
 import { requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
 import { RecordWriter, type RecordWriteResult } from '../records/record-writer.ts';
 import { checkTimestampRetention } from '../records/retention-check.ts';
@@ -23,9 +27,9 @@ import { TopicSchemas } from '../records/topic-schemas.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
 
-type Write = (record: PackedRecord, line: number | null, decoded: DecodedJson) => Promise<void>;
+type Write = (record: PackedRecord, line: number | null, decoded: DecodedKeyValueJson) => Promise<void>;
 
-export async function run(args: string[], io = processConsole()): Promise<number> {
+export async function run(args: string[], io = createProcessConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.produce);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('produce needs the name of one topic');
@@ -89,7 +93,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
 }
 
 async function writeRows(
-  { plan, chunks, sizeBytes }: ProduceInputRows,
+  { plan, chunks, sizeBytes }: InputRowsToProduce,
   parsed: ParsedArguments,
   write: Write,
   writer: RecordWriter,

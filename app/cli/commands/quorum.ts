@@ -6,7 +6,7 @@ import { isDynamicQuorum } from '../../../main/cluster/quorum/quorum-admin.ts';
 import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
 import { formatTable } from '../output/table.ts';
-import { requestRunningCluster } from '../running.ts';
+import { sendRequestToRunningCluster } from '../running.ts';
 import { selectLocalDataDir } from '../target/select-target.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
 
@@ -23,17 +23,17 @@ export async function run(args: string[]): Promise<number> {
   }
   const isJson = parsed.values['json'] === true;
   if (verb === 'status') {
-    const quorum = await requestRunningCluster(selectLocalDataDir(parsed), 'quorum.describe', {});
+    const quorum = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'quorum.describe', {});
     console.log(isJson ? JSON.stringify(statusOf(quorum)) : statusText(quorum, Date.now()));
     return 0;
   }
   const id = Number(idText);
   if (takesId)
-    await requestRunningCluster(selectLocalDataDir(parsed), 'quorum.setVoter', {
+    await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'quorum.setVoter', {
       nodeId: id,
       isVoter: verb === 'add-controller',
     });
-  else await requestRunningCluster(selectLocalDataDir(parsed), 'quorum.upgrade', {});
+  else await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'quorum.upgrade', {});
   if (isJson) console.log(JSON.stringify({ done: verb, ...(takesId ? { controller: id } : {}) }));
   else if (verb === 'upgrade') console.log('kraft.version is 1: voters can be added and removed');
   else console.log(verb === 'add-controller' ? `node ${id} is a voter` : `node ${id} is no longer a voter`);

@@ -21,8 +21,8 @@ export async function run(args: string[]): Promise<number> {
 
 async function fetchView(target: ClusterTarget): Promise<ClusterView> {
   if (target.kind === 'local') return fetchRunningClusterView(target.dataDir);
-  const { openTarget } = await import('../open-cluster.ts');
-  const { cluster, client } = await openTarget(target, { readOnly: true });
+  const { connectToCluster } = await import('../open-cluster.ts');
+  const { cluster, client } = await connectToCluster(target, { readOnly: true });
   return (await client.request('cluster.snapshot', {}).finally(() => cluster.stop())).view;
 }
 

@@ -13,7 +13,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Engine } from '../../../main/host/engine.ts';
 import { findFreePortRange } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import type { Workspaces } from '../../../main/host/workspaces/workspaces.ts';
+import type { WorkspaceManager } from '../../../main/host/workspaces/workspaces.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { parseEngineOptions } from '../engine-options.ts';
@@ -92,7 +92,7 @@ async function runCluster(parsed: ParsedArguments): Promise<number> {
 export async function prepareClusters(
   parsed: ParsedArguments,
   portOption = '--port',
-): Promise<{ workspaces: Workspaces; engine: Engine }> {
+): Promise<{ workspaces: WorkspaceManager; engine: Engine }> {
   const engine = { ...parseEngineOptions(parsed, resolveDataDir(parsed)), brokerScript };
   for (const { message, severity } of checkBrokerConfigs(parseConfigOptions(parsed))) {
     // Print only warnings here. Config errors are reported later, when they make the cluster's start fail.
@@ -130,7 +130,7 @@ function failureLine(error: unknown): string {
 }
 
 /** Returns the versions and the process id, for the JSON line that --json prints when the cluster is ready. */
-export function readyLineProcessFields(): { version: string; kafkaVersion: string; supervisorPid: number } {
+export function getVersionsAndPid(): { version: string; kafkaVersion: string; supervisorPid: number } {
   return { version: __HIGHWATER_VERSION__, kafkaVersion, supervisorPid: process.pid };
 }
 
@@ -141,7 +141,7 @@ export function readyLineProcessFields(): { version: string; kafkaVersion: strin
 export function formatReadyJson(engine: Engine, readyMs: number, uiUrl: string | null): string {
   const view = engine.view();
   return JSON.stringify({
-    ...readyLineProcessFields(),
+    ...getVersionsAndPid(),
     clusterId: view.clusterId,
     bootstrap: view.bootstrap,
     securedBootstrap: view.secured?.bootstrap ?? null,

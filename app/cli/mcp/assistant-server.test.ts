@@ -2,8 +2,8 @@ import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { InMemoryTransport } from '@modelcontextprotocol/sdk/inMemory.js';
 import { expect, test } from 'vitest';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
-import { clusterShape, topicShape } from '../../../main/contract/cluster-shape.test-kit.ts';
-import { reportOf } from '../../../main/host/risks/evidence.test-kit.ts';
+import { clusterShape, buildTestTopic } from '../../../main/contract/cluster-shape.test-kit.ts';
+import { runHealthChecks } from '../../../main/host/risks/evidence.test-kit.ts';
 import { connectInProcess } from '../in-process.ts';
 import { createMcpServer, type McpServerOptions } from './assistant-server.ts';
 
@@ -20,7 +20,7 @@ const guessedKey = { text: '42', guess: 'it has 8 bytes' };
 const odd = { ...record, offset: 7, timestamp: '1767225600123456789', decoded: { ...decoded, key: guessedKey } };
 const shape = clusterShape({
   topics: [
-    topicShape(
+    buildTestTopic(
       'audit',
       Array.from({ length: 60 }, () => [2]),
     ),
@@ -30,7 +30,7 @@ const handlers = {
   'cluster.snapshot': () => ({ number: 1, view: { groups: [group], topics: [], partitions: [], brokers: [] } }),
   'groups.lagTimes': () => [{ group, timeBehindMs: 4000, isPartial: false, expiresInMs: 'never', partitions: [] }],
   'health.shape': () => shape,
-  'health.check': () => reportOf(shape),
+  'health.check': () => runHealthChecks(shape),
   'schemas.list': () => ({ level: null, subjects: [] }),
   'messages.positions': () => ({ positions: [{ partition: 0, offset: 6 }], unanswered: [1] }),
   'messages.read': () => ({

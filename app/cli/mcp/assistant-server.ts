@@ -5,7 +5,7 @@
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
@@ -24,7 +24,7 @@ import { readMessages } from './find-records.ts';
 
 export type McpClusterConnection = {
   readonly bootstrap: string;
-  readonly request: Bridge['request'];
+  readonly request: EngineTransport['request'];
   /**
    * Refreshes the view of the cluster. Returns false if that fails, for example because no broker responds or another
    * cluster now runs at the address.

@@ -1,14 +1,14 @@
 // The `check_cluster` tool. It returns the results of `highwater check` as JSON, with long lists shortened to fit a
 // model's context.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { parseOutageTarget } from '../../../main/contract/outage/outage-targets.ts';
 import { summarizeCheck, summarizeOutage } from '../../../main/host/risks/check-summary.ts';
 
 const listItemsMax = 50;
 const commandCharactersMax = 4000;
 
-export async function checkCluster(request: Bridge['request'], without: readonly string[]): Promise<unknown> {
+export async function checkCluster(request: EngineTransport['request'], without: readonly string[]): Promise<unknown> {
   const targets = without.map((text) => {
     const target = parseOutageTarget(text);
     if (target === null) throw new Error(`without takes broker:ID or rack:NAME, not "${text}"`);

@@ -1,6 +1,6 @@
 // Encodes the key and value of `send_message` with the topic's schemas, as a producer with a registry would.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { listSubjects } from '../../../main/contract/schema-id-check.ts';
 import { loadSchemaEncoder } from '../records/topic-schemas.ts';
@@ -23,7 +23,7 @@ type EncodedRecord = { readonly key: string | null; readonly value: string; read
  * Encodes a record's key and value with the topic's schemas, or as plain text where the topic has none. Throws if a
  * schema cannot be used or the text does not match it.
  */
-export async function encodeRecord(request: Bridge['request'], record: TextRecord): Promise<EncodedRecord> {
+export async function encodeRecord(request: EngineTransport['request'], record: TextRecord): Promise<EncodedRecord> {
   const { topic, key, value, message, withoutSchema } = record;
   const known = withoutSchema ? [] : await subjectsOf(request);
   const subjects: string[] = [];
@@ -44,7 +44,7 @@ export async function encodeRecord(request: Bridge['request'], record: TextRecor
   };
 }
 
-function subjectsOf(request: Bridge['request']): Promise<readonly string[]> {
+function subjectsOf(request: EngineTransport['request']): Promise<readonly string[]> {
   return listSubjects(request).catch((error: unknown) => {
     throw notSent('the topic’s schemas are unknown', error);
   });

@@ -1,6 +1,6 @@
 // Explains why a consumer group lags, by comparing two snapshots of the group. Does no I/O.
 
-import { listLagWarnings, groupReadOffset } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings, getGroupPosition } from '../../../main/contract/lag-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 
 export type LagReport = {
@@ -38,7 +38,7 @@ export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: 
       logEndOffset: each.logEndOffset,
       member: each.memberId,
       writtenPerSecond: rate(each.logEndOffset, earlier?.logEndOffset),
-      committedPerSecond: rate(groupReadOffset(each), earlier === undefined ? null : groupReadOffset(earlier)),
+      committedPerSecond: rate(getGroupPosition(each), earlier === undefined ? null : getGroupPosition(earlier)),
     };
   });
   const { groupId: group, state, totalLag } = now;
@@ -48,7 +48,7 @@ export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: 
 function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBothPolls: boolean): readonly string[] {
   const { state, members, totalLag } = group;
   if (totalLag === null) {
-    const hasOffsets = group.partitions.some((each) => groupReadOffset(each) !== null);
+    const hasOffsets = group.partitions.some((each) => getGroupPosition(each) !== null);
     return hasOffsets ? listLagWarnings(group) : ['Nothing is committed yet, so the lag is not known.'];
   }
   if (totalLag === 0) return ['The group has read everything.'];

@@ -2,23 +2,19 @@
 // this module repeats the request until the search is done or times out.
 
 import {
-  type DecodedView,
-  messagesLimitMax,
+  type DecodedKeyOrValue,
+  recordsPerReadMax,
   type MessageView,
   type PartitionOffset,
 } from '../../../main/contract/endpoints/messages.ts';
-import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
+import type { EngineTransport, InputOf } from '../../../main/contract/contract.ts';
 import {
-  addReadWarnings,
-  describeReadGaps,
+  accumulateTopicReadWarnings,
+  describeMissingOffsets,
   noReadWarnings,
   describeThrottling,
 } from '../../../main/contract/read-obstacles.ts';
-import {
-  mergeUndecodedCounts,
-  type UndecodedCountByReason,
-  sumUndecodedCounts,
-} from '../../../main/contract/undecoded.ts';
+import { mergeUndecodedCounts, type DecodeFailureCount, sumUndecodedCounts } from '../../../main/contract/undecoded.ts';
 import { displayHeaderName } from '../../../main/core/header-name.ts';
 import { formatIsoTime } from '../../../main/core/iso-time.ts';
 import { decodeAs } from '../../../main/serde/decoders/decoders.ts';
@@ -28,7 +24,7 @@ import { requireStartInRange } from '../../../main/cluster/messages/read-range.t
 export type RecordSearchResult = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
-  readonly undecoded: readonly UndecodedCountByReason[];
+  readonly undecoded: readonly DecodeFailureCount[];
   /** The number of records on which the filter expression threw an error, and the first such error. */
   readonly failed: { readonly count: number; readonly reason: string } | undefined;
   /** Explanations of why some partitions or offset ranges could not be read. */
@@ -60,7 +56,7 @@ const searchMsMax = 15_000;
  * the oldest matching records instead.
  */
 export async function findRecords(
-  request: Bridge['request'],
+  request: EngineTransport['request'],
   query: RecordQuery,
   previewBytes: number,
   nowMs: () => number = () => performance.now(),
@@ -76,7 +72,7 @@ export async function findRecords(
   const messages: MessageView[] = [];
   let scanned = 0;
   let failed: RecordSearchResult['failed'];
-  let undecoded: readonly UndecodedCountByReason[] = [];
+  let undecoded: readonly DecodeFailureCount[] = [];
   const unread = begin.unanswered.map((partition) => `Partition ${partition}: its leader is not responding.`);
   let readWarnings = noReadWarnings;
   const endMs = nowMs() + searchMsMax;
@@ -93,7 +89,7 @@ export async function findRecords(
       timeZone,
       // A read of the newest `count` records may start earlier than necessary, so a limit of `count` could cut off the
       // newest ones. Read more, and drop the oldest afterwards.
-      limit: isSearch ? count - messages.length : messagesLimitMax,
+      limit: isSearch ? count - messages.length : recordsPerReadMax,
       control: false,
       previewBytes,
     });
@@ -104,13 +100,13 @@ export async function findRecords(
     }
     undecoded = mergeUndecodedCounts(undecoded, found.undecoded);
     for (const { partition, message } of found.problems) unread.push(`Partition ${partition}: ${message}.`);
-    readWarnings = addReadWarnings(readWarnings, found);
+    readWarnings = accumulateTopicReadWarnings(readWarnings, found);
     positions = found.positions;
     const isEnough = isSearch && messages.length >= count;
     if (found.atEnd || isEnough || found.problems.length > 0 || nowMs() >= endMs) {
       const atEnd = found.atEnd && begin.unanswered.length === 0;
       const wanted = isSearch ? messages.slice(0, count) : messages.slice(-count);
-      unread.push(...describeReadGaps(readWarnings));
+      unread.push(...describeMissingOffsets(readWarnings));
       return {
         messages: wanted,
         scanned,
@@ -134,7 +130,7 @@ function startOf({ count, expression, offset, time }: RecordQuery): InputOf<'mes
 }
 
 /** Implements the MCP tool `read_messages`: finds the records and formats them as JSON for the assistant. */
-export async function readMessages(request: Bridge['request'], query: RecordQuery) {
+export async function readMessages(request: EngineTransport['request'], query: RecordQuery) {
   const { messages, scanned, undecoded, failed, unread, throttled, atEnd } = await findRecords(
     request,
     query,
@@ -171,7 +167,7 @@ function recordOf({ partition, offset, timestamp, decoded, headers, isWhole }: M
   };
 }
 
-function caveatsOf(part: 'key' | 'value', decoded: DecodedView | null): Readonly<Record<string, string>> {
+function caveatsOf(part: 'key' | 'value', decoded: DecodedKeyOrValue | null): Readonly<Record<string, string>> {
   if (decoded?.problem) return { [`${part}Problem`]: decoded.problem };
   return decoded?.guess ? { [`${part}Guess`]: decoded.guess } : {};
 }

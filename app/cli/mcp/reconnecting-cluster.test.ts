@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { McpClusterConnection } from './assistant-server.ts';
-import { ReconnectingCluster } from './reconnecting-cluster.ts';
+import { ReconnectingClusterConnection } from './reconnecting-cluster.ts';
 
 /** Fakes a bootstrap address. Setting `at.clusterId` replaces the cluster behind it, and null makes it unreachable. */
 function address() {
@@ -16,7 +16,7 @@ function address() {
       stop: () => Promise.resolve(void events.push(`stop ${clusterId}`)),
     } as unknown as McpClusterConnection);
   };
-  return { at, events, kept: new ReconnectingCluster(open) };
+  return { at, events, kept: new ReconnectingClusterConnection(open) };
 }
 
 test('reconnects when a different cluster takes over the same address', async () => {

@@ -4,7 +4,7 @@
 
 import type { McpClusterConnection } from './assistant-server.ts';
 
-export class ReconnectingCluster {
+export class ReconnectingClusterConnection {
   readonly #open: () => Promise<McpClusterConnection>;
   #opened: McpClusterConnection | null = null;
   #last: Promise<unknown> = Promise.resolve();

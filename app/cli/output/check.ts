@@ -1,12 +1,12 @@
 // Formats the results of `highwater check` for a terminal. Long lists are shortened here, and are complete in the
 // output of `--json` and `--report`.
 
-import type { Finding, UncheckedData } from '../../../main/contract/findings.ts';
+import type { Finding, HealthCheckDataGap } from '../../../main/contract/findings.ts';
 import type { CheckSummary, OutageSummary } from '../../../main/host/risks/check-summary.ts';
 import {
   formatClusterCounts,
   incompleteChecksText,
-  groupsNotInDetails,
+  listUnmentionedAffectedGroups,
   listOutageSections,
   outageTableHeadings,
   outageTableRows,
@@ -21,7 +21,7 @@ const namesMax = 20;
 const commandCharactersMax = 1500;
 const complete = 'see --json or --report';
 
-export function formatCheck(cluster: string, summary: CheckSummary): string {
+export function formatHealthCheckSummary(cluster: string, summary: CheckSummary): string {
   const { findings, notChecked } = summary;
   const hasCommands = findings.some(({ fix }) => fix.commands.length > 0);
   return [
@@ -57,7 +57,7 @@ function nameList(names: readonly string[]): string {
 
 function formatFinding(finding: Finding): string {
   const { id, level, title, consequence, details, fix } = finding;
-  const groups = groupsNotInDetails(finding);
+  const groups = listUnmentionedAffectedGroups(finding);
   const hidden = details.length - detailsMax;
   // Print the shell commands of the suggested fix either completely or not at all, because a truncated command would be
   // wrong.
@@ -75,7 +75,7 @@ function formatFinding(finding: Finding): string {
   ].join('\n');
 }
 
-function formatNotChecked(entry: UncheckedData): string {
+function formatNotChecked(entry: HealthCheckDataGap): string {
   const { id, what, reason, subjects } = entry;
   return [
     `NOT CHECKED  ${what}: ${reason}  [${id}]`,

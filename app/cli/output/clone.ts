@@ -1,24 +1,28 @@
 // Formats the preview and the report of `highwater clone`.
 
-import { cloneNoteHeadings, describeCloneContents, describeCloneNote } from '../../../main/contract/clone-text.ts';
-import type { CloneNote, CloneReport, CloneSummary } from '../../../main/contract/clone-views.ts';
-import type { CloneRecordOptions } from '../../../main/host/clone/build-clone.ts';
+import {
+  headingsByCloneNoteKind,
+  describeCloneContents,
+  describeCloneNote,
+} from '../../../main/contract/clone-text.ts';
+import type { CloneDeviation, CloneReport, CloneSummary } from '../../../main/contract/clone-views.ts';
+import type { CloneRecordCopyOptions } from '../../../main/host/clone/build-clone.ts';
 import { formatCount, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { quotePath } from './quote-path.ts';
 
-export function cloneNoteLines(notes: readonly CloneNote[]): string[] {
-  return Object.entries(cloneNoteHeadings).flatMap(([kind, heading]) => {
+export function formatCloneNoteLines(notes: readonly CloneDeviation[]): string[] {
+  return Object.entries(headingsByCloneNoteKind).flatMap(([kind, heading]) => {
     const lines = notes.filter((note) => note.kind === kind).map((note) => `  ${describeCloneNote(note)}`);
     return lines.length === 0 ? [] : [`${heading}:`, ...lines];
   });
 }
 
-export function clonePreviewLines(summary: CloneSummary, records: CloneRecordOptions | null): string[] {
+export function formatClonePreviewLines(summary: CloneSummary, records: CloneRecordCopyOptions | null): string[] {
   return [
     `  contents  ${describeCloneContents(summary)}`,
     ...(summary.isReduced ? ['  reduced   the source is too large: see --max-brokers and --max-replicas'] : []),
     ...(records === null ? ['  records   none; --records N copies some'] : recordLines(records)),
-    ...cloneNoteLines(summary.notes),
+    ...formatCloneNoteLines(summary.notes),
   ];
 }
 
@@ -26,7 +30,7 @@ function recordLines({
   slice: { count, sinceMs, expression },
   masking,
   isSecretTemporary,
-}: CloneRecordOptions): string[] {
+}: CloneRecordCopyOptions): string[] {
   const slice = [
     count === null ? 'all' : `the newest ${formatCount(count)} of each topic`,
     ...(sinceMs === null ? [] : [`since ${new Date(sinceMs).toISOString()}`]),
@@ -47,14 +51,14 @@ function recordLines({
  * Formats the result of a finished clone. It includes the notes that were already shown before confirmation, because
  * those went to standard error and are missing if only standard output is saved.
  */
-export function cloneReportLines(report: CloneReport, dataDir: string): string[] {
+export function formatCloneReportLines(report: CloneReport, dataDir: string): string[] {
   const { records } = report;
   const counts = records && `${plural(records.copied, 'record')} copied, ${formatCount(records.skipped)} skipped`;
   return [
     `Cloned ${describeCloneContents(report)}.`,
     ...(counts === null ? [] : [`${counts}.`]),
     ...(records?.warnings ?? []),
-    ...cloneNoteLines(report.notes),
+    ...formatCloneNoteLines(report.notes),
     `Start it with: highwater up --data ${quotePath(dataDir)}`,
   ];
 }

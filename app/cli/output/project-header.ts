@@ -13,7 +13,7 @@ const installedSchemaPath = 'node_modules/highwater/docs/highwater.schema.json';
  * Builds the header for the project file at the path `out`. The project is named after the file's directory. The name
  * also selects the cluster's data directory, so it is changed if a saved cluster already uses it.
  */
-export function buildProjectHeader(out: string): ProjectHeader {
+export function buildProjectFileHeader(out: string): ProjectHeader {
   const directory = dirname(resolve(out));
   const { disk } = nodeRuntime();
   const root = resolveWorkspacesDir();

@@ -1,10 +1,10 @@
 // Reads the options of `highwater clone` that select and mask records.
 
-import { generateMaskSecret } from '../../../main/cluster/copy/mask-secret.ts';
+import { generateMaskingSecret } from '../../../main/cluster/copy/mask-secret.ts';
 import { compileFilter, FilterError } from '../../../main/cluster/messages/filter-expression.ts';
 import { defaultCloneMegabytesPerSecond } from '../../../main/contract/clone-views.ts';
-import type { CloneRecordOptions } from '../../../main/host/clone/build-clone.ts';
-import { maskRulesProblem, maskSecretLengthMin, type MaskRules } from '../../../main/serde/masking/mask-rules.ts';
+import type { CloneRecordCopyOptions } from '../../../main/host/clone/build-clone.ts';
+import { findMaskRulesProblem, maskSecretLengthMin, type MaskRules } from '../../../main/serde/masking/mask-rules.ts';
 import { readEnvironmentVariable, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { readTextFile } from '../target/connect-target.ts';
@@ -18,7 +18,7 @@ const needingRecords = ['mask', 'mask-all', 'mask-all-except', 'secret-file', 'r
  * Parses the options that select and mask the records to clone. Returns null if no records are requested. Throws
  * UsageError if the options are invalid.
  */
-export function parseRecordOptions(parsed: ParsedArguments): CloneRecordOptions | null {
+export function parseRecordOptions(parsed: ParsedArguments): CloneRecordCopyOptions | null {
   if (!selecting.some((name) => name in parsed.values)) {
     const stray = needingRecords.find((name) => name in parsed.values);
     if (stray !== undefined) throw new UsageError(`--${stray} needs records: add --records N, --since or --filter`);
@@ -31,7 +31,7 @@ export function parseRecordOptions(parsed: ParsedArguments): CloneRecordOptions 
   if (slice.count === 0) return null;
   return {
     slice,
-    masking: rules && { rules, secret: secret ?? generateMaskSecret() },
+    masking: rules && { rules, secret: secret ?? generateMaskingSecret() },
     isSecretTemporary: rules !== null && secret === null,
     bytesPerSecond: parseRate(parsed),
   };
@@ -81,7 +81,7 @@ function parseMaskRules(parsed: ParsedArguments): MaskRules | null {
   const [only, except] = [repeatedOptionValues(parsed, 'mask'), repeatedOptionValues(parsed, 'mask-all-except')];
   if (only.length + except.length === 0 && !('mask-all' in parsed.values)) return null;
   const rules: MaskRules = only.length > 0 ? { mode: 'only', paths: only } : { mode: 'allExcept', paths: except };
-  const problem = maskRulesProblem(rules);
+  const problem = findMaskRulesProblem(rules);
   if (problem !== null) throw new UsageError(problem);
   return rules;
 }

@@ -18,13 +18,13 @@ import { rowCharactersMax } from '../../../main/serde/import/rows.ts';
 import type { CommandConsole } from '../console.ts';
 import { UsageError } from '../usage.ts';
 
-export type ProduceInputRows = {
+export type InputRowsToProduce = {
   readonly plan: FileAnalysis;
   readonly chunks: AsyncIterable<RowBatch>;
   /** The size of the input file, or null if the input is a stream. */
   readonly sizeBytes: number | null;
 };
-type UseRows = (input: ProduceInputRows) => Promise<void>;
+type UseRows = (input: InputRowsToProduce) => Promise<void>;
 
 const sampleBytes = 64 * 1024;
 /**

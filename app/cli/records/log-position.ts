@@ -1,6 +1,6 @@
 // Parses log positions and times, such as the values of `consume --from` and `group reset --to`.
 
-import { parseImportTime } from '../../../main/serde/import/import-times.ts';
+import { parseImportedTimestamp } from '../../../main/serde/import/import-times.ts';
 import { stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
@@ -38,7 +38,7 @@ export function parseTime(text: string, nowMs: number): number | null {
   if (/^@\d{1,15}$/.test(text)) return Number(text.slice(1));
   const [, amount, unit = ''] = /^-?(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];
   const age = amount === undefined ? null : Math.round(nowMs - Number(amount) * (unitMs[unit] ?? 0));
-  const wallMs = age ?? (/^\d{4}-/.test(text) ? parseImportTime(text, null) : null);
+  const wallMs = age ?? (/^\d{4}-/.test(text) ? parseImportedTimestamp(text, null) : null);
   // Clamp the timestamp to 0, because ListOffsets gives negative timestamps special meanings, such as "latest".
   return typeof wallMs === 'number' ? Math.max(0, wallMs) : null;
 }

@@ -4,11 +4,15 @@
 
 import { setImmediate as nextIteration, setTimeout as pause } from 'node:timers/promises';
 import { ClusterError, isAuthorizationError } from '../../../main/cluster/cluster-error.ts';
-import type { Bridge, OutputOf } from '../../../main/contract/contract.ts';
+import type { EngineTransport, OutputOf } from '../../../main/contract/contract.ts';
 import type { LineFormat, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
-import { offsetsByPartition, type ReadRange, type ReadScope } from '../../../main/cluster/messages/read-range.ts';
+import {
+  offsetsByPartition,
+  type ReadRange,
+  type TopicReadOptions,
+} from '../../../main/cluster/messages/read-range.ts';
 
-export type RecordLinesQuery = ReadScope & {
+export type ConsumeQuery = TopicReadOptions & {
   readonly expression: string;
   readonly format: LineFormat;
   readonly count: number | null;
@@ -30,8 +34,8 @@ const stallRetryMs = 200;
  * end of the range.
  */
 export async function* readRecordLines(
-  client: Bridge,
-  query: RecordLinesQuery,
+  client: EngineTransport,
+  query: ConsumeQuery,
   range: ReadRange,
 ): AsyncGenerator<RecordLinesResponse> {
   const { topic, isolation, expression, format, follows } = query;
@@ -84,8 +88,8 @@ export async function* readRecordLines(
  * Throws for other errors, for example if the topic has been deleted.
  */
 async function newPartitions(
-  client: Bridge,
-  { topic, partitions, isolation }: ReadScope,
+  client: EngineTransport,
+  { topic, partitions, isolation }: TopicReadOptions,
   known: readonly PartitionOffset[],
 ): Promise<readonly PartitionOffset[]> {
   try {

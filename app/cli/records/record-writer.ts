@@ -1,7 +1,7 @@
 // Writes a stream of records with `messages.import`. One request is in flight at a time, which keeps the order of the
 // records. Records that arrive meanwhile form the next request, so slow input is sent at once and fast input in bulk.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { unknownOutcomeCodes, type PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { RecordPacker, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
@@ -36,7 +36,7 @@ export class RecordWriter {
     problems: [],
     stoppedBy: null,
   };
-  readonly #client: Bridge;
+  readonly #client: EngineTransport;
   readonly #topic: string;
   readonly #report: (text: string) => void;
   readonly #packer = new RecordPacker();
@@ -45,7 +45,7 @@ export class RecordWriter {
   #isFirst = true;
 
   /** `report` is called with the text of each of the first few errors as it occurs. */
-  constructor(client: Bridge, topic: string, report: (text: string) => void) {
+  constructor(client: EngineTransport, topic: string, report: (text: string) => void) {
     this.#client = client;
     this.#topic = topic;
     this.#report = report;

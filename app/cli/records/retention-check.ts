@@ -1,7 +1,7 @@
 // Warns when `produce` writes records whose timestamps are already past the topic's retention.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
-import { exceededRetentionMs } from '../../../main/contract/retention-configs.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
+import { getRetentionMsIfExpired } from '../../../main/contract/retention-configs.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatPeriod } from '../../../main/rehearsal/timeline/format.ts';
 
@@ -10,13 +10,13 @@ import { formatPeriod } from '../../../main/rehearsal/timeline/format.ts';
  * retention is unknown. Returns null otherwise.
  */
 export async function checkTimestampRetention(
-  client: Bridge,
+  client: EngineTransport,
   topic: string,
   oldestTimestamp: number,
 ): Promise<string | null> {
   try {
     const { configs } = await client.request('topic.configs', { topic });
-    const retentionMs = exceededRetentionMs(configs, oldestTimestamp, Date.now());
+    const retentionMs = getRetentionMsIfExpired(configs, oldestTimestamp, Date.now());
     if (retentionMs === null) return null;
     return (
       `some timestamps are older than the retention of ${topic} (${formatPeriod(retentionMs)}), so the next ` +

@@ -1,7 +1,7 @@
 // Encodes keys and values with a topic's schemas, as a producer with a registry would.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { listSubjects, SchemaIdCheck } from '../../../main/contract/schema-id-check.ts';
 import { decodeUtf8 } from '../../../main/core/bytes.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -11,7 +11,7 @@ import {
   schemaReferenceOf,
   type RecordPart,
 } from '../../../main/serde/decoders/schema-reference.ts';
-import type { DecodedJson } from '../../../main/serde/import/import-records.ts';
+import type { DecodedKeyValueJson } from '../../../main/serde/import/import-records.ts';
 import { isJson } from '../../../main/serde/json/exact-json.ts';
 import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
@@ -24,7 +24,7 @@ type SchemaEncoder = (text: string) => Uint8Array;
  * `message` is the Protobuf message type, or null for the first one.
  */
 export async function loadSchemaEncoder(
-  request: Bridge['request'],
+  request: EngineTransport['request'],
   subject: string,
   message: string | null,
 ): Promise<SchemaEncoder> {
@@ -74,7 +74,11 @@ export class TopicSchemas {
    * Loads the topic's key and value schemas from the registry. Returns null if the cluster has no schemas. Throws
    * ClusterError if the schemas cannot be loaded or used.
    */
-  static async load(request: Bridge['request'], topic: string, options: EncodeOptions): Promise<TopicSchemas | null> {
+  static async load(
+    request: EngineTransport['request'],
+    topic: string,
+    options: EncodeOptions,
+  ): Promise<TopicSchemas | null> {
     const encoders = new Map<RecordPart, SchemaEncoder>();
     let subjects: readonly string[];
     try {
@@ -104,7 +108,7 @@ export class TopicSchemas {
    * Encodes the record's key and value with the topic's schemas. A key or value that already has a schema id is only
    * checked, unless `reencodes` is set. Returns the resulting record, or an error message.
    */
-  async encode(record: PackedRecord, decoded: DecodedJson): Promise<PackedRecord | string> {
+  async encode(record: PackedRecord, decoded: DecodedKeyValueJson): Promise<PackedRecord | string> {
     let result = record;
     for (const part of recordParts) {
       const [bytes, encode, json] = [record[part], this.#encoders.get(part), decoded[part]];

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import { toHttpTlsSettings, readConnectAccess } from '../../../main/connect/connect-file.ts';
+import { toHttpTlsSettings, readConnectSettingsFile } from '../../../main/connect/connect-file.ts';
 import { createConnectHandlers } from '../../../main/connect/connect-handlers.ts';
 import type { ConnectHandlers } from '../../../main/connect/open-connect.ts';
 import type { ConnectSettingsWithSecrets } from '../../../main/contract/connect-views.ts';
@@ -30,7 +30,7 @@ export type KafkaConnectTarget = {
 const workerLoginOptions = ['user', 'password-file', 'token-file', 'ca', 'cert', 'key'];
 
 /** Returns the Kafka Connect workers that the command line selects. Throws UsageError or ClusterError. */
-export function selectConnectTarget(parsed: ParsedArguments): KafkaConnectTarget {
+export function selectKafkaConnectTarget(parsed: ParsedArguments): KafkaConnectTarget {
   const { clock, disk } = nodeRuntime();
   const address = stringOption(parsed, 'connect');
   if (address !== undefined) {
@@ -44,7 +44,7 @@ export function selectConnectTarget(parsed: ParsedArguments): KafkaConnectTarget
   if (login !== undefined) throw new UsageError(`--${login} needs --connect URL`);
   const target = selectTarget(parsed);
   const connection = target.kind === 'external' ? target.connection : null;
-  const access = target.dataDir === undefined ? null : readConnectAccess(disk, target.dataDir);
+  const access = target.dataDir === undefined ? null : readConnectSettingsFile(disk, target.dataDir);
   if (access === null) {
     const advice = 'pass --connect URL, or add the address in the app with “Kafka Connect…” in the cluster’s menu';
     throw new ClusterError('NO_CONNECT', `${target.name} has no Kafka Connect address`, advice);

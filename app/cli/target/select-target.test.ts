@@ -7,7 +7,7 @@ import { serializeWorkspaceFile } from '../../../main/host/workspaces/workspace-
 import { commands } from '../command-table.ts';
 import { run as cluster } from '../commands/cluster.ts';
 import { run as topic } from '../commands/topic.ts';
-import { runCaptured } from '../console.test-kit.ts';
+import { runAndCaptureOutput } from '../console.test-kit.ts';
 import { parseArguments } from '../parse-options.ts';
 import { plaintextConnection } from './login-options.ts';
 import { resolveTargetConnection, selectLocalDataDir, selectTarget } from './select-target.ts';
@@ -119,7 +119,7 @@ test('the saved registry’s password is not sent to the address in --registry',
 
 test('a read-only connection rejects a change before connecting', async () => {
   save('shop', 'shop', { readOnly: true });
-  expect(await runCaptured(topic, ['delete', 'orders', '--yes', '--cluster', 'shop'])).toMatchObject({
+  expect(await runAndCaptureOutput(topic, ['delete', 'orders', '--yes', '--cluster', 'shop'])).toMatchObject({
     code: 1,
     stderr: 'shop is read-only: nothing was changed',
   });
@@ -129,7 +129,7 @@ test('cluster list omits secrets, and fails if a saved cluster is unreadable', a
   save('shop', 'shop', { readOnly: true });
   save('broken', 'broken');
   writeFileSync(join(home, 'broken', 'highwater', 'workspace.json'), '{');
-  const { code, stdout, stderr } = await runCaptured(cluster, ['list', '--json']);
+  const { code, stdout, stderr } = await runAndCaptureOutput(cluster, ['list', '--json']);
   expect(JSON.parse(stdout)).toMatchObject([{ name: 'shop', kind: 'external', readOnly: true }]);
   expect(stdout).not.toContain('secret');
   expect([code, stderr]).toEqual([1, expect.stringContaining('is not JSON')]);

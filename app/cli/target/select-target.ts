@@ -83,7 +83,7 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarge
   }
   if (login !== undefined) throw new UsageError(`--${login} needs --bootstrap HOST:PORT`);
   const name = cluster ?? (data === undefined ? readEnvironmentVariable('HIGHWATER_CLUSTER') : undefined);
-  if (name !== undefined) return selectSavedTarget(name);
+  if (name !== undefined) return selectSavedClusterTarget(name);
   const dataDir = resolveDataDir(parsed);
   const selector = `--data ${dataDir}`;
   const saved = readSavedCluster(dataDir);
@@ -97,13 +97,13 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarge
 export function selectLocalDataDir(parsed: ParsedArguments): string {
   const name = 'data' in parsed.values ? undefined : readEnvironmentVariable('HIGHWATER_CLUSTER');
   if (name === undefined) return resolveDataDir(parsed);
-  const target = selectSavedTarget(name);
+  const target = selectSavedClusterTarget(name);
   if (target.kind === 'local') return target.dataDir;
   throw new UsageError(`$HIGHWATER_CLUSTER names the external cluster ${target.name}; select a local one with --data`);
 }
 
 /** Selects a cluster or connection that is saved in the app. Throws ClusterError. */
-export function selectSavedTarget(name: string): ClusterTarget {
+export function selectSavedClusterTarget(name: string): ClusterTarget {
   return targetOf(findSavedCluster(name), `--cluster ${/^[\w.-]+$/.test(name) ? name : JSON.stringify(name)}`);
 }
 

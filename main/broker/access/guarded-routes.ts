@@ -9,12 +9,12 @@ import type { AccessControl } from './access.ts';
 import { controllerGuards } from './guards/controller.ts';
 import { groupGuards } from './guards/groups.ts';
 import type { HandlerResult, GuardContext, AuthorizationGuard, ApiGuardEntry } from './guards/guard.ts';
-import { sharedDescribeGuards, metadataGuards } from './guards/metadata.ts';
+import { clientAndControllerDescribeGuards, metadataGuards } from './guards/metadata.ts';
 import { offsetGuards } from './guards/offsets.ts';
-import { recordGuards } from './guards/records.ts';
-import { shareGuards } from './guards/shares.ts';
+import { recordApiGuards } from './guards/records.ts';
+import { shareGroupGuards } from './guards/shares.ts';
 import { streamsGuards } from './guards/streams.ts';
-import { tokenCreationGuards, tokenGuards } from './guards/tokens.ts';
+import { tokenCreationGuards, delegationTokenGuards } from './guards/tokens.ts';
 import { topicGuards } from './guards/topics.ts';
 import { transactionGuards } from './guards/transactions.ts';
 
@@ -26,17 +26,17 @@ function table(...entries: readonly (readonly ApiGuardEntry[])[]): GuardTable {
 
 const guards: Readonly<Record<ListenerKind, GuardTable>> = {
   client: table(
-    recordGuards,
+    recordApiGuards,
     metadataGuards,
-    sharedDescribeGuards,
+    clientAndControllerDescribeGuards,
     groupGuards,
     offsetGuards,
     transactionGuards,
-    shareGuards,
+    shareGroupGuards,
     streamsGuards,
-    tokenGuards,
+    delegationTokenGuards,
   ),
-  controller: table(sharedDescribeGuards, topicGuards, controllerGuards, tokenCreationGuards),
+  controller: table(clientAndControllerDescribeGuards, topicGuards, controllerGuards, tokenCreationGuards),
 };
 
 /** APIs that any principal may call without an ACL, as in Kafka. */

@@ -17,7 +17,7 @@ import type {
   GetTelemetrySubscriptionsResponse,
 } from '../../wire/protocol/messages/get-telemetry-subscriptions.ts';
 import type { PushTelemetryRequest, PushTelemetryResponse } from '../../wire/protocol/messages/push-telemetry.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { isReservedUuid, randomUuid, uuidHash, zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import type { Clock, Random, Timer } from '../../runtime/runtime.ts';
@@ -112,7 +112,7 @@ export class ClientMetrics {
   getSubscriptions(
     context: RequestContext,
     request: GetTelemetrySubscriptionsRequest,
-  ): Writable<GetTelemetrySubscriptionsResponse> {
+  ): Encodable<GetTelemetrySubscriptionsResponse> {
     const { random, settings } = this.#options;
     const id = request.clientInstanceId === zeroUuid ? randomUuid(random) : request.clientInstanceId;
     const instance = this.#instance(id, context);
@@ -142,7 +142,7 @@ export class ClientMetrics {
   push(
     context: RequestContext,
     request: PushTelemetryRequest,
-  ): Writable<PushTelemetryResponse> | Promise<Writable<PushTelemetryResponse>> {
+  ): Encodable<PushTelemetryResponse> | Promise<Encodable<PushTelemetryResponse>> {
     if (isReservedUuid(request.clientInstanceId)) return { errorCode: ErrorCode.INVALID_REQUEST };
     const instance = this.#instance(request.clientInstanceId, context);
     const refusal = this.#validatePush(instance, request);
@@ -179,7 +179,7 @@ export class ClientMetrics {
     return isTooLarge ? ErrorCode.TELEMETRY_TOO_LARGE : ErrorCode.NONE;
   }
 
-  #export(instance: Instance, type: CompressionType, metrics: Buffer): Writable<PushTelemetryResponse> {
+  #export(instance: Instance, type: CompressionType, metrics: Buffer): Encodable<PushTelemetryResponse> {
     try {
       const outputBytesMax = this.#options.settings.number('telemetry.max.bytes');
       const points = decodeMetricsData(decompress(type, metrics, { outputBytesMax }));
@@ -193,7 +193,7 @@ export class ClientMetrics {
     }
   }
 
-  #pushDone(instance: Instance, errorCode: number): Writable<PushTelemetryResponse> {
+  #pushDone(instance: Instance, errorCode: number): Encodable<PushTelemetryResponse> {
     instance.lastErrorCode = errorCode;
     return { errorCode };
   }

@@ -20,7 +20,7 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import {
   invalidRequest,
-  captureItemError,
+  runAndCatchApiError,
   noError,
   recordsPerRequestMax,
   checkRecordLimit,
@@ -44,7 +44,7 @@ export function createAcls(
   const existing = new Set([...view.image.acls.values()].map(aclKey));
   const records: MetadataRecord[] = [];
   const results = request.creations.map((creation) =>
-    captureItemError(() => {
+    runAndCatchApiError(() => {
       checkNewAcl(creation);
       const acl = aclOf(creation);
       const key = aclKey(acl);
@@ -71,7 +71,7 @@ export function deleteAcls(
   const ids = new Set<string>();
   const filterResults = request.filters.map((filter): FilterResult => {
     const matching: Acl[] = [];
-    const error = captureItemError(() => {
+    const error = runAndCatchApiError(() => {
       checkFilter(filter);
       for (const acl of view.image.acls.values()) {
         if (!matchesAclFilter(filterOf(filter), acl)) continue;

@@ -9,7 +9,7 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import { quotaEntityKey, type QuotaEntity } from '../metadata/settings-image.ts';
 import {
   invalidRequest,
-  captureItemError,
+  runAndCatchApiError,
   type ControllerDecisionContext,
   type ControllerResult,
   checkRecordLimit,
@@ -41,7 +41,7 @@ export function alterClientQuotas(
   const records: MetadataRecord[] = [];
   const seen = new Set<string>();
   const entries = request.entries.map((entry) => {
-    const error = captureItemError(() => {
+    const error = runAndCatchApiError(() => {
       const key = quotaEntityKey(entry.entity);
       if (seen.has(key)) throw invalidRequest('Duplicate client quota entity in request');
       seen.add(key);

@@ -36,7 +36,7 @@ import {
 import { isElrEnabled } from './metadata-queries.ts';
 import {
   ApiError,
-  captureItemError,
+  runAndCatchApiError,
   checkRecordLimit,
   invalidRequest,
   type ControllerDecisionContext,
@@ -391,7 +391,7 @@ function changeResources<Resource extends ChangedResource>(
   for (const resource of resources) counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
   const records: MetadataRecord[] = [];
   const responses = resources.map((resource) => {
-    const error = captureItemError(() => {
+    const error = runAndCatchApiError(() => {
       if (counts.get(keyOf(resource)) !== 1) throw invalidRequest('Each resource must appear at most once.');
       refuseMalformed(resource);
       records.push(...change(resource));

@@ -1,7 +1,7 @@
 // The table of metadata APIs that the active controller serves. Each entry serves one API and can build its error
 // response. The controller listener's routes, Envelope handling and broker-side forwarding are derived from this table.
 
-import type { QuotaClient } from '../metadata/client-quota-limits.ts';
+import type { QuotaClientIdentity } from '../metadata/client-quota-limits.ts';
 import type { ConfigResource } from '../metadata/settings-image.ts';
 import type { Requester } from '../../wire/net/handler.ts';
 import { allocateProducerIdsApi } from '../../wire/protocol/messages/allocate-producer-ids.ts';
@@ -27,7 +27,7 @@ import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/increme
 import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import { unregisterBrokerApi } from '../../wire/protocol/messages/unregister-broker.ts';
 import { updateFeaturesApi } from '../../wire/protocol/messages/update-features.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { createAcls, deleteAcls } from './acl-control.ts';
 import { alterClientQuotas } from './client-quota-control.ts';
@@ -51,7 +51,7 @@ import { alterUserScramCredentials } from './scram-control.ts';
 import { createPartitions, createTopics, deleteTopics } from './topic-control.ts';
 
 /** The sender of a request. For a forwarded request this is the original client, not the forwarding broker. */
-export type ControllerRequestSender = Requester & QuotaClient;
+export type ControllerRequesterIdentity = Requester & QuotaClientIdentity;
 
 export type ControllerApi<Request = unknown, Response = unknown> = {
   readonly api: Api<Request, Response>;
@@ -62,17 +62,17 @@ export type ControllerApi<Request = unknown, Response = unknown> = {
     controller: QuorumController,
     request: Request,
     apiVersion: number,
-    client: ControllerRequestSender,
+    client: ControllerRequesterIdentity,
   ): Promise<Response>;
   /** Builds the error response for a request that failed as a whole. */
-  failed(request: Request, error: RequestItemError, apiVersion: number): Writable<Response>;
+  failed(request: Request, error: RequestItemError, apiVersion: number): Encodable<Response>;
 };
 
 function decisionApi<Q, P>(
   api: Api<Q, P>,
   isForwarded: boolean,
   decide: (view: ControllerDecisionContext, request: Q, apiVersion: number) => ControllerResult<P>,
-  failed: (request: Q, error: RequestItemError, apiVersion: number) => Writable<P>,
+  failed: (request: Q, error: RequestItemError, apiVersion: number) => Encodable<P>,
 ): ControllerApi {
   return defineApi({
     api,
@@ -91,7 +91,7 @@ function mutationQuotaApi<Q, P extends { readonly throttleTimeMs: number }>(
   api: Api<Q, P>,
   strictFrom: number,
   decide: (view: ControllerDecisionContext, request: Q, apiVersion: number) => ControllerResult<P>,
-  failed: (request: Q, error: RequestItemError, apiVersion: number) => Writable<P>,
+  failed: (request: Q, error: RequestItemError, apiVersion: number) => Encodable<P>,
 ): ControllerApi {
   return defineApi({
     api,
@@ -172,7 +172,7 @@ const forAccess: readonly ControllerApi[] = [
 function requesterApi<Q, P>(
   api: Api<Q, P>,
   decide: (view: ControllerDecisionContext, request: Q, client: Requester, apiVersion: number) => ControllerResult<P>,
-  failed: (request: Q, error: RequestItemError) => Writable<P>,
+  failed: (request: Q, error: RequestItemError) => Encodable<P>,
 ): ControllerApi {
   return defineApi({
     api,

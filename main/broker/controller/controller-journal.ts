@@ -23,7 +23,7 @@ export type CommittedMetadataChange = {
   readonly cause: string;
 };
 
-export function journalMetadataChange(journal: Journal, change: CommittedMetadataChange): void {
+export function addMetadataChangeToJournal(journal: Journal, change: CommittedMetadataChange): void {
   const brokerEvent = journalBrokers(journal, change);
   journalConfigs(journal, change);
   journalTopics(journal, change, brokerEvent ?? change.cause);

@@ -12,7 +12,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { defaultPrincipalData } from '../../wire/protocol/messages/embedded-messages.ts';
 import { envelopeApi, type EnvelopeRequest, type EnvelopeResponse } from '../../wire/protocol/messages/envelope.ts';
 import { ProtocolError } from '../../wire/protocol/protocol-error.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { includesVersion } from '../../wire/protocol/versions.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { controllerApis, type ControllerApi } from './controller-apis.ts';
@@ -55,7 +55,7 @@ async function serveRequest(
   served: ControllerApi,
   request: unknown,
   context: RequestContext,
-): Promise<Writable<unknown>> {
+): Promise<Encodable<unknown>> {
   try {
     return await served.serve(controller, request, context.apiVersion, context);
   } catch (error) {
@@ -63,7 +63,7 @@ async function serveRequest(
   }
 }
 
-function envelopeError(errorCode: number): Writable<EnvelopeResponse> {
+function envelopeError(errorCode: number): Encodable<EnvelopeResponse> {
   return { responseData: null, errorCode };
 }
 
@@ -121,7 +121,7 @@ async function serveEnvelope(
   { controller, access, alsoForwarded }: EnvelopeOptions,
   context: RequestContext,
   envelope: EnvelopeRequest,
-): Promise<Writable<EnvelopeResponse>> {
+): Promise<Encodable<EnvelopeResponse>> {
   const opened = decodeEnvelopedRequest(envelope);
   if (opened === null) return envelopeError(ErrorCode.INVALID_REQUEST);
   const { api, apiVersion, correlationId, clientId, request } = opened;
@@ -133,8 +133,8 @@ async function serveEnvelope(
   let response: unknown;
   if (served !== undefined) {
     try {
-      const serve = (allowed: unknown): Promise<Writable<unknown>> =>
-        served.serve(controller, allowed, apiVersion, client) as Promise<Writable<unknown>>;
+      const serve = (allowed: unknown): Promise<Encodable<unknown>> =>
+        served.serve(controller, allowed, apiVersion, client) as Promise<Encodable<unknown>>;
       const guardContext = { ...client, apiVersion };
       response = await (access === null
         ? serve(request)
@@ -150,7 +150,7 @@ async function serveEnvelope(
   } else {
     return envelopeError(ErrorCode.INVALID_REQUEST);
   }
-  const { chunks } = encodeResponse(api, apiVersion, correlationId, response as Writable<unknown>);
+  const { chunks } = encodeResponse(api, apiVersion, correlationId, response as Encodable<unknown>);
   // Strip the frame's 4-byte length prefix.
   return { responseData: Buffer.concat(chunks).subarray(4), errorCode: ErrorCode.NONE };
 }

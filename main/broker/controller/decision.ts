@@ -77,7 +77,7 @@ export const toItemError = ({ code, errorMessage }: ApiError): RequestItemError 
  * Runs `action` for one item of a request, such as a topic. Returns `noError` on success, or the code and message of
  * the ApiError that it throws.
  */
-export function captureItemError(action: () => void): RequestItemError {
+export function runAndCatchApiError(action: () => void): RequestItemError {
   try {
     action();
     return noError;

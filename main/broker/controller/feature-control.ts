@@ -8,7 +8,7 @@ import { supportedFeatures } from '../metadata/features.ts';
 import { elrFeature, featureLevel, featureRecord, metadataVersionFeature } from '../metadata/settings-image.ts';
 import { parseQuorumVoters } from '../raft/voter-set.ts';
 import { generateClusterMinIsrRecords } from './configuration-control.ts';
-import { ApiError, captureItemError, type ControllerDecisionContext, type ControllerResult } from './decision.ts';
+import { ApiError, runAndCatchApiError, type ControllerDecisionContext, type ControllerResult } from './decision.ts';
 
 type FeatureUpdate = UpdateFeaturesRequest['featureUpdates'][number];
 
@@ -24,7 +24,7 @@ export function updateFeatures(
   let kraftVersion: number | null = null;
   const results = request.featureUpdates.map((update) => ({
     feature: update.feature,
-    ...captureItemError(() => {
+    ...runAndCatchApiError(() => {
       const upgradeType =
         apiVersion === 0
           ? update.allowDowngrade

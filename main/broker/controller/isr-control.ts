@@ -5,7 +5,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterPartitionRequest, AlterPartitionResponse } from '../../wire/protocol/messages/alter-partition.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import {
-  leaderUnchanged,
+  unchangedLeaderId,
   applyPartitionChangeRecord,
   type PartitionRegistration,
   type TopicImage,
@@ -75,7 +75,8 @@ function alterOne(
     const { leader } = record.value;
     // If the change moved leadership away, typically by completing a reassignment, return NEW_LEADER_ELECTED. The
     // former leader then waits for new metadata.
-    if (leader !== leaderUnchanged && leader !== brokerId) return failed(partitionIndex, ErrorCode.NEW_LEADER_ELECTED);
+    if (leader !== unchangedLeaderId && leader !== brokerId)
+      return failed(partitionIndex, ErrorCode.NEW_LEADER_ELECTED);
   }
   return {
     partitionIndex,

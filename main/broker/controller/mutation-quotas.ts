@@ -3,7 +3,7 @@
 // zero. The client is then throttled until the bucket is back at zero.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { resolveQuota, type QuotaClient } from '../metadata/client-quota-limits.ts';
+import { resolveQuota, type QuotaClientIdentity } from '../metadata/client-quota-limits.ts';
 import type { ClientQuotasImage } from '../metadata/settings-image.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -39,7 +39,7 @@ export class MutationQuotas {
    * Starts charging one request to the client's quota. `isStrict` is true if the request's API version supports
    * THROTTLING_QUOTA_EXCEEDED. Requests of older versions are never rejected and only receive a throttle time.
    */
-  begin(image: ClientQuotasImage, client: QuotaClient, isStrict: boolean): MutationUse {
+  begin(image: ClientQuotasImage, client: QuotaClientIdentity, isStrict: boolean): MutationUse {
     const limit = resolveQuota(image, 'controller_mutation_rate', client);
     if (limit === null) return { use: () => {}, throttleMs: () => 0 };
     const { bound, sharedBy } = limit;

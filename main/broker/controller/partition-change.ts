@@ -4,7 +4,7 @@
 
 import type { MetadataRecord, PartitionChangeRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import {
-  leaderUnchanged,
+  unchangedLeaderId,
   noLeader,
   type LeaderRecoveryState,
   type PartitionRegistration,
@@ -76,7 +76,7 @@ export function buildPartitionChangeRecord(options: PartitionChangeOptions): Met
   elect(options, target, change);
   // Removing a replica must bump the leader epoch, so that requests from the removed replica are fenced. Setting the
   // record's leader field bumps the epoch, even if the leader stays the same.
-  if (change.leader === leaderUnchanged && !containsAll(target.replicas, partition.replicas)) {
+  if (change.leader === unchangedLeaderId && !containsAll(target.replicas, partition.replicas)) {
     change.leader = partition.leader;
   }
   writeEligible(options, target, change);
@@ -108,7 +108,7 @@ function emptyChange({ topicId, partitionId }: { readonly topicId: string; reado
     partitionId,
     topicId,
     isr: null,
-    leader: leaderUnchanged,
+    leader: unchangedLeaderId,
     replicas: null,
     removingReplicas: null,
     addingReplicas: null,
@@ -122,7 +122,7 @@ function emptyChange({ topicId, partitionId }: { readonly topicId: string; reado
 function isNoOp(change: Change): boolean {
   return (
     change.isr === null &&
-    change.leader === leaderUnchanged &&
+    change.leader === unchangedLeaderId &&
     change.replicas === null &&
     change.removingReplicas === null &&
     change.addingReplicas === null &&

@@ -21,14 +21,14 @@ import type { Clock, Random } from '../../runtime/runtime.ts';
 import { metadataTransactionsLevel } from '../metadata/features.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import type { QuotaClient } from '../metadata/client-quota-limits.ts';
+import type { QuotaClientIdentity } from '../metadata/client-quota-limits.ts';
 import { elrFeature, metadataVersionFeature } from '../metadata/settings-image.ts';
 import type { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
 import { processBrokerHeartbeat, registerBroker, type BrokerState } from './cluster-control.ts';
 import { generateClusterMinIsrRecords } from './configuration-control.ts';
-import { journalMetadataChange, type CommittedMetadataChange } from './controller-journal.ts';
+import { addMetadataChangeToJournal, type CommittedMetadataChange } from './controller-journal.ts';
 import {
   ApiError,
   notControllerError,
@@ -125,7 +125,7 @@ export class QuorumController {
     const { journal } = this.#options;
     this.#pending.onCommit(
       batch,
-      (change) => journalMetadataChange(journal, change),
+      (change) => addMetadataChangeToJournal(journal, change),
       () => this.#notController(),
     );
   }
@@ -204,7 +204,7 @@ export class QuorumController {
    */
   async performWithinQuota<Response extends { readonly throttleTimeMs: number }>(
     cause: string,
-    client: { readonly quota: QuotaClient; readonly isStrict: boolean },
+    client: { readonly quota: QuotaClientIdentity; readonly isStrict: boolean },
     decide: (view: ControllerDecisionContext) => ControllerResult<Response>,
   ): Promise<Response> {
     let throttleMs = (): number => 0;

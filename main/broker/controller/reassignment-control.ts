@@ -15,7 +15,7 @@ import { isReassigning, type PartitionRegistration, type TopicImage } from '../m
 import { isUncleanElectionEnabled } from './metadata-queries.ts';
 import {
   ApiError,
-  captureItemError,
+  runAndCatchApiError,
   checkRecordLimit,
   type ControllerDecisionContext,
   type ControllerResult,
@@ -45,7 +45,7 @@ export function alterPartitionReassignments(
     name,
     partitions: partitions.map(({ partitionIndex, replicas }) => ({
       partitionIndex,
-      ...captureItemError(() => {
+      ...runAndCatchApiError(() => {
         const record = reassign(view, name, partitionIndex, replicas, request.allowReplicationFactorChange);
         if (record !== null) records.push(record);
       }),

@@ -7,7 +7,7 @@ import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { emptyMetadataImage, imageToRecords, type MetadataImage } from '../metadata/metadata-image.ts';
 import { featureRecord } from '../metadata/settings-image.ts';
 import { deriveSaltedPassword, scramMechanisms } from '../../wire/net/sasl/scram-keys.ts';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterUserScramCredentialsRequest } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -18,7 +18,7 @@ type Upsertion = AlterUserScramCredentialsRequest['upsertions'][number];
 type Deletion = AlterUserScramCredentialsRequest['deletions'][number];
 
 const provenance = { lastContainedOffset: 1, lastContainedEpoch: 1, lastContainedLogTimeMs: 0 };
-const sha256 = present(scramMechanisms[0], 'SCRAM-SHA-256');
+const sha256 = assertDefined(scramMechanisms[0], 'SCRAM-SHA-256');
 /** The salt, password and iteration count are those of the example in RFC 7677. */
 const salt = Buffer.from('W22ZaJ0SNY7soEsUEjb6gQ==', 'base64');
 const alice: Upsertion = {

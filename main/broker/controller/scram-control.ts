@@ -9,7 +9,7 @@ import {
   deriveStoredKey,
   type ScramMechanism,
 } from '../../wire/net/sasl/scram-keys.ts';
-import { scramKey } from '../metadata/settings-image.ts';
+import { scramCredentialMapKey } from '../metadata/settings-image.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
   AlterUserScramCredentialsRequest,
@@ -18,7 +18,7 @@ import type {
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import {
   ApiError,
-  captureItemError,
+  runAndCatchApiError,
   checkRecordLimit,
   type ControllerDecisionContext,
   type ControllerResult,
@@ -42,7 +42,7 @@ export function alterUserScramCredentials(
     // Report only the first error for each user.
     if (before !== undefined && before.errorCode !== ErrorCode.NONE) return;
     let record: MetadataRecord | null = null;
-    const error = captureItemError(() => {
+    const error = runAndCatchApiError(() => {
       if (before !== undefined) {
         const message = 'A user credential cannot be altered twice in the same request';
         throw new ApiError(ErrorCode.DUPLICATE_RESOURCE, message);
@@ -68,7 +68,7 @@ export function alterUserScramCredentials(
 
 function removal({ name, mechanism }: Deletion, existing: ReadonlyMap<string, unknown>): MetadataRecord {
   mechanismFor(name, mechanism);
-  if (!existing.has(scramKey(mechanism, name))) {
+  if (!existing.has(scramCredentialMapKey(mechanism, name))) {
     throw new ApiError(ErrorCode.RESOURCE_NOT_FOUND, 'Attempt to delete a user credential that does not exist');
   }
   return { name: 'RemoveUserScramCredentialRecord', version: 0, value: { name, mechanism } };

@@ -18,7 +18,7 @@ import { chooseDefaultLogDirectory, isActiveBroker } from './metadata-queries.ts
 import { configRecordsForNewResource } from './configuration-control.ts';
 import {
   ApiError,
-  captureItemError,
+  runAndCatchApiError,
   recordsPerRequestMax,
   checkRecordLimit,
   type ControllerDecisionContext,
@@ -65,7 +65,7 @@ export function createTopics(
       results.push(failedTopic(topic.name, ErrorCode.INVALID_REQUEST, 'Duplicate topic name.'));
       continue;
     }
-    const error = captureItemError(() => {
+    const error = runAndCatchApiError(() => {
       const created = createTopic(view, topic, createdNames);
       const own = countNewReplicas(created.records);
       checkReplicaMemoryLimit(view, replicas + own);
@@ -379,7 +379,7 @@ export function deleteTopics(
   }
   const records: MetadataRecord[] = [];
   for (const [topicId, name] of found) {
-    const error = captureItemError(() => {
+    const error = runAndCatchApiError(() => {
       view.useMutations?.(view.image.topics.byId.get(topicId)?.partitions.size ?? 0);
       records.push({ name: 'RemoveTopicRecord', version: 0, value: { topicId: toTopicId(topicId) } });
     });
@@ -407,7 +407,7 @@ export function createPartitions(
   for (const topic of request.topics) {
     if (names.has(topic.name)) continue;
     names.add(topic.name);
-    const error = captureItemError(() => {
+    const error = runAndCatchApiError(() => {
       if (repeated.has(topic.name)) throw new ApiError(ErrorCode.INVALID_REQUEST, 'Duplicate topic name.');
       const added = addedPartitions(view, topic, replicas);
       replicas += countNewReplicas(added);

@@ -18,7 +18,7 @@ import {
 import type { JoinGroupRequest, JoinGroupResponse } from '../../wire/protocol/messages/join-group.ts';
 import type { OffsetCommitRequest } from '../../wire/protocol/messages/offset-commit.ts';
 import type { SyncGroupRequest, SyncGroupResponse } from '../../wire/protocol/messages/sync-group.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { iterateBatches, RecordBatch } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
@@ -165,9 +165,9 @@ export class InMemoryPartitionHost implements CoordinatorPartitionAccess {
   }
 }
 
-export type HeartbeatResult = Writable<ConsumerGroupHeartbeatResponse>;
-export type JoinResult = Writable<JoinGroupResponse>;
-export type SyncResult = Writable<SyncGroupResponse>;
+export type HeartbeatResult = Encodable<ConsumerGroupHeartbeatResponse>;
+export type JoinResult = Encodable<JoinGroupResponse>;
+export type SyncGroupResult = Encodable<SyncGroupResponse>;
 
 /** A group coordinator with a single offsets partition, so that it owns every group. */
 export class GroupHarness {
@@ -263,7 +263,7 @@ export class GroupHarness {
     return { memberId, joined: this.join({ ...request, memberId }) };
   }
 
-  sync(request: Partial<SyncGroupRequest>): Promise<SyncResult> {
+  sync(request: Partial<SyncGroupRequest>): Promise<SyncGroupResult> {
     return Promise.resolve(
       this.coordinator.syncGroup({
         groupId: 'group',

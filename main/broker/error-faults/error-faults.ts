@@ -2,7 +2,7 @@
 // makes matching client requests fail with a chosen Kafka error code.
 
 import { isHighwaterClientId } from '../../core/own-clients.ts';
-import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
+import type { BrokerErrorResponseFault } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
 
@@ -17,10 +17,10 @@ const reportIntervalMs = 100;
  */
 const drillClientId = 'highwater-drill';
 
-export class ErrorFaultRegistry {
+export class InjectedErrorRegistry {
   readonly #clock: Clock;
   readonly #report: (faultId: string, failedRequests: number) => void;
-  #faults: readonly BrokerErrorFault[] = [];
+  #faults: readonly BrokerErrorResponseFault[] = [];
   #failed = new Map<string, number>();
   readonly #reportTimers = new Map<string, Timer>();
 
@@ -37,7 +37,7 @@ export class ErrorFaultRegistry {
    * Replaces the set of active faults. Each fault's count of failed requests is kept if this process already tracks it.
    * Otherwise the count starts at the fault's `failed` field, which preserves it across broker restarts.
    */
-  apply(faults: readonly BrokerErrorFault[]): void {
+  apply(faults: readonly BrokerErrorResponseFault[]): void {
     this.#faults = faults;
     this.#failed = new Map(faults.map(({ faultId, failed }) => [faultId, this.#failed.get(faultId) ?? failed]));
   }
@@ -46,7 +46,7 @@ export class ErrorFaultRegistry {
    * Returns the faults that apply to a request, oldest first. No fault applies to brokers or to Highwater's own
    * clients.
    */
-  matching(apiKey: number, clientId: string | null): BrokerErrorFault[] {
+  matching(apiKey: number, clientId: string | null): BrokerErrorResponseFault[] {
     if (isHighwaterClientId(clientId) || clientId === drillClientId || isBrokerClientId(clientId ?? '')) return [];
     return this.#faults.filter(
       (fault) => fault.apiKey === apiKey && (fault.clientId ?? clientId) === clientId && this.#isActive(fault),
@@ -57,7 +57,7 @@ export class ErrorFaultRegistry {
    * Call before failing a request with this fault: increments the fault's count of failed requests. Returns false if
    * the fault has reached its limit or was removed, in which case it must not fail the request.
    */
-  claim(fault: BrokerErrorFault): boolean {
+  claim(fault: BrokerErrorResponseFault): boolean {
     if (!this.#isActive(fault)) return false;
     const { faultId, count } = fault;
     const failed = (this.#failed.get(faultId) ?? 0) + 1;
@@ -67,7 +67,7 @@ export class ErrorFaultRegistry {
     return true;
   }
 
-  #isActive({ faultId, count }: BrokerErrorFault): boolean {
+  #isActive({ faultId, count }: BrokerErrorResponseFault): boolean {
     const failed = this.#failed.get(faultId);
     return failed !== undefined && failed < (count ?? Infinity);
   }

@@ -1,7 +1,7 @@
 // The types and building blocks of the rules that make a request fail with a chosen error code.
 
 import type { RequestContext } from '../../wire/net/handler.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
 
 /** The error that a fault injects. `errorMessage` reaches the client only if the response has a field for it. */
@@ -50,7 +50,7 @@ export type ErrorRule<Request = unknown, Response = unknown> = (
  * Defines the error rule of one API. The request and response types are erased, so that one table can hold all rules.
  * That is safe, because a rule only receives requests of its own API.
  */
-export function defineErrorRule<Request, Response>(
+export function defineErrorInjectionRule<Request, Response>(
   _api: Api<Request, Response>,
   apply: ErrorRule<Request, Response>,
 ): ErrorRule {
@@ -63,7 +63,7 @@ export function defineErrorRule<Request, Response>(
  */
 export function failWholeRequest<Request, Response>(
   { request, isCarriedOut, claim, serve }: ErrorInjection<Request, Response>,
-  response: Writable<Response>,
+  response: Encodable<Response>,
 ): HandlerResult<Response> {
   if (!claim()) return serve(request);
   return isCarriedOut ? mapResponse(serve(request), () => response) : response;
@@ -76,11 +76,11 @@ export const topLevelErrorRule: ErrorRule = (injection) => failWholeRequest(inje
  * Builds a rule that fails the whole request with the error response that `respond` builds. Use it where a top-level
  * error code is not enough, for example because the response has an error code for each group.
  */
-export function createCustomResponseErrorRule<Request, Response>(
+export function createWholeRequestErrorRule<Request, Response>(
   api: Api<Request, Response>,
-  respond: (request: Request, error: InjectedError, version: number) => Writable<Response>,
+  respond: (request: Request, error: InjectedError, version: number) => Encodable<Response>,
 ): ErrorRule {
-  return defineErrorRule(api, (injection) => {
+  return defineErrorInjectionRule(api, (injection) => {
     const { request, error, context, serve } = injection;
     const response = respond(request, error, context.apiVersion);
     // A response that consists only of empty lists has no field that could hold the error, so the request is served
@@ -100,17 +100,17 @@ type ElementOf<List> = List extends readonly (infer Element)[] ? Element : never
 export function failTopics<Request, Response, Q extends ListKey<Request>, P extends ListKey<Response>>(
   injection: ErrorInjection<Request, Response>,
   [requestKey, responseKey]: readonly [Q, P],
-  fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Writable<ElementOf<Response[P]>>,
+  fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Encodable<ElementOf<Response[P]>>,
 ): HandlerResult<Response> {
   const { request, error, failsWholeRequest, isCarriedOut, selects, claim, serve } = injection;
   const topics = (request[requestKey] ?? []) as readonly (ElementOf<Request[Q]> & TopicReference)[];
   const failed = topics.filter(selects).map((topic) => fail(topic, error));
   if (failed.length === 0 || !claim()) return serve(request);
   const others = topics.filter((topic) => !selects(topic));
-  const withFailed = (response: object): Writable<Response> => {
+  const withFailed = (response: object): Encodable<Response> => {
     const served = ((response as Response)[responseKey] ?? []) as readonly TopicReference[];
     const list = [...served.filter((topic) => !selects(topic)), ...failed];
-    return { ...response, ...(failsWholeRequest ? error : {}), [responseKey]: list } as Writable<Response>;
+    return { ...response, ...(failsWholeRequest ? error : {}), [responseKey]: list } as Encodable<Response>;
   };
   if (!isCarriedOut && others.length === 0) return withFailed({});
   const result = serve(isCarriedOut ? request : { ...request, [requestKey]: others });
@@ -129,9 +129,9 @@ export function createPerTopicErrorRule<
 >(
   api: Api<Request, Response>,
   keys: readonly [Q, P],
-  fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Writable<ElementOf<Response[P]>>,
+  fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Encodable<ElementOf<Response[P]>>,
 ): ErrorRule {
-  return defineErrorRule(api, (injection) => failTopics(injection, keys, fail));
+  return defineErrorInjectionRule(api, (injection) => failTopics(injection, keys, fail));
 }
 
 /**

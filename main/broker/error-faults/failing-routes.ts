@@ -7,15 +7,15 @@ import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import { errorName } from '../../wire/protocol/errors.ts';
 import type { Fields } from '../../wire/protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts';
-import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
+import type { BrokerErrorResponseFault } from '../../runtime/faulty/broker-faults.ts';
 import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
-import type { ErrorFaultRegistry } from './error-faults.ts';
+import type { InjectedErrorRegistry } from './error-faults.ts';
 import type { ErrorRule, ErrorInjection, TopicReference } from './error-rule.ts';
 import { perTopicErrorRules } from './topic-rules.ts';
 import { wholeRequestErrorRules } from './whole-rules.ts';
 
-export type ErrorFaultRoutesOptions = {
-  readonly faults: ErrorFaultRegistry;
+export type ErrorInjectionOptions = {
+  readonly faults: InjectedErrorRegistry;
   /** Returns the name of the topic with this id, or null if there is no such topic. */
   readonly topicName: (topicId: string) => string | null;
   readonly fetchSession: ErrorInjection<unknown, unknown>['fetchSession'];
@@ -26,7 +26,7 @@ const topicResourceType = 2;
 /** The first AddPartitionsToTxn version that only brokers send. */
 const brokerAddPartitionsFrom = 4;
 
-export function wrapRoutesWithErrorFaults(routes: readonly Route[], options: ErrorFaultRoutesOptions): Route[] {
+export function wrapRoutesWithErrorInjection(routes: readonly Route[], options: ErrorInjectionOptions): Route[] {
   const { faults } = options;
   return routes.map((route) => {
     const rule = rules[route.api.name];
@@ -43,13 +43,13 @@ export function wrapRoutesWithErrorFaults(routes: readonly Route[], options: Err
 function serveWithFaults(
   { api, handler }: Route,
   rule: ErrorRule,
-  { faults, topicName, fetchSession }: ErrorFaultRoutesOptions,
+  { faults, topicName, fetchSession }: ErrorInjectionOptions,
   original: RequestContext,
   originalRequest: unknown,
 ): HandlerResult<unknown> {
   const matching = isFromBroker(original, originalRequest) ? [] : faults.matching(api.key, original.clientId);
   if (matching.length === 0) return handler(original, originalRequest);
-  const claimed = new Set<BrokerErrorFault>();
+  const claimed = new Set<BrokerErrorResponseFault>();
   // Apply the matching faults in order, oldest first. Each fault injects its error for the topics that it targets, and
   // passes the rest of the request to the next fault. If two faults target the same topic, only the older one applies.
   const serveFrom = (index: number, context: RequestContext, request: unknown): HandlerResult<unknown> => {
@@ -89,7 +89,7 @@ function isFromBroker({ apiKey, apiVersion }: RequestContext, request: unknown):
   return (replicaId ?? -1) >= 0 || (replicaState?.replicaId ?? -1) >= 0;
 }
 
-function nameOf(reference: TopicReference, topicName: ErrorFaultRoutesOptions['topicName']): string | null {
+function nameOf(reference: TopicReference, topicName: ErrorInjectionOptions['topicName']): string | null {
   const { name, topic, topicId, resourceType, resourceName } = reference;
   if (resourceType !== undefined) return resourceType === topicResourceType ? (resourceName ?? null) : null;
   // API versions that use topic ids leave the topic name empty, so fall back to looking up the name by id.

@@ -12,12 +12,12 @@ import {
   failTopics,
   failWholeRequest,
   replaceTopicsWithErrors,
-  defineErrorRule,
+  defineErrorInjectionRule,
   type FetchSessionPartition,
   type ErrorInjection,
 } from './error-rule.ts';
 
-export const produceErrorRule = defineErrorRule(produceApi, (injection) => {
+export const produceRequestErrorRule = defineErrorInjectionRule(produceApi, (injection) => {
   let isFailed = false;
   const claim = (): boolean => (isFailed = injection.claim());
   const result = failTopics({ ...injection, claim }, ['topicData', 'responses'], (topic, error) => ({
@@ -44,7 +44,7 @@ const fetchSessionsFrom = 7;
 // Injects an error into a Fetch response, for the topics that the fault targets. The handler still runs for those
 // topics, so that the broker's fetch session stays in sync with the client's. A fetch session error that targets no
 // topic fails the whole request instead.
-export const fetchErrorRule = defineErrorRule(fetchApi, (injection) => {
+export const fetchErrorRule = defineErrorInjectionRule(fetchApi, (injection) => {
   const { request, context, error, failsWholeRequest, selects, claim, serve } = injection;
   const { errorCode } = error;
   if (failsWholeRequest && fetchSessionErrors.has(errorCode) && context.apiVersion >= fetchSessionsFrom) {
@@ -117,7 +117,7 @@ function failShareTopics<Request, Response>(injection: ErrorInjection<Request, R
   return serve(request, { ...context, injectedTopicError });
 }
 
-export const shareFetchErrorRule = defineErrorRule(shareFetchApi, (injection) => {
+export const shareFetchErrorRule = defineErrorInjectionRule(shareFetchApi, (injection) => {
   const { request, error, failsWholeRequest, isCarriedOut, serve } = injection;
   if (failsWholeRequest && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
   if (!isCarriedOut) return failShareTopics(injection);
@@ -135,7 +135,7 @@ export const shareFetchErrorRule = defineErrorRule(shareFetchApi, (injection) =>
   }));
 });
 
-export const shareAcknowledgeErrorRule = defineErrorRule(shareAcknowledgeApi, (injection) => {
+export const shareAcknowledgeErrorRule = defineErrorInjectionRule(shareAcknowledgeApi, (injection) => {
   const { request, error, failsWholeRequest, isCarriedOut, serve } = injection;
   if (failsWholeRequest && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
   if (!isCarriedOut) return failShareTopics(injection);

@@ -31,12 +31,17 @@ import {
   failTopics,
   failWholeRequest,
   replaceTopicsWithErrors,
-  defineErrorRule,
+  defineErrorInjectionRule,
   createPerTopicErrorRule,
   type ErrorRule,
   type InjectedError,
 } from './error-rule.ts';
-import { fetchErrorRule, produceErrorRule, shareAcknowledgeErrorRule, shareFetchErrorRule } from './record-rules.ts';
+import {
+  fetchErrorRule,
+  produceRequestErrorRule,
+  shareAcknowledgeErrorRule,
+  shareFetchErrorRule,
+} from './record-rules.ts';
 
 type Partitions = readonly { readonly partitionIndex?: number | undefined }[];
 
@@ -56,7 +61,7 @@ const metadataTopLevelErrorFrom = 13;
 
 // The error rule for Metadata. It normally fails only the topics and keeps the list of brokers in the response, because
 // a client cannot continue without that list.
-const metadataRule = defineErrorRule(metadataApi, (injection) => {
+const metadataRule = defineErrorInjectionRule(metadataApi, (injection) => {
   const { request, context, error, failsWholeRequest, isCarriedOut, selects, claim, serve } = injection;
   const { errorCode } = error;
   if (
@@ -99,7 +104,7 @@ const offsetFetchPartitionErrors: ReadonlySet<number> = new Set([
 ]);
 const offsetFetchGroupErrorFrom = 2;
 
-const offsetFetchRule = defineErrorRule(offsetFetchApi, (injection) => {
+const offsetFetchRule = defineErrorInjectionRule(offsetFetchApi, (injection) => {
   const { request, context, error, failsWholeRequest, serve } = injection;
   const { errorCode } = error;
   if (
@@ -128,7 +133,7 @@ const offsetFetchRule = defineErrorRule(offsetFetchApi, (injection) => {
 
 const deleteTopicsByIdFrom = 6;
 
-const deleteTopicsRule = defineErrorRule(deleteTopicsApi, (injection) => {
+const deleteTopicsRule = defineErrorInjectionRule(deleteTopicsApi, (injection) => {
   const { request, context, serve } = injection;
   // Before version 6, DeleteTopics lists topics in `topicNames`. Present them as `topics`, so that the same code
   // injects errors for every version.
@@ -141,7 +146,7 @@ const deleteTopicsRule = defineErrorRule(deleteTopicsApi, (injection) => {
   return failTopics(current, ['topics', 'responses'], ({ name, topicId }, error) => ({ name, topicId, ...error }));
 });
 
-const alterReplicaLogDirsRule = defineErrorRule(alterReplicaLogDirsApi, (injection) => {
+const alterReplicaLogDirsRule = defineErrorInjectionRule(alterReplicaLogDirsApi, (injection) => {
   const { request, error, isCarriedOut, selects, claim, serve } = injection;
   const failed = request.dirs.flatMap(({ topics }) => topics).filter(selects);
   if (failed.length === 0 || !claim()) return serve(request);
@@ -157,7 +162,7 @@ const alterReplicaLogDirsRule = defineErrorRule(alterReplicaLogDirsApi, (injecti
   }));
 });
 
-const describeShareGroupOffsetsRule = defineErrorRule(describeShareGroupOffsetsApi, (injection) => {
+const describeShareGroupOffsetsRule = defineErrorInjectionRule(describeShareGroupOffsetsApi, (injection) => {
   const { request, error, failsWholeRequest, serve } = injection;
   if (failsWholeRequest && request.groups.length > 0) {
     return failWholeRequest(injection, { groups: request.groups.map(({ groupId }) => ({ groupId, ...error })) });
@@ -174,7 +179,7 @@ const describeShareGroupOffsetsRule = defineErrorRule(describeShareGroupOffsetsA
   }));
 });
 
-const electLeadersRule = defineErrorRule(electLeadersApi, (injection) => {
+const electLeadersRule = defineErrorInjectionRule(electLeadersApi, (injection) => {
   const { request, context, error, failsWholeRequest } = injection;
   // A request for all partitions lists no topics that could carry the error, so return a top-level error. ElectLeaders
   // has a top-level error code from version 1 on.
@@ -187,7 +192,7 @@ const electLeadersRule = defineErrorRule(electLeadersApi, (injection) => {
 });
 
 export const perTopicErrorRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>> = {
-  Produce: produceErrorRule,
+  Produce: produceRequestErrorRule,
   Fetch: fetchErrorRule,
   ShareFetch: shareFetchErrorRule,
   ShareAcknowledge: shareAcknowledgeErrorRule,
@@ -237,7 +242,7 @@ export const perTopicErrorRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>>
       partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...error })),
     }),
   ),
-  DescribeTopicPartitions: defineErrorRule(describeTopicPartitionsApi, (injection) =>
+  DescribeTopicPartitions: defineErrorInjectionRule(describeTopicPartitionsApi, (injection) =>
     mapResponse(injection.serve(injection.request), (response) => ({
       ...response,
       topics: replaceTopicsWithErrors(injection, response.topics, ({ name, topicId }) => ({

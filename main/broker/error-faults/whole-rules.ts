@@ -1,6 +1,6 @@
 // The error rules for the APIs whose requests fail as a whole. They follow Kafka's `getErrorResponse` methods.
 
-import type { ApiWithRequestErrorOnly } from '../../core/error-fault-apis.ts';
+import type { ApiWithoutPerTopicErrors } from '../../core/error-fault-apis.ts';
 import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import { alterUserScramCredentialsApi } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
@@ -20,8 +20,8 @@ import { streamsGroupDescribeApi } from '../../wire/protocol/messages/streams-gr
 import { writeTxnMarkersApi } from '../../wire/protocol/messages/write-txn-markers.ts';
 import { mapResponse } from '../access/guards/guard.ts';
 import {
-  createCustomResponseErrorRule,
-  defineErrorRule,
+  createWholeRequestErrorRule,
+  defineErrorInjectionRule,
   topLevelErrorRule,
   type ErrorRule,
   type InjectedError,
@@ -35,7 +35,7 @@ function failGroups(groupIds: readonly string[], error: InjectedError) {
   return groupIds.map((groupId) => ({ groupId, ...error }));
 }
 
-export const wholeRequestErrorRules: Readonly<Record<ApiWithRequestErrorOnly, ErrorRule>> = {
+export const wholeRequestErrorRules: Readonly<Record<ApiWithoutPerTopicErrors, ErrorRule>> = {
   Heartbeat: topLevelErrorRule,
   SyncGroup: topLevelErrorRule,
   LeaveGroup: topLevelErrorRule,
@@ -64,63 +64,63 @@ export const wholeRequestErrorRules: Readonly<Record<ApiWithRequestErrorOnly, Er
   UpdateFeatures: topLevelErrorRule,
   // Keep the supported version ranges in the error response. After UNSUPPORTED_VERSION, a client uses them to choose
   // another version.
-  ApiVersions: defineErrorRule(apiVersionsApi, ({ request, error, claim, serve }) =>
+  ApiVersions: defineErrorInjectionRule(apiVersionsApi, ({ request, error, claim, serve }) =>
     mapResponse(serve(request), (response) => (claim() ? { ...response, ...error } : response)),
   ),
-  FindCoordinator: createCustomResponseErrorRule(findCoordinatorApi, ({ coordinatorKeys }, error) => ({
+  FindCoordinator: createWholeRequestErrorRule(findCoordinatorApi, ({ coordinatorKeys }, error) => ({
     ...error,
     ...noNode,
     coordinators: coordinatorKeys.map((key) => ({ key, ...error, ...noNode })),
   })),
-  JoinGroup: createCustomResponseErrorRule(joinGroupApi, ({ memberId }, error, version) => ({
+  JoinGroup: createWholeRequestErrorRule(joinGroupApi, ({ memberId }, error, version) => ({
     ...error,
     memberId,
     protocolName: version >= nullProtocolNameFrom ? null : '',
   })),
-  InitProducerId: createCustomResponseErrorRule(initProducerIdApi, (_, error) => ({ ...error, producerEpoch: -1 })),
-  DescribeGroups: createCustomResponseErrorRule(describeGroupsApi, ({ groups }, error) => ({
+  InitProducerId: createWholeRequestErrorRule(initProducerIdApi, (_, error) => ({ ...error, producerEpoch: -1 })),
+  DescribeGroups: createWholeRequestErrorRule(describeGroupsApi, ({ groups }, error) => ({
     groups: failGroups(groups, error),
   })),
-  DeleteGroups: createCustomResponseErrorRule(deleteGroupsApi, ({ groupsNames }, error) => ({
+  DeleteGroups: createWholeRequestErrorRule(deleteGroupsApi, ({ groupsNames }, error) => ({
     results: failGroups(groupsNames, error),
   })),
-  ConsumerGroupDescribe: createCustomResponseErrorRule(consumerGroupDescribeApi, ({ groupIds }, error) => ({
+  ConsumerGroupDescribe: createWholeRequestErrorRule(consumerGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  ShareGroupDescribe: createCustomResponseErrorRule(shareGroupDescribeApi, ({ groupIds }, error) => ({
+  ShareGroupDescribe: createWholeRequestErrorRule(shareGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  StreamsGroupDescribe: createCustomResponseErrorRule(streamsGroupDescribeApi, ({ groupIds }, error) => ({
+  StreamsGroupDescribe: createWholeRequestErrorRule(streamsGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  DescribeTransactions: createCustomResponseErrorRule(describeTransactionsApi, ({ transactionalIds }, error) => ({
+  DescribeTransactions: createWholeRequestErrorRule(describeTransactionsApi, ({ transactionalIds }, error) => ({
     transactionStates: transactionalIds.map((transactionalId) => ({ transactionalId, ...error })),
   })),
-  CreateAcls: createCustomResponseErrorRule(createAclsApi, ({ creations }, error) => ({
+  CreateAcls: createWholeRequestErrorRule(createAclsApi, ({ creations }, error) => ({
     results: creations.map(() => error),
   })),
-  DeleteAcls: createCustomResponseErrorRule(deleteAclsApi, ({ filters }, error) => ({
+  DeleteAcls: createWholeRequestErrorRule(deleteAclsApi, ({ filters }, error) => ({
     filterResults: filters.map(() => error),
   })),
-  AlterClientQuotas: createCustomResponseErrorRule(alterClientQuotasApi, ({ entries }, error) => ({
+  AlterClientQuotas: createWholeRequestErrorRule(alterClientQuotasApi, ({ entries }, error) => ({
     entries: entries.map(({ entity }) => ({ entity, ...error })),
   })),
-  DescribeUserScramCredentials: createCustomResponseErrorRule(describeUserScramCredentialsApi, ({ users }, error) => ({
+  DescribeUserScramCredentials: createWholeRequestErrorRule(describeUserScramCredentialsApi, ({ users }, error) => ({
     ...error,
     results: (users ?? []).map(({ name }) => ({ user: name, ...error })),
   })),
-  AlterUserScramCredentials: createCustomResponseErrorRule(
+  AlterUserScramCredentials: createWholeRequestErrorRule(
     alterUserScramCredentialsApi,
     ({ deletions, upsertions }, error) => ({
       results: [...new Set([...deletions, ...upsertions].map(({ name }) => name))].map((user) => ({ user, ...error })),
     }),
   ),
-  DescribeLogDirs: createCustomResponseErrorRule(describeLogDirsApi, (_, error, version) =>
+  DescribeLogDirs: createWholeRequestErrorRule(describeLogDirsApi, (_, error, version) =>
     version >= logDirsTopLevelErrorFrom ? error : { results: [error] },
   ),
   // WriteTxnMarkers is mainly an inter-broker API. It supports injected errors because an admin client sends it to
   // abort a hanging transaction.
-  WriteTxnMarkers: createCustomResponseErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({
+  WriteTxnMarkers: createWholeRequestErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({
     markers: markers.map(({ producerId, topics }) => ({
       producerId,
       topics: topics.map(({ name, partitionIndexes }) => ({

@@ -8,7 +8,7 @@ import type {
   AddOffsetsToTxnRequest,
   AddOffsetsToTxnResponse,
 } from '../../wire/protocol/messages/add-offsets-to-txn.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { fencedErrorForVersion } from './end-txn.ts';
 
 const fencedFrom = 2;
@@ -19,7 +19,7 @@ export function createAddOffsetsToTxnHandler({
 }: {
   readonly transactions: TransactionCoordinator;
   readonly groups: GroupCoordinator;
-}): Handler<AddOffsetsToTxnRequest, Writable<AddOffsetsToTxnResponse>> {
+}): Handler<AddOffsetsToTxnRequest, Encodable<AddOffsetsToTxnResponse>> {
   return async ({ apiVersion }, request) => {
     const partitions = new Map([[offsetsTopic, new Set([groups.partitionFor(request.groupId)])]]);
     return {

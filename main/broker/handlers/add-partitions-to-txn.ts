@@ -12,7 +12,7 @@ import type {
   AddPartitionsToTxnRequest,
   AddPartitionsToTxnResponse,
 } from '../../wire/protocol/messages/add-partitions-to-txn.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { fencedErrorForVersion } from './end-txn.ts';
 
 type Transaction = AddPartitionsToTxnRequest['transactions'][number];
@@ -30,7 +30,7 @@ const clientVersionOfBatches = 2;
 
 export function createAddPartitionsToTxnHandler(
   dependencies: AddPartitionsDependencies,
-): Handler<AddPartitionsToTxnRequest, Writable<AddPartitionsToTxnResponse>> {
+): Handler<AddPartitionsToTxnRequest, Encodable<AddPartitionsToTxnResponse>> {
   return async ({ apiVersion }, request) => {
     if (apiVersion < batchesFrom) {
       const single: Transaction = {

@@ -18,14 +18,14 @@ import type {
   AlterReplicaLogDirsRequest,
   AlterReplicaLogDirsResponse,
 } from '../../wire/protocol/messages/alter-replica-log-dirs.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 
 export function createAlterReplicaLogDirsHandler({
   replicas,
 }: {
   readonly replicas: ReplicaManager;
-}): Handler<AlterReplicaLogDirsRequest, Writable<AlterReplicaLogDirsResponse>> {
+}): Handler<AlterReplicaLogDirsRequest, Encodable<AlterReplicaLogDirsResponse>> {
   return (_context, { dirs }) => {
     // If a replica is listed under several directories, the last one wins.
     const wanted = new Map<string, Map<number, string>>();

@@ -10,7 +10,7 @@ export type InFlightProduceAppend<Response> = {
   readonly appended: Promise<void> | undefined;
 };
 
-export class ProduceAppendSequencer<Response> {
+export class ProduceRequestQueue<Response> {
   /** For each connection, the latest request whose batches are not all in the log yet. */
   readonly #unfinished = new Map<string, Promise<void>>();
 
@@ -20,7 +20,7 @@ export class ProduceAppendSequencer<Response> {
    */
   enqueue(connectionId: string, begin: () => InFlightProduceAppend<Response>): Response | Promise<Response> {
     const before = this.#unfinished.get(connectionId);
-    const { response, appended } = before === undefined ? begin() : unwrapProduceAppendPromise(before.then(begin));
+    const { response, appended } = before === undefined ? begin() : toInFlightAppend(before.then(begin));
     if (appended !== undefined) this.#queue(connectionId, appended);
     return response;
   }
@@ -35,7 +35,7 @@ export class ProduceAppendSequencer<Response> {
   }
 }
 
-export function unwrapProduceAppendPromise<Response>(
+export function toInFlightAppend<Response>(
   queued: Promise<InFlightProduceAppend<Response>>,
 ): InFlightProduceAppend<Response> {
   return { response: queued.then(({ response }) => response), appended: queued.then(({ appended }) => appended) };

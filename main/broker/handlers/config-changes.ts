@@ -14,7 +14,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { encodeRequest } from '../../wire/protocol/headers.ts';
 import { alterConfigsApi } from '../../wire/protocol/messages/alter-configs.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType, configValues } from '../metadata/settings-image.ts';
@@ -56,7 +56,7 @@ async function change(
   api: Api<Request, Response>,
   context: RequestContext,
   request: Request,
-): Promise<Writable<Response>> {
+): Promise<Encodable<Response>> {
   const replaces = api.key === alterConfigsApi.key;
   const { localResults, rest } = splitLocalResults(request, (resource) =>
     replaces
@@ -74,7 +74,7 @@ async function change(
   return { ...response, responses: inRequestOrder(request, [...(response.responses ?? []), ...localResults]) };
 }
 
-type Named = Writable<Pick<Resource, 'resourceType' | 'resourceName'>>;
+type Named = Encodable<Pick<Resource, 'resourceType' | 'resourceName'>>;
 
 /** Sorts local and forwarded results back into request order. */
 function inRequestOrder<Row extends Named>({ resources }: Request, rows: readonly Row[]): Row[] {
@@ -88,18 +88,18 @@ function inRequestOrder<Row extends Named>({ resources }: Request, rows: readonl
  * Wraps the controller's IncrementalAlterConfigs route so that logger levels are changed locally (KIP-919). All other
  * resources go to the wrapped route.
  */
-export function wrapRouteForLoggerLevels(
+export function applyLoggerLevelChangesLocally(
   served: Route,
   options: Pick<ConfigChangeRoutesOptions, 'access' | 'loggers' | 'nodeId'>,
 ): Route {
   if (served.api.key !== incrementalAlterConfigsApi.key) return served;
-  const handler = async (context: RequestContext, body: unknown): Promise<Writable<Response> | null> => {
+  const handler = async (context: RequestContext, body: unknown): Promise<Encodable<Response> | null> => {
     const request = body as Request;
     const { localResults, rest } = splitLocalResults(request, (each) =>
       loggerOutcome(options, context, each, request.validateOnly),
     );
     if (rest.resources.length === 0 && localResults.length > 0) return { responses: localResults };
-    const response = (await served.handler(context, rest)) as Writable<Response> | null;
+    const response = (await served.handler(context, rest)) as Encodable<Response> | null;
     return response === null ? null : { ...response, responses: [...(response.responses ?? []), ...localResults] };
   };
   return { ...served, handler };

@@ -9,17 +9,17 @@ import type {
   ConsumerGroupDescribeRequest,
   ConsumerGroupDescribeResponse,
 } from '../../wire/protocol/messages/consumer-group-describe.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { withAuthorizedGroupOperations } from './authorized-operations.ts';
 import { servesConsumerGroups, type GroupProtocolSettings } from './group-protocols.ts';
-import { limitRepeatedNames } from './repeated-names.ts';
+import { deduplicateIfManyRepeats } from './repeated-names.ts';
 
 export function createConsumerGroupDescribeHandler({
   groups,
   ...offered
 }: GroupProtocolSettings & { readonly groups: GroupCoordinator }): Handler<
   ConsumerGroupDescribeRequest,
-  Writable<ConsumerGroupDescribeResponse>
+  Encodable<ConsumerGroupDescribeResponse>
 > {
   return async (_context, request) => {
     if (!servesConsumerGroups(offered)) {
@@ -27,7 +27,7 @@ export function createConsumerGroupDescribeHandler({
       return { groups: request.groupIds.map((groupId) => ({ groupId, errorCode })) };
     }
     const described = await Promise.all(
-      limitRepeatedNames(request.groupIds).map((groupId) => groups.describeConsumerGroup(groupId)),
+      deduplicateIfManyRepeats(request.groupIds).map((groupId) => groups.describeConsumerGroup(groupId)),
     );
     return {
       groups: described.map((group) => withAuthorizedGroupOperations(group, request.includeAuthorizedOperations)),

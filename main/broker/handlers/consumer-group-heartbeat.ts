@@ -9,7 +9,7 @@ import type {
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatResponse,
 } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { getClientIdentity } from './client-identity.ts';
 import { servesConsumerGroups, type GroupProtocolSettings } from './group-protocols.ts';
 
@@ -21,7 +21,7 @@ export function createConsumerGroupHeartbeatHandler({
   /** The broker's access control, or null if no authorizer is configured. */
   readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
-}): Handler<ConsumerGroupHeartbeatRequest, Writable<ConsumerGroupHeartbeatResponse>> {
+}): Handler<ConsumerGroupHeartbeatRequest, Encodable<ConsumerGroupHeartbeatResponse>> {
   return (context, request) =>
     servesConsumerGroups(offered)
       ? groups.consumerGroupHeartbeat(getClientIdentity(context, access), request)

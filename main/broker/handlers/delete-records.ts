@@ -4,7 +4,7 @@
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { DeleteRecordsRequest, DeleteRecordsResponse } from '../../wire/protocol/messages/delete-records.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 
@@ -17,7 +17,7 @@ type PartitionResult = { readonly errorCode: number; readonly lowWatermark: numb
 
 export function createDeleteRecordsHandler(
   dependencies: DeleteRecordsDependencies,
-): Handler<DeleteRecordsRequest, Writable<DeleteRecordsResponse>> {
+): Handler<DeleteRecordsRequest, Encodable<DeleteRecordsResponse>> {
   return async (_context, request) => {
     const topics = request.topics.map(async ({ name, partitions }) => ({
       name,

@@ -13,7 +13,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { DescribeAclsRequest, DescribeAclsResponse } from '../../wire/protocol/messages/describe-acls.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 type Resource = DescribeAclsResponse['resources'][number];
 
@@ -23,7 +23,7 @@ export type DescribeAclsOptions = {
 };
 
 export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAclsOptions) {
-  return (_context: RequestContext, request: DescribeAclsRequest): Writable<DescribeAclsResponse> => {
+  return (_context: RequestContext, request: DescribeAclsRequest): Encodable<DescribeAclsResponse> => {
     if (!isAuthorizerOn) {
       return {
         errorCode: ErrorCode.SECURITY_DISABLED,

@@ -8,7 +8,7 @@ import type {
   DescribeClientQuotasRequest,
   DescribeClientQuotasResponse,
 } from '../../wire/protocol/messages/describe-client-quotas.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 type Component = DescribeClientQuotasRequest['components'][number];
 
@@ -19,7 +19,7 @@ export function createDescribeClientQuotasHandler({
   image,
 }: {
   readonly image: () => MetadataImage;
-}): Handler<DescribeClientQuotasRequest, Writable<DescribeClientQuotasResponse>> {
+}): Handler<DescribeClientQuotasRequest, Encodable<DescribeClientQuotasResponse>> {
   return (_context, { components, strict }) => {
     const refusal = refusalOf(components);
     if (refusal !== null) return { ...refusal, entries: null };

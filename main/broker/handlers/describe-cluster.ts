@@ -4,7 +4,7 @@
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { DescribeClusterRequest, DescribeClusterResponse } from '../../wire/protocol/messages/describe-cluster.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { Endpoint } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { allClusterOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
@@ -25,7 +25,7 @@ export function createDescribeClusterHandler(deps: {
   readonly controllerListenerName: string;
   readonly activeController: () => number | null;
 }) {
-  return (context: RequestContext, request: DescribeClusterRequest): Writable<DescribeClusterResponse> => {
+  return (context: RequestContext, request: DescribeClusterRequest): Encodable<DescribeClusterResponse> => {
     const image = deps.image();
     const isOnController = context.listener === 'controller';
     const own = isOnController ? EndpointType.CONTROLLER : EndpointType.BROKER;
@@ -52,7 +52,7 @@ export function createDescribeClusterHandler(deps: {
   };
 }
 
-function mismatch(requested: number, isOnController: boolean): Writable<DescribeClusterResponse> {
+function mismatch(requested: number, isOnController: boolean): Encodable<DescribeClusterResponse> {
   if (requested !== EndpointType.BROKER && requested !== EndpointType.CONTROLLER) {
     return { errorCode: ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, errorMessage: `Unsupported endpoint type ${requested}` };
   }

@@ -7,7 +7,7 @@ import type { SettingDescriptions } from '../../core/setting-texts/index.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { DescribeConfigsRequest, DescribeConfigsResponse } from '../../wire/protocol/messages/describe-configs.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import {
   normalizeDescribedConfig,
@@ -25,7 +25,7 @@ import { findTopicNameError } from '../controller/topic-names.ts';
 import { describeLoggers } from './logger-levels.ts';
 
 type Resource = DescribeConfigsRequest['resources'][number];
-type Result = Writable<DescribeConfigsResponse['results'][number]>;
+type Result = Encodable<DescribeConfigsResponse['results'][number]>;
 type Outcome = readonly DescribedConfig[] | { readonly errorCode: number; readonly errorMessage: string | null };
 
 export type DescribeConfigsOptions = {
@@ -40,7 +40,7 @@ const malformed =
   'to an incompatible broker. See the broker logs for more details.';
 
 export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
-  type Response = Writable<DescribeConfigsResponse>;
+  type Response = Encodable<DescribeConfigsResponse>;
   return (_context: RequestContext, request: DescribeConfigsRequest): Response | Promise<Response> => {
     // One unknown resource type fails every resource in the request.
     if (request.resources.some(({ resourceType }) => !describedTypes.has(resourceType))) {
@@ -52,12 +52,12 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
       }));
       return { results: refused };
     }
-    const respond = (texts: SettingDescriptions | null): Response => {
+    const respond = (settingDescriptions: SettingDescriptions | null): Response => {
       // If the request lists a resource several times, look it up once and repeat the result.
       const known = new Map<string, Result>();
       const results = request.resources.map((resource) => {
         const key = `${resource.resourceType} ${resource.configurationKeys?.join() ?? ''} ${resource.resourceName}`;
-        const result = known.get(key) ?? describe(options, resource, request.includeSynonyms, texts);
+        const result = known.get(key) ?? describe(options, resource, request.includeSynonyms, settingDescriptions);
         known.set(key, result);
         return result;
       });
@@ -65,7 +65,7 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
     };
     if (!request.includeDocumentation) return respond(null);
     // Load the documentation lazily, because most brokers never need it.
-    return import('../../core/setting-texts/index.ts').then(({ texts }) => respond(texts));
+    return import('../../core/setting-texts/index.ts').then(({ settingDescriptions }) => respond(settingDescriptions));
   };
 }
 
@@ -73,7 +73,7 @@ function describe(
   options: DescribeConfigsOptions,
   resource: Resource,
   includesSynonyms: boolean,
-  texts: SettingDescriptions | null,
+  settingDescriptions: SettingDescriptions | null,
 ): Result {
   const { resourceType, resourceName, configurationKeys } = resource;
   const outcome = configsOf(options, resourceType, resourceName);
@@ -89,7 +89,7 @@ function describe(
       isSensitive,
       synonyms: includesSynonyms ? synonyms : [],
       configType: type,
-      documentation: texts === null ? null : settingDescription(texts, resourceType, name),
+      documentation: settingDescriptions === null ? null : settingDescription(settingDescriptions, resourceType, name),
     }));
   return { errorCode: ErrorCode.NONE, errorMessage: '', resourceType, resourceName, configs };
 }

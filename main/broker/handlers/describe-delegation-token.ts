@@ -18,7 +18,7 @@ import type {
   DescribeDelegationTokenRequest,
   DescribeDelegationTokenResponse,
 } from '../../wire/protocol/messages/describe-delegation-token.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 type Dependencies = { readonly settings: BrokerSettings; readonly image: () => MetadataImage };
 
@@ -26,7 +26,7 @@ export function createDescribeDelegationTokenHandler({ settings, image }: Depend
   return (
     context: RequestContext,
     { owners }: DescribeDelegationTokenRequest,
-  ): Writable<DescribeDelegationTokenResponse> => {
+  ): Encodable<DescribeDelegationTokenResponse> => {
     if (!mayUseTokenApis(context)) return { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
     const secret = readDelegationTokenSecret(settings);
     if (secret === null) return { errorCode: ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED };

@@ -6,10 +6,10 @@ import type { GroupCoordinator } from '../coordinators/group/group-coordinator.t
 import type { Handler } from '../../wire/net/handler.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { DescribeGroupsRequest, DescribeGroupsResponse } from '../../wire/protocol/messages/describe-groups.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { DescribedGroup } from '../coordinators/group/group-machine.ts';
 import { withAuthorizedGroupOperations } from './authorized-operations.ts';
-import { limitRepeatedNames } from './repeated-names.ts';
+import { deduplicateIfManyRepeats } from './repeated-names.ts';
 
 /**
  * The number of groups described per event-loop iteration. A request may list a million groups, and other requests must
@@ -23,9 +23,9 @@ export function createDescribeGroupsHandler({
 }: {
   readonly groups: GroupCoordinator;
   readonly clock: Pick<Clock, 'soon'>;
-}): Handler<DescribeGroupsRequest, Writable<DescribeGroupsResponse>> {
+}): Handler<DescribeGroupsRequest, Encodable<DescribeGroupsResponse>> {
   return async (context, request) => {
-    const requested = limitRepeatedNames(request.groups);
+    const requested = deduplicateIfManyRepeats(request.groups);
     const described: DescribedGroup[] = [];
     for (let from = 0; from < requested.length; from += groupsPerIteration) {
       if (from > 0) await new Promise<void>((resolve) => void clock.soon(resolve));

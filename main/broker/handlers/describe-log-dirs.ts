@@ -8,7 +8,7 @@ import type {
   DescribeLogDirsRequest,
   DescribeLogDirsResponse,
 } from '../../wire/protocol/messages/describe-log-dirs.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import type { DescribedLog } from '../replication/replica-directories.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
@@ -16,11 +16,11 @@ import { groupBy } from '../../core/group-by.ts';
 
 export type DescribeLogDirsDependencies = { readonly replicas: ReplicaManager };
 
-type Result = Writable<DescribeLogDirsResponse['results'][number]>;
+type Result = Encodable<DescribeLogDirsResponse['results'][number]>;
 
 export function createDescribeLogDirsHandler(
   dependencies: DescribeLogDirsDependencies,
-): Handler<DescribeLogDirsRequest, Writable<DescribeLogDirsResponse>> {
+): Handler<DescribeLogDirsRequest, Encodable<DescribeLogDirsResponse>> {
   const { directories } = dependencies.replicas;
   return (_context, request) => {
     const isRequested = filterOf(request);

@@ -7,7 +7,7 @@ import type {
   DescribeProducersRequest,
   DescribeProducersResponse,
 } from '../../wire/protocol/messages/describe-producers.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { findTopicNameError } from '../controller/topic-names.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 
@@ -18,7 +18,7 @@ export type DescribeProducersDependencies = {
 
 export function createDescribeProducersHandler(
   dependencies: DescribeProducersDependencies,
-): Handler<DescribeProducersRequest, Writable<DescribeProducersResponse>> {
+): Handler<DescribeProducersRequest, Encodable<DescribeProducersResponse>> {
   const { replicas, hasTopic } = dependencies;
   return (_context, request) => ({
     topics: request.topics.map(({ name, partitionIndexes }) => ({

@@ -6,7 +6,7 @@ import type {
   DescribeTopicPartitionsRequest,
   DescribeTopicPartitionsResponse,
 } from '../../wire/protocol/messages/describe-topic-partitions.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { TopicImage } from '../metadata/topics-image.ts';
@@ -15,8 +15,8 @@ import { allTopicOperationBits } from './authorized-operations.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import { buildPartitionMetadata } from './partition-views.ts';
 
-type Response = Writable<DescribeTopicPartitionsResponse>;
-type Topic = Writable<DescribeTopicPartitionsResponse['topics'][number]>;
+type Response = Encodable<DescribeTopicPartitionsResponse>;
+type Topic = Encodable<DescribeTopicPartitionsResponse['topics'][number]>;
 type Cursor = { readonly topicName: string; readonly partitionIndex: number };
 
 const byName = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

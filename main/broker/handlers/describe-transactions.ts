@@ -6,16 +6,16 @@ import type {
   DescribeTransactionsRequest,
   DescribeTransactionsResponse,
 } from '../../wire/protocol/messages/describe-transactions.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
-import { limitRepeatedNames } from './repeated-names.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
+import { deduplicateIfManyRepeats } from './repeated-names.ts';
 
 export function createDescribeTransactionsHandler({
   transactions,
 }: {
   readonly transactions: TransactionCoordinator;
-}): Handler<DescribeTransactionsRequest, Writable<DescribeTransactionsResponse>> {
+}): Handler<DescribeTransactionsRequest, Encodable<DescribeTransactionsResponse>> {
   return async (_context, { transactionalIds }) => {
-    const transactionStates = limitRepeatedNames(transactionalIds).map((transactionalId) =>
+    const transactionStates = deduplicateIfManyRepeats(transactionalIds).map((transactionalId) =>
       transactions.describe(transactionalId),
     );
     return { transactionStates: await Promise.all(transactionStates) };

@@ -8,16 +8,16 @@ import type {
   DescribeUserScramCredentialsRequest,
   DescribeUserScramCredentialsResponse,
 } from '../../wire/protocol/messages/describe-user-scram-credentials.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { groupBy } from '../../core/group-by.ts';
 
-type Result = Writable<DescribeUserScramCredentialsResponse['results'][number]>;
+type Result = Encodable<DescribeUserScramCredentialsResponse['results'][number]>;
 
 export function createDescribeUserScramCredentialsHandler({ image }: { readonly image: () => MetadataImage }) {
   return (
     _context: RequestContext,
     { users }: DescribeUserScramCredentialsRequest,
-  ): Writable<DescribeUserScramCredentialsResponse> => {
+  ): Encodable<DescribeUserScramCredentialsResponse> => {
     const credentials = [...image().scram.values()];
     // A null or empty list selects all users.
     const requested = users === null || users.length === 0 ? [...new Set(credentials.map(({ name }) => name))] : null;

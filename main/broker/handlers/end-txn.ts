@@ -5,7 +5,7 @@ import type { TransactionCoordinator } from '../coordinators/transaction/transac
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { EndTxnRequest, EndTxnResponse } from '../../wire/protocol/messages/end-txn.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 /** The first EndTxn version that uses transaction version 2 (KIP-890). */
 const epochBumpFrom = 5;
@@ -15,7 +15,7 @@ export function createEndTxnHandler({
   transactions,
 }: {
   readonly transactions: TransactionCoordinator;
-}): Handler<EndTxnRequest, Writable<EndTxnResponse>> {
+}): Handler<EndTxnRequest, Encodable<EndTxnResponse>> {
   return async ({ apiVersion }, request) => {
     const transactionVersion = apiVersion >= epochBumpFrom ? 2 : 0;
     const result = await transactions.endTransaction(request, transactionVersion);

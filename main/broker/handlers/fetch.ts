@@ -10,7 +10,7 @@ import { createFetchAccessCheck } from '../access/guards/records.ts';
 import { toTopicId } from '../../core/ids.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import { needsLeaderHint, LeaderHints } from './leader-hints.ts';
 
@@ -29,7 +29,7 @@ export type FetchDependencies = {
  */
 const leaderHintVersionMin = 16;
 
-export function createFetchHandler(dependencies: FetchDependencies): Handler<FetchRequest, Writable<FetchResponse>> {
+export function createFetchHandler(dependencies: FetchDependencies): Handler<FetchRequest, Encodable<FetchResponse>> {
   const { replicas, counters, access } = dependencies;
   return (context, request) => {
     counters.fetchRequests++;
@@ -47,9 +47,9 @@ export function createFetchHandler(dependencies: FetchDependencies): Handler<Fet
 function withLeaderHints(
   replicas: ReplicaManager,
   listenerName: string,
-  response: Writable<FetchResponse>,
+  response: Encodable<FetchResponse>,
   isFollower: boolean,
-): Writable<FetchResponse> {
+): Encodable<FetchResponse> {
   const { responses } = response;
   // Adding leader hints requires copying the response, which may hold ten thousand partitions for a follower. Skip the
   // copy if no partition needs a hint.

@@ -8,7 +8,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler, RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { FindCoordinatorRequest, FindCoordinatorResponse } from '../../wire/protocol/messages/find-coordinator.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 export type FindCoordinatorDependencies = {
   readonly image: () => MetadataImage;
@@ -49,7 +49,7 @@ const messages: ReadonlyMap<number, string> = new Map([
 
 export function createFindCoordinatorHandler(
   dependencies: FindCoordinatorDependencies,
-): Handler<FindCoordinatorRequest, Writable<FindCoordinatorResponse>> {
+): Handler<FindCoordinatorRequest, Encodable<FindCoordinatorResponse>> {
   return (context, request) => {
     const { apiVersion } = context;
     const keyType = apiVersion < keyTypesFrom ? groupKey : request.keyType;

@@ -1,7 +1,7 @@
 // Forwards administrative requests, such as CreateTopics and ElectLeaders, to the active controller, which validates
 // and executes them. Every API version that Kafka 4.3.1 serves on the client listener is supported.
 
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { route, type Route } from '../../wire/net/route.ts';
 import { readResponseHeader } from '../../wire/protocol/headers.ts';
@@ -12,7 +12,7 @@ import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
 import { isNonIdempotent } from '../../wire/protocol/non-idempotent-apis.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { controllerApis, type ControllerApi } from '../controller/controller-apis.ts';
 import { ControllerUnavailableError, type ControllerChannel } from '../registration/controller-channel.ts';
@@ -57,12 +57,12 @@ export async function forwardToController<Request, Response>(
   api: Api<Request, Response>,
   context: RequestContext,
   request: Request,
-): Promise<Writable<Response>> {
-  const served = present(
+): Promise<Encodable<Response>> {
+  const served = assertDefined(
     forwardedApis.find((each) => each.api.key === api.key),
     `${api.name} among the APIs of the controller`,
   );
-  return (await forwardAndDecode(channel, served, context, request)) as Writable<Response>;
+  return (await forwardAndDecode(channel, served, context, request)) as Encodable<Response>;
 }
 
 async function forwardAndDecode(
@@ -70,7 +70,7 @@ async function forwardAndDecode(
   served: Forwarded,
   context: RequestContext,
   request: unknown,
-): Promise<Writable<unknown>> {
+): Promise<Encodable<unknown>> {
   try {
     const frame = await channel.forward(context, {
       apiName: served.api.name,
@@ -79,7 +79,7 @@ async function forwardAndDecode(
     });
     const reader = new WireReader(frame);
     readResponseHeader(reader, served.api, context.apiVersion);
-    return served.api.response.decode(reader, context.apiVersion) as Writable<unknown>;
+    return served.api.response.decode(reader, context.apiVersion) as Encodable<unknown>;
   } catch (error) {
     if (!(error instanceof ControllerUnavailableError)) throw error;
     return served.failed(

@@ -17,8 +17,8 @@ import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { offsetDeleteApi } from '../../wire/protocol/messages/offset-delete.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { syncGroupApi } from '../../wire/protocol/messages/sync-group.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
-import { groupRoutes } from './group-routes.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
+import { createGroupApiRoutes } from './group-routes.ts';
 
 const ordersId = '9s2TR477Rue951-uql9d_g';
 const offsetsId = 'w4rW4epcRP-l5PpXeeaNhA';
@@ -77,8 +77,8 @@ class Handlers {
   }
 
   /** Calls a handler, passing the request and the response through the codecs of the given version. */
-  async send<Q, P>(api: Api<Q, P>, apiVersion: number, request: Writable<Q>): Promise<P> {
-    const routes = groupRoutes({
+  async send<Q, P>(api: Api<Q, P>, apiVersion: number, request: Encodable<Q>): Promise<P> {
+    const routes = createGroupApiRoutes({
       access: null,
       clock: this.harness.clock,
       groups: this.harness.coordinator,
@@ -106,7 +106,7 @@ class Handlers {
       requestFrame: Buffer.alloc(0),
     };
     const response = await this.harness.settle(Promise.resolve(found?.handler(context, decoded)));
-    return api.response.decodeFrom(api.response.encodeToBuffer(apiVersion, response as Writable<P>), apiVersion);
+    return api.response.decodeFrom(api.response.encodeToBuffer(apiVersion, response as Encodable<P>), apiVersion);
   }
 }
 

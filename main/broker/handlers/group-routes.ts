@@ -18,7 +18,7 @@ import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { streamsGroupDescribeApi } from '../../wire/protocol/messages/streams-group-describe.ts';
 import { streamsGroupHeartbeatApi } from '../../wire/protocol/messages/streams-group-heartbeat.ts';
 import { syncGroupApi } from '../../wire/protocol/messages/sync-group.ts';
-import type { StreamsTopicCreation } from '../topic-creation/streams-topic-creation.ts';
+import type { StreamsTopicCreator } from '../topic-creation/streams-topic-creation.ts';
 import { createConsumerGroupDescribeHandler } from './consumer-group-describe.ts';
 import { createConsumerGroupHeartbeatHandler } from './consumer-group-heartbeat.ts';
 import { createDeleteGroupsHandler } from './delete-groups.ts';
@@ -41,7 +41,7 @@ export type GroupRoutesDependencies = GroupProtocolSettings & {
   readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
   readonly clock: Clock;
-  readonly streamsTopics: Pick<StreamsTopicCreation, 'request'>;
+  readonly streamsTopics: Pick<StreamsTopicCreator, 'request'>;
   readonly transactionPartition: (transactionalId: string) => number;
   readonly sharePartition: (key: string) => number;
   readonly ensureInternalTopic: (name: string) => void;
@@ -49,7 +49,7 @@ export type GroupRoutesDependencies = GroupProtocolSettings & {
 
 const onClient = { listeners: ['client'] } as const;
 
-export function groupRoutes(dependencies: GroupRoutesDependencies): Route[] {
+export function createGroupApiRoutes(dependencies: GroupRoutesDependencies): Route[] {
   const { groups } = dependencies;
   const groupPartition = (groupId: string): number => groups.partitionFor(groupId);
   return [

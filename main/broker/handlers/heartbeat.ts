@@ -3,12 +3,12 @@
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import type { HeartbeatRequest, HeartbeatResponse } from '../../wire/protocol/messages/heartbeat.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 export function createHeartbeatHandler({
   groups,
 }: {
   readonly groups: GroupCoordinator;
-}): Handler<HeartbeatRequest, Writable<HeartbeatResponse>> {
+}): Handler<HeartbeatRequest, Encodable<HeartbeatResponse>> {
   return (_context, request) => groups.heartbeat(request);
 }

@@ -29,12 +29,12 @@ import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { BrokerLoggers } from '../reporting/broker-loggers.ts';
 import type { AutoTopicCreation } from '../topic-creation/auto-topic-creation.ts';
-import type { StreamsTopicCreation } from '../topic-creation/streams-topic-creation.ts';
+import type { StreamsTopicCreator } from '../topic-creation/streams-topic-creation.ts';
 import type { ClientMetrics } from '../client-metrics/client-metrics.ts';
 import type { ControllerChannel } from '../registration/controller-channel.ts';
 import type { ResolvedListeners } from '../listeners/listener-config.ts';
 import type { ProducerIdAllocator } from '../registration/producer-ids.ts';
-import type { ShareServices } from '../share-services.ts';
+import type { ShareGroupServices } from '../share-services.ts';
 import type { TlsStores } from '../listeners/tls-stores.ts';
 import type { TransactionVerification } from '../transaction-verification.ts';
 import { clientMetricsRoutes } from './client-metrics-routes.ts';
@@ -52,7 +52,7 @@ import { createDescribeDelegationTokenHandler } from './describe-delegation-toke
 import { createDescribeUserScramCredentialsHandler } from './describe-user-scram-credentials.ts';
 import { createFetchHandler } from './fetch.ts';
 import { forwardingRoutes } from './forwarding.ts';
-import { groupRoutes } from './group-routes.ts';
+import { createGroupApiRoutes } from './group-routes.ts';
 import { createInitProducerIdHandler } from './init-producer-id.ts';
 import { createListConfigResourcesHandler } from './list-config-resources.ts';
 import { createListOffsetsHandler } from './list-offsets.ts';
@@ -70,7 +70,7 @@ export type HandlerDependencies = {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly transactionVerification: TransactionVerification;
-  readonly shares: ShareServices;
+  readonly shares: ShareGroupServices;
   readonly clock: Clock;
   readonly loggers: BrokerLoggers;
   readonly requestTimeoutMs: number;
@@ -84,7 +84,7 @@ export type HandlerDependencies = {
   readonly activeController: () => number | null;
   readonly controllerChannel: ControllerChannel;
   readonly autoTopicCreation: AutoTopicCreation;
-  readonly streamsTopics: Pick<StreamsTopicCreation, 'request'>;
+  readonly streamsTopics: Pick<StreamsTopicCreator, 'request'>;
   readonly producerIds: ProducerIdAllocator;
   readonly clientMetrics: ClientMetrics;
 };
@@ -103,7 +103,7 @@ export function clientRoutes(dependencies: HandlerDependencies): Route[] {
     ...transactionRoutes(dependencies),
     ...shareRoutes(dependencies),
     ...clientMetricsRoutes(dependencies.clientMetrics),
-    ...groupRoutes({
+    ...createGroupApiRoutes({
       access: dependencies.access,
       clock: dependencies.clock,
       groups: dependencies.groups,

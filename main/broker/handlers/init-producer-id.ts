@@ -6,7 +6,7 @@ import type { TransactionCoordinator } from '../coordinators/transaction/transac
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { InitProducerIdRequest, InitProducerIdResponse } from '../../wire/protocol/messages/init-producer-id.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ProducerIdAllocator } from '../registration/producer-ids.ts';
 import { fencedErrorForVersion } from './end-txn.ts';
 
@@ -18,7 +18,7 @@ export function createInitProducerIdHandler({
 }: {
   readonly producerIds: ProducerIdAllocator;
   readonly transactions: TransactionCoordinator;
-}): Handler<InitProducerIdRequest, Writable<InitProducerIdResponse>> {
+}): Handler<InitProducerIdRequest, Encodable<InitProducerIdResponse>> {
   return async ({ apiVersion }, request) => {
     const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
     const hasId = producerId !== -1;

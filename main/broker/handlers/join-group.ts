@@ -5,7 +5,7 @@
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import type { JoinGroupRequest, JoinGroupResponse } from '../../wire/protocol/messages/join-group.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { getClientIdentity } from './client-identity.ts';
 
 const nullableProtocolNameFrom = 7;
@@ -14,7 +14,7 @@ export function createJoinGroupHandler({
   groups,
 }: {
   readonly groups: GroupCoordinator;
-}): Handler<JoinGroupRequest, Writable<JoinGroupResponse>> {
+}): Handler<JoinGroupRequest, Encodable<JoinGroupResponse>> {
   return (context, request) => {
     // Version 0 uses the session timeout as the rebalance timeout.
     const rebalanceTimeoutMs = context.apiVersion === 0 ? request.sessionTimeoutMs : request.rebalanceTimeoutMs;
@@ -25,7 +25,7 @@ export function createJoinGroupHandler({
   };
 }
 
-function complete(response: Writable<JoinGroupResponse>, apiVersion: number): Writable<JoinGroupResponse> {
+function complete(response: Encodable<JoinGroupResponse>, apiVersion: number): Encodable<JoinGroupResponse> {
   // An error response has no protocol name. Send null, or an empty string in the versions where the field is not
   // nullable.
   const { protocolName = null } = response;

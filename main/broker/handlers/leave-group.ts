@@ -4,7 +4,7 @@ import type { GroupCoordinator } from '../coordinators/group/group-coordinator.t
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { LeaveGroupRequest, LeaveGroupResponse } from '../../wire/protocol/messages/leave-group.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 const severalMembersFrom = 3;
 
@@ -12,7 +12,7 @@ export function createLeaveGroupHandler({
   groups,
 }: {
   readonly groups: GroupCoordinator;
-}): Handler<LeaveGroupRequest, Writable<LeaveGroupResponse>> {
+}): Handler<LeaveGroupRequest, Encodable<LeaveGroupResponse>> {
   return (context, request) => {
     const { groupId, memberId, members } = request;
     if (context.apiVersion >= severalMembersFrom) return groups.leaveGroup(groupId, members);
@@ -25,7 +25,7 @@ export function createLeaveGroupHandler({
  * Converts a LeaveGroup response to the single-member format of versions 0 to 2, which reports the member's error as
  * the top-level error.
  */
-function toSingleMemberResponse({ errorCode, members }: Writable<LeaveGroupResponse>): Writable<LeaveGroupResponse> {
+function toSingleMemberResponse({ errorCode, members }: Encodable<LeaveGroupResponse>): Encodable<LeaveGroupResponse> {
   const isSuccess = errorCode === undefined || errorCode === ErrorCode.NONE;
   return { errorCode: isSuccess ? (members?.[0]?.errorCode ?? ErrorCode.NONE) : errorCode };
 }

@@ -7,14 +7,14 @@ import type {
   ListConfigResourcesRequest,
   ListConfigResourcesResponse,
 } from '../../wire/protocol/messages/list-config-resources.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType } from '../metadata/settings-image.ts';
 
 const supportedTypes: readonly number[] = Object.values(ConfigResourceType);
 
 export function createListConfigResourcesHandler(deps: { readonly image: () => MetadataImage }) {
-  return (context: RequestContext, request: ListConfigResourcesRequest): Writable<ListConfigResourcesResponse> => {
+  return (context: RequestContext, request: ListConfigResourcesRequest): Encodable<ListConfigResourcesResponse> => {
     const requested = context.apiVersion === 0 ? [ConfigResourceType.CLIENT_METRICS] : request.resourceTypes;
     const types = requested.length === 0 ? supportedTypes : requested;
     if (types.some((type) => !supportedTypes.includes(type))) return { errorCode: ErrorCode.UNSUPPORTED_VERSION };

@@ -4,12 +4,12 @@
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import type { ListGroupsRequest, ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 export function createListGroupsHandler({
   groups,
 }: {
   readonly groups: GroupCoordinator;
-}): Handler<ListGroupsRequest, Writable<ListGroupsResponse>> {
+}): Handler<ListGroupsRequest, Encodable<ListGroupsResponse>> {
   return (_context, request) => groups.listGroups(request);
 }

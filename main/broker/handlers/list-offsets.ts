@@ -7,7 +7,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { LogError } from '../log/log-error.ts';
 import type { TimestampAndOffset } from '../log/log-types.ts';
 import type { ListOffsetsRequest, ListOffsetsResponse } from '../../wire/protocol/messages/list-offsets.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
@@ -58,8 +58,8 @@ function refused(errorCode: number): PartitionResult {
 
 export function createListOffsetsHandler(
   dependencies: ListOffsetsDependencies,
-): Handler<ListOffsetsRequest, Writable<ListOffsetsResponse>> {
-  const listOffsets: Handler<ListOffsetsRequest, Writable<ListOffsetsResponse>> = (context, request) => {
+): Handler<ListOffsetsRequest, Encodable<ListOffsetsResponse>> {
+  const listOffsets: Handler<ListOffsetsRequest, Encodable<ListOffsetsResponse>> = (context, request) => {
     const requested = countRequested(request);
     const topics = request.topics.map(({ name, partitions }) => ({
       name,

@@ -6,12 +6,12 @@ import type {
   ListTransactionsRequest,
   ListTransactionsResponse,
 } from '../../wire/protocol/messages/list-transactions.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 export function createListTransactionsHandler({
   transactions,
 }: {
   readonly transactions: TransactionCoordinator;
-}): Handler<ListTransactionsRequest, Writable<ListTransactionsResponse>> {
+}): Handler<ListTransactionsRequest, Encodable<ListTransactionsResponse>> {
   return (_context, request) => transactions.list(request);
 }

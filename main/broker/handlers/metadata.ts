@@ -7,7 +7,7 @@
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRequest, MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -36,10 +36,10 @@ export type MetadataHandlerOptions = {
   readonly autoTopicCreation: AutoTopicCreation;
 };
 
-type Topic = Writable<MetadataResponse['topics'][number]>;
+type Topic = Encodable<MetadataResponse['topics'][number]>;
 
 export function createMetadataHandler(options: MetadataHandlerOptions) {
-  return (context: RequestContext, request: MetadataRequest): Writable<MetadataResponse> => {
+  return (context: RequestContext, request: MetadataRequest): Encodable<MetadataResponse> => {
     const image = options.image();
     const { apiVersion, listenerName } = context;
     // The request has a topic id field from version 10 on, but Kafka allows lookups by id only from version 12.
@@ -102,7 +102,7 @@ function isById({ name, topicId }: NonNullable<MetadataRequest['topics']>[number
 }
 
 /** Fails the whole request, without returning any cluster information. */
-function refused({ topics }: MetadataRequest, errorCode: number): Writable<MetadataResponse> {
+function refused({ topics }: MetadataRequest, errorCode: number): Encodable<MetadataResponse> {
   const rows = (topics ?? []).map(({ name, topicId }) => ({ errorCode, name: name ?? '', topicId }));
   return { brokers: [], clusterId: null, controllerId: -1, topics: rows };
 }

@@ -7,11 +7,11 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { OffsetCommitRequest, OffsetCommitResponse } from '../../wire/protocol/messages/offset-commit.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 
 type Topic = OffsetCommitRequest['topics'][number];
-type TopicResponse = NonNullable<Writable<OffsetCommitResponse>['topics']>[number];
+type TopicResponse = NonNullable<Encodable<OffsetCommitResponse>['topics']>[number];
 
 const topicIdsFrom = 10;
 
@@ -21,7 +21,7 @@ export function createOffsetCommitHandler({
 }: {
   readonly groups: GroupCoordinator;
   readonly image: () => MetadataImage;
-}): Handler<OffsetCommitRequest, Writable<OffsetCommitResponse>> {
+}): Handler<OffsetCommitRequest, Encodable<OffsetCommitResponse>> {
   return (context, request) => {
     const known: Topic[] = [];
     const refused: TopicResponse[] = [];
@@ -29,7 +29,7 @@ export function createOffsetCommitHandler({
     for (const topic of request.topics) splitByExistence(topic, image(), usesIds, known, refused);
     if (known.length === 0) return { topics: refused };
     const result = groups.commitOffsets(request, known, context.apiVersion);
-    const merge = (response: Writable<OffsetCommitResponse>): Writable<OffsetCommitResponse> => ({
+    const merge = (response: Encodable<OffsetCommitResponse>): Encodable<OffsetCommitResponse> => ({
       ...response,
       topics: mergeCommitTopicResults(refused, response.topics ?? []),
     });

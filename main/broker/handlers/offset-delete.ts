@@ -6,9 +6,9 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { OffsetDeleteRequest, OffsetDeleteResponse } from '../../wire/protocol/messages/offset-delete.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
-type TopicResponses = NonNullable<Writable<OffsetDeleteResponse>['topics']>;
+type TopicResponses = NonNullable<Encodable<OffsetDeleteResponse>['topics']>;
 
 export function createOffsetDeleteHandler({
   groups,
@@ -16,7 +16,7 @@ export function createOffsetDeleteHandler({
 }: {
   readonly groups: GroupCoordinator;
   readonly image: () => MetadataImage;
-}): Handler<OffsetDeleteRequest, Writable<OffsetDeleteResponse>> {
+}): Handler<OffsetDeleteRequest, Encodable<OffsetDeleteResponse>> {
   return async (_context, request) => {
     const { byName } = image().topics;
     const exists = (topic: string, index: number): boolean => byName.get(topic)?.partitions.has(index) === true;

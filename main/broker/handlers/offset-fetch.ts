@@ -7,13 +7,13 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { OffsetFetchRequest, OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 
 export type OffsetFetchDependencies = { readonly groups: GroupCoordinator; readonly image: () => MetadataImage };
 
 type GroupRequest = OffsetFetchRequest['groups'][number];
-type GroupResponse = NonNullable<Writable<OffsetFetchResponse>['groups']>[number];
+type GroupResponse = NonNullable<Encodable<OffsetFetchResponse>['groups']>[number];
 type QueryTopics = NonNullable<GroupOffsetFetchQuery['topics']>;
 
 const groupErrorFrom = 2;
@@ -22,7 +22,7 @@ const topicIdsFrom = 10;
 
 export function createOffsetFetchHandler(
   dependencies: OffsetFetchDependencies,
-): Handler<OffsetFetchRequest, Writable<OffsetFetchResponse>> {
+): Handler<OffsetFetchRequest, Encodable<OffsetFetchResponse>> {
   return (context, request) =>
     context.apiVersion >= severalGroupsFrom
       ? fetchGroups(dependencies, request, context.apiVersion)
@@ -33,7 +33,7 @@ async function fetchOne(
   groups: GroupCoordinator,
   request: OffsetFetchRequest,
   apiVersion: number,
-): Promise<Writable<OffsetFetchResponse>> {
+): Promise<Encodable<OffsetFetchResponse>> {
   const { groupId, requireStable } = request;
   if (request.topics?.length === 0) return { errorCode: ErrorCode.NONE, topics: [] };
   const requested = request.topics?.map((topic) => ({ ...topic, topicId: zeroUuid })) ?? null;
@@ -49,7 +49,7 @@ async function fetchGroups(
   dependencies: OffsetFetchDependencies,
   request: OffsetFetchRequest,
   apiVersion: number,
-): Promise<Writable<OffsetFetchResponse>> {
+): Promise<Encodable<OffsetFetchResponse>> {
   const groups = request.groups.map((group) =>
     apiVersion >= topicIdsFrom
       ? fetchById(dependencies, group, request.requireStable)

@@ -7,7 +7,7 @@ import type {
   OffsetForLeaderEpochRequest,
   OffsetForLeaderEpochResponse,
 } from '../../wire/protocol/messages/offset-for-leader-epoch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 
 export type OffsetForLeaderEpochDependencies = { readonly replicas: ReplicaManager };
@@ -16,7 +16,7 @@ type PartitionResult = { readonly errorCode: number; readonly leaderEpoch: numbe
 
 export function createOffsetForLeaderEpochHandler(
   dependencies: OffsetForLeaderEpochDependencies,
-): Handler<OffsetForLeaderEpochRequest, Writable<OffsetForLeaderEpochResponse>> {
+): Handler<OffsetForLeaderEpochRequest, Encodable<OffsetForLeaderEpochResponse>> {
   const { replicas } = dependencies;
   return (_context, request) => ({
     topics: request.topics.map(({ topic, partitions }) => ({

@@ -14,25 +14,30 @@ import {
 } from '../../wire/protocol/messages/list-offsets.ts';
 import { offsetForLeaderEpochApi } from '../../wire/protocol/messages/offset-for-leader-epoch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import {
+  buildTestBatch,
+  ReplicationTestCluster,
+  testTopic,
+  testTopicId,
+} from '../../../tests/support/replica-cluster.ts';
 
-type RequestedPartition = Writable<ListOffsetsRequest['topics'][number]['partitions'][number]>;
+type RequestedPartition = Encodable<ListOffsetsRequest['topics'][number]['partitions'][number]>;
 type Row = ListOffsetsResponse['topics'][number]['partitions'][number];
 
-async function cluster(nodeCount: number, seed = 1): Promise<ReplicaCluster> {
-  const created = new ReplicaCluster({ seed, nodeCount });
+async function cluster(nodeCount: number, seed = 1): Promise<ReplicationTestCluster> {
+  const created = new ReplicationTestCluster({ seed, nodeCount });
   await created.createTopic();
   return created;
 }
 
 async function list(
-  on: ReplicaCluster,
+  on: ReplicationTestCluster,
   requested: RequestedPartition,
-  more: Writable<ListOffsetsRequest> & { readonly version?: number; readonly nodeId?: number } = {},
+  more: Encodable<ListOffsetsRequest> & { readonly version?: number; readonly nodeId?: number } = {},
 ): Promise<Row | undefined> {
   const { version = 11, nodeId = 1, ...rest } = more;
   const topics = [{ name: testTopic, partitions: [{ partitionIndex: 0, ...requested }] }];
@@ -40,7 +45,7 @@ async function list(
   return response.topics[0]?.partitions[0];
 }
 
-async function produceAt(on: ReplicaCluster, timestamp: number): Promise<void> {
+async function produceAt(on: ReplicationTestCluster, timestamp: number): Promise<void> {
   const records = buildBatch({}, [{ key: null, value: Buffer.from('x'), timestamp }]);
   const topicData = [{ topicId: testTopicId, partitionData: [{ index: 0, records }] }];
   await on.world.settle(on.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData }));
@@ -184,7 +189,7 @@ describe('OffsetForLeaderEpoch', () => {
 });
 
 describe('DeleteRecords', () => {
-  async function remove(on: ReplicaCluster, offset: number, timeoutMs = 5000): Promise<unknown> {
+  async function remove(on: ReplicationTestCluster, offset: number, timeoutMs = 5000): Promise<unknown> {
     const topics = [{ name: testTopic, partitions: [{ partitionIndex: 0, offset }] }];
     return (await on.world.settle(on.send(1, deleteRecordsApi, { topics, timeoutMs }))).topics[0]?.partitions[0];
   }
@@ -216,7 +221,11 @@ describe('DeleteRecords', () => {
   });
 
   test('returns POLICY_VIOLATION for a compacted topic', async () => {
-    const one = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig: { hasDeletePolicy: false, isCompacted: true } });
+    const one = new ReplicationTestCluster({
+      seed: 1,
+      nodeCount: 1,
+      logConfig: { hasDeletePolicy: false, isCompacted: true },
+    });
     await one.createTopic();
     expect(await remove(one, 0)).toMatchObject({ errorCode: ErrorCode.POLICY_VIOLATION });
   });

@@ -8,7 +8,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest } from '../../wire/protocol/messages/produce.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
-import { RecordBatch, recordBatchOverheadBytes, completeBatchSize } from '../../wire/records/record-batch.ts';
+import { RecordBatch, recordBatchOverheadBytes, sizeOfCompleteBatch } from '../../wire/records/record-batch.ts';
 import { checkProduceRecords, findCodecToLoad } from '../../wire/records/validation.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import { failedAppendOutcome, type AppendOutcome, type PartitionAppendRequest } from '../replication/appends.ts';
@@ -105,7 +105,7 @@ function acksError(acks: number): number | null {
  */
 function firstBatchError(records: Buffer): RequestError | null {
   try {
-    completeBatchSize(records, 0);
+    sizeOfCompleteBatch(records, 0);
     return null;
   } catch (error) {
     if (!(error instanceof RecordsError)) throw error;

@@ -2,36 +2,41 @@ import { describe, expect, test } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import {
+  buildTestBatch,
+  ReplicationTestCluster,
+  testTopic,
+  testTopicId,
+} from '../../../tests/support/replica-cluster.ts';
 
 type Row = ProduceResponse['responses'][number]['partitionResponses'][number];
 
-function request(records: Buffer | null, more: Writable<ProduceRequest> = {}): Writable<ProduceRequest> {
+function request(records: Buffer | null, more: Encodable<ProduceRequest> = {}): Encodable<ProduceRequest> {
   const topicData = [{ topicId: testTopicId, name: testTopic, partitionData: [{ index: 0, records }] }];
   return { acks: 1, timeoutMs: 1000, topicData, ...more };
 }
 
 async function oneNode(
-  logConfig: ConstructorParameters<typeof ReplicaCluster>[0]['logConfig'] = {},
-): Promise<ReplicaCluster> {
-  const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig });
+  logConfig: ConstructorParameters<typeof ReplicationTestCluster>[0]['logConfig'] = {},
+): Promise<ReplicationTestCluster> {
+  const cluster = new ReplicationTestCluster({ seed: 1, nodeCount: 1, logConfig });
   await cluster.createTopic();
   return cluster;
 }
 
 async function send(
-  cluster: ReplicaCluster,
-  body: Writable<ProduceRequest>,
+  cluster: ReplicationTestCluster,
+  body: Encodable<ProduceRequest>,
   version?: number,
 ): Promise<ProduceResponse> {
   return cluster.world.settle(cluster.send(1, produceApi, body, version));
 }
 
 async function rowOf(
-  cluster: ReplicaCluster,
-  body: Writable<ProduceRequest>,
+  cluster: ReplicationTestCluster,
+  body: Encodable<ProduceRequest>,
   version?: number,
 ): Promise<Row | undefined> {
   return (await send(cluster, body, version)).responses[0]?.partitionResponses[0];
@@ -82,7 +87,7 @@ describe('Produce', () => {
   });
 
   test("finishes appending a request with hundreds of partitions before starting the connection's next request", async () => {
-    const cluster = new ReplicaCluster({ seed: 3 });
+    const cluster = new ReplicationTestCluster({ seed: 3 });
     await cluster.createTopic(900);
     // Node 1 leads every third partition.
     const indexes = Array.from({ length: 300 }, (_, at) => at * 3);
@@ -177,7 +182,7 @@ describe('Produce', () => {
   });
 
   test('on a former leader, returns the current leader and its endpoint', async () => {
-    const cluster = new ReplicaCluster({ seed: 2 });
+    const cluster = new ReplicationTestCluster({ seed: 2 });
     await cluster.createTopic();
     cluster.controller.elect(cluster.key, toBrokerId(2));
     await cluster.world.runFor(100);

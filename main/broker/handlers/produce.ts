@@ -12,12 +12,12 @@ import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import type { AppendOutcome, PartitionAppendRequest, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TransactionVerification } from '../transaction-verification.ts';
-import { ProduceAppendSequencer, unwrapProduceAppendPromise, type InFlightProduceAppend } from './append-order.ts';
+import { ProduceRequestQueue, toInFlightAppend, type InFlightProduceAppend } from './append-order.ts';
 import { LeaderHints } from './leader-hints.ts';
 import { needsCodecLoad, splitProduceRequest, type ProduceTopicEntry } from './produce-parts.ts';
 import { verifyTransaction } from './produce-transaction.ts';
@@ -32,7 +32,7 @@ export type ProduceDependencies = {
 };
 
 /** The Produce response, or null if no response is sent (acks=0). */
-type Response = Writable<ProduceResponse> | null;
+type Response = Encodable<ProduceResponse> | null;
 
 /** The first Produce version whose response can name a partition's current leader and its endpoint (KIP-951). */
 const leaderHintVersionMin = 10;
@@ -47,10 +47,10 @@ const stepsPerIteration = 16;
 
 export function createProduceHandler(
   dependencies: ProduceDependencies,
-): Handler<ProduceRequest, Writable<ProduceResponse>> {
+): Handler<ProduceRequest, Encodable<ProduceResponse>> {
   const { replicas } = dependencies;
   const requests = new ProduceRequests(dependencies);
-  const order = new ProduceAppendSequencer<Response>();
+  const order = new ProduceRequestQueue<Response>();
   const serve = (context: RequestContext, request: ProduceRequest) =>
     order.enqueue(context.connectionId, () => requests.begin(context, request));
   /**
@@ -84,7 +84,7 @@ class ProduceRequests {
     const topics = splitProduceRequest(replicas, context, request);
     const verified = verifyTransaction(transactionVerification, context, request, topics);
     if (verified === undefined) return this.#append(context, request, topics);
-    return unwrapProduceAppendPromise(verified.then(() => this.#append(context, request, topics)));
+    return toInFlightAppend(verified.then(() => this.#append(context, request, topics)));
   }
 
   #append(
@@ -155,7 +155,7 @@ function toResponse(
   replicas: ReplicaManager,
   topics: readonly ProduceTopicEntry[],
   { apiVersion, listenerName }: RequestContext,
-): Writable<ProduceResponse> {
+): Encodable<ProduceResponse> {
   let hints: LeaderHints | null = null;
   const responses = topics.map(({ name, topicId, parts }) => ({
     name,

@@ -6,19 +6,19 @@ import type {
   ShareAcknowledgeRequest,
   ShareAcknowledgeResponse,
 } from '../../wire/protocol/messages/share-acknowledge.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { servesShareGroups } from './group-protocols.ts';
-import { createShareAccessCheck, addShareLeaderHints, type ShareFetchDependencies } from './share-fetch.ts';
+import { createShareAccessCheck, addCurrentLeadersToResponse, type ShareFetchDependencies } from './share-fetch.ts';
 
 export function createShareAcknowledgeHandler({
   shares,
   replicas,
   image,
   access,
-}: ShareFetchDependencies): Handler<ShareAcknowledgeRequest, Writable<ShareAcknowledgeResponse>> {
+}: ShareFetchDependencies): Handler<ShareAcknowledgeRequest, Encodable<ShareAcknowledgeResponse>> {
   return async (context, request) => {
     if (!servesShareGroups(image())) return { errorCode: ErrorCode.UNSUPPORTED_VERSION };
     const response = await shares.requests.acknowledge(request, context, createShareAccessCheck(access, context));
-    return addShareLeaderHints(replicas, context.listenerName, response);
+    return addCurrentLeadersToResponse(replicas, context.listenerName, response);
   };
 }

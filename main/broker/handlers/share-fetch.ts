@@ -8,15 +8,15 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler, RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { ShareTopicAuthorizer } from '../share-delivery/share-requests.ts';
-import type { ShareServices } from '../share-services.ts';
+import type { ShareGroupServices } from '../share-services.ts';
 import { servesShareGroups } from './group-protocols.ts';
 import { needsLeaderHint, LeaderHints } from './leader-hints.ts';
 
 export type ShareFetchDependencies = {
-  readonly shares: ShareServices;
+  readonly shares: ShareGroupServices;
   readonly replicas: ReplicaManager;
   readonly image: () => MetadataImage;
   /** The broker's access control, or null if no authorizer is configured. */
@@ -28,11 +28,11 @@ export function createShareFetchHandler({
   replicas,
   image,
   access,
-}: ShareFetchDependencies): Handler<ShareFetchRequest, Writable<ShareFetchResponse>> {
+}: ShareFetchDependencies): Handler<ShareFetchRequest, Encodable<ShareFetchResponse>> {
   return async (context, request) => {
     if (!servesShareGroups(image())) return { errorCode: ErrorCode.UNSUPPORTED_VERSION };
     const response = await shares.requests.fetch(request, context, createShareAccessCheck(access, context));
-    return addShareLeaderHints(replicas, context.listenerName, response);
+    return addCurrentLeadersToResponse(replicas, context.listenerName, response);
   };
 }
 
@@ -51,7 +51,7 @@ type Row = { readonly partitionIndex?: number | undefined; readonly errorCode?: 
 type Topic = { readonly topicId?: string | undefined; readonly partitions?: readonly Row[] | undefined };
 
 /** Adds leader hints for the partitions that this broker no longer leads (KIP-951). */
-export function addShareLeaderHints<Response extends { readonly responses?: readonly Topic[] | undefined }>(
+export function addCurrentLeadersToResponse<Response extends { readonly responses?: readonly Topic[] | undefined }>(
   replicas: ReplicaManager,
   listenerName: string,
   response: Response,

@@ -8,24 +8,24 @@ import type {
   StreamsGroupDescribeRequest,
   StreamsGroupDescribeResponse,
 } from '../../wire/protocol/messages/streams-group-describe.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { withAuthorizedGroupOperations } from './authorized-operations.ts';
 import { servesStreamsGroups, type GroupProtocolSettings } from './group-protocols.ts';
-import { limitRepeatedNames } from './repeated-names.ts';
+import { deduplicateIfManyRepeats } from './repeated-names.ts';
 
 export function createStreamsGroupDescribeHandler({
   groups,
   ...offered
 }: GroupProtocolSettings & { readonly groups: GroupCoordinator }): Handler<
   StreamsGroupDescribeRequest,
-  Writable<StreamsGroupDescribeResponse>
+  Encodable<StreamsGroupDescribeResponse>
 > {
   return async (_context, { groupIds, includeAuthorizedOperations }) => {
     const refused = (errorCode: number) => ({ groups: groupIds.map((groupId) => ({ groupId, errorCode })) });
     if (!servesStreamsGroups(offered)) return refused(ErrorCode.UNSUPPORTED_VERSION);
     const { streams } = groups;
     if (streams === null) return refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-    const described = limitRepeatedNames(groupIds).map(async (groupId) =>
+    const described = deduplicateIfManyRepeats(groupIds).map(async (groupId) =>
       withAuthorizedGroupOperations(await streams.describe(groupId), includeAuthorizedOperations),
     );
     return { groups: await Promise.all(described) };

@@ -13,8 +13,8 @@ import type {
   StreamsGroupHeartbeatRequest,
   StreamsGroupHeartbeatResponse,
 } from '../../wire/protocol/messages/streams-group-heartbeat.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
-import type { StreamsTopicCreation } from '../topic-creation/streams-topic-creation.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
+import type { StreamsTopicCreator } from '../topic-creation/streams-topic-creation.ts';
 import { getClientIdentity } from './client-identity.ts';
 import { servesStreamsGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
@@ -23,10 +23,10 @@ export type StreamsGroupHeartbeatDependencies = GroupProtocolSettings & {
   /** The broker's access control, or null if no authorizer is configured. */
   readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
-  readonly streamsTopics: Pick<StreamsTopicCreation, 'request'>;
+  readonly streamsTopics: Pick<StreamsTopicCreator, 'request'>;
 };
 
-type Response = Writable<StreamsGroupHeartbeatResponse>;
+type Response = Encodable<StreamsGroupHeartbeatResponse>;
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 
 const reportedFailuresMax = 3;
@@ -99,7 +99,7 @@ function withUnauthorizedTopics({ response }: StreamsHeartbeatOutcome, refused: 
  */
 function createMissingTopics(
   { response, missingTopics }: StreamsHeartbeatOutcome,
-  topics: Pick<StreamsTopicCreation, 'request'>,
+  topics: Pick<StreamsTopicCreator, 'request'>,
 ): Response {
   const retryAfterMs = (response.heartbeatIntervalMs ?? 0) * heartbeatsUntilRetry;
   const failures = [...topics.request(missingTopics, retryAfterMs)];

@@ -4,7 +4,7 @@ import type { GroupCoordinator } from '../coordinators/group/group-coordinator.t
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { SyncGroupRequest, SyncGroupResponse } from '../../wire/protocol/messages/sync-group.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 const protocolFieldsFrom = 5;
 
@@ -12,7 +12,7 @@ export function createSyncGroupHandler({
   groups,
 }: {
   readonly groups: GroupCoordinator;
-}): Handler<SyncGroupRequest, Writable<SyncGroupResponse>> {
+}): Handler<SyncGroupRequest, Encodable<SyncGroupResponse>> {
   return (context, request) => {
     const lacksProtocol = request.protocolType === null || request.protocolName === null;
     if (context.apiVersion >= protocolFieldsFrom && lacksProtocol) {

@@ -2,13 +2,18 @@
 // earlier test has loaded the zstd codec.
 
 import { expect, it, vi } from 'vitest';
-import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import {
+  buildTestBatch,
+  ReplicationTestCluster,
+  testTopic,
+  testTopicId,
+} from '../../../tests/support/replica-cluster.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 
 it('the first uncompressed batch for a zstd topic loads the codec and is written', async () => {
-  const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig: { compressionType: 'zstd' } });
+  const cluster = new ReplicationTestCluster({ seed: 1, nodeCount: 1, logConfig: { compressionType: 'zstd' } });
   await cluster.createTopic();
   const produce = (value: string) => {
     const partitionData = [{ index: 0, records: buildTestBatch([value]) }];

@@ -13,7 +13,7 @@ import type {
   TxnOffsetCommitRequest,
   TxnOffsetCommitResponse,
 } from '../../wire/protocol/messages/txn-offset-commit.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import { mergeCommitTopicResults } from './offset-commit.ts';
 import type { TransactionVerificationMode, TransactionVerification } from '../transaction-verification.ts';
@@ -25,7 +25,7 @@ export type TxnOffsetCommitDependencies = {
   readonly image: () => MetadataImage;
 };
 
-type Response = Writable<TxnOffsetCommitResponse>;
+type Response = Encodable<TxnOffsetCommitResponse>;
 type Topic = TxnOffsetCommitRequest['topics'][number];
 
 const loadingKnownFrom = 2;

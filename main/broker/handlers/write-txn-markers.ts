@@ -9,7 +9,7 @@ import type {
   WriteTxnMarkersRequest,
   WriteTxnMarkersResponse,
 } from '../../wire/protocol/messages/write-txn-markers.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { buildEndTransactionMarker } from '../../wire/records/control-records.ts';
 import type { PartitionAppendRequest } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
@@ -30,7 +30,7 @@ type MarkerPartition = { readonly topic: string; readonly partitionIndex: number
 
 export function createWriteTxnMarkersHandler(
   dependencies: WriteTxnMarkersDependencies,
-): Handler<WriteTxnMarkersRequest, Writable<WriteTxnMarkersResponse>> {
+): Handler<WriteTxnMarkersRequest, Encodable<WriteTxnMarkersResponse>> {
   return async (_context, { markers }) => {
     const written = await Promise.all(markers.map((marker) => write(dependencies, marker)));
     return {

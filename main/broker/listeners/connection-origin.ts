@@ -9,7 +9,7 @@ const brokersClientId = /^(?:broker-(?=\d+-)|raft-client-)(\d+)/;
 /** The frame length, API key, API version and correlation id precede the client id. */
 const bytesBeforeClientId = 12;
 
-export function frameHasBrokerClientId(firstBytes: Buffer): boolean {
+export function isFrameFromBroker(firstBytes: Buffer): boolean {
   if (firstBytes.length < bytesBeforeClientId + 2) return false;
   const length = firstBytes.readInt16BE(bytesBeforeClientId);
   const start = bytesBeforeClientId + 2;

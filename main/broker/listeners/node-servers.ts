@@ -16,7 +16,7 @@ import type { ResolvedListeners, NodeListener, SecurityProtocol } from './listen
 import type { NodeSecurity } from './node-security.ts';
 import { StartupError } from '../startup-error.ts';
 
-export type NodeServersOptions = Pick<ServerOptions, 'mutedUntilMs' | 'onConnectionClosed' | 'answers'> & {
+export type ListenerRpcServersOptions = Pick<ServerOptions, 'mutedUntilMs' | 'onConnectionClosed' | 'answers'> & {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly nodeId: BrokerId;
   readonly settings: BrokerSettings;
@@ -27,13 +27,13 @@ export type NodeServersOptions = Pick<ServerOptions, 'mutedUntilMs' | 'onConnect
   onProblem(listener: NodeListener, problem: ConnectionProblem): void;
 };
 
-export class NodeServers {
+export class ListenerRpcServers {
   readonly controller: RpcServer;
   readonly clients: readonly RpcServer[];
-  readonly #options: NodeServersOptions;
+  readonly #options: ListenerRpcServersOptions;
 
   /** Creates the servers without opening their ports. Throws StartupError if a listener's settings are invalid. */
-  constructor(options: NodeServersOptions) {
+  constructor(options: ListenerRpcServersOptions) {
     this.#options = options;
     const { runtime, settings, listeners, mutedUntilMs, onConnectionClosed, answers } = options;
     const { controller, clients, interBroker } = listeners;

@@ -3,7 +3,7 @@
 
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { principalName, readDelegationTokenSecret } from '../metadata/delegation-tokens.ts';
-import { scramKey } from '../metadata/settings-image.ts';
+import { scramCredentialMapKey } from '../metadata/settings-image.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListSetting } from '../metadata/configs/config-definition.ts';
 import type { ListenerAuthentication } from '../../wire/net/authentication.ts';
@@ -78,7 +78,7 @@ function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism 
   }
   return createScramSaslMechanism({
     mechanism,
-    credentialOf: (user) => image().scram.get(scramKey(mechanism.type, user)) ?? null,
+    credentialOf: (user) => image().scram.get(scramCredentialMapKey(mechanism.type, user)) ?? null,
     tokenOf: (tokenId) => tokenLogin(tokenId, mechanism, startup),
     nonce: () => Buffer.from(runtime.random.bytes(nonceBytes)).toString('base64url'),
     sessionMsMax,

@@ -1,7 +1,7 @@
 // Splits the records that a follower fetched into several appends, at batch boundaries. A fetch response can be larger
 // than the follower's segment size, and each append must fit into a single segment.
 
-import { completeBatchSize } from '../../wire/records/record-batch.ts';
+import { sizeOfCompleteBatch } from '../../wire/records/record-batch.ts';
 import type { AppendResult } from './log-types.ts';
 
 /**
@@ -32,7 +32,7 @@ export function appendInParts(
 function endOfPart(records: Buffer, start: number, bytesMax: number): number {
   let end = start;
   for (;;) {
-    const size = completeBatchSize(records, end);
+    const size = sizeOfCompleteBatch(records, end);
     if (size === 0) return records.length;
     if (end > start && end + size - start > bytesMax) return end;
     end += size;

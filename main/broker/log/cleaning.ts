@@ -12,7 +12,7 @@
 import type { Offset } from '../../core/ids.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
-import { corruptRecord } from '../../wire/records/errors.ts';
+import { createCorruptRecordError } from '../../wire/records/errors.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { CleaningRange } from './cleaning-range.ts';
@@ -279,7 +279,7 @@ function* piecesOf(segment: Segment, start: number): Generator<Piece, void, unde
     const piece = { start: position, end: position };
     yield piece;
     if (piece.end === position)
-      throw corruptRecord(`${segment.log.path} has no complete batch at position ${position}`);
+      throw createCorruptRecordError(`${segment.log.path} has no complete batch at position ${position}`);
     position = piece.end;
   }
 }

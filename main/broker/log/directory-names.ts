@@ -53,7 +53,7 @@ export function deletedDirectoryName(topic: string, partition: number, hex: stri
  * another topic's `Orders-3` may already occupy that name. The partition number is then padded with zeros
  * (`orders-03`), which Kafka still parses as partition 3.
  */
-export function liveDirectoryName(disk: Disk, parent: string, topic: string, partition: number): string {
+export function choosePartitionDirectoryName(disk: Disk, parent: string, topic: string, partition: number): string {
   const plain = partitionName(topic, partition);
   if (!disk.exists(joinPath(parent, plain))) return plain;
   const taken = new Set(disk.list(parent));

@@ -9,7 +9,7 @@ import { joinPath } from './segment-names.ts';
  * The default maximum number of open log files per node. The limit is low because all brokers on the machine share the
  * system's file descriptors.
  */
-export const openFilesMaxDefault = 768;
+export const defaultMaxOpenFiles = 768;
 
 export class FilePool {
   readonly disk: Disk;
@@ -19,7 +19,7 @@ export class FilePool {
    */
   readonly #open = new Set<PooledFile>();
 
-  constructor(disk: Disk, openFilesMax: number = openFilesMaxDefault) {
+  constructor(disk: Disk, openFilesMax: number = defaultMaxOpenFiles) {
     this.disk = disk;
     this.#openFilesMax = openFilesMax;
   }

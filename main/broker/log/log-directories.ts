@@ -2,7 +2,7 @@
 // the remaining directories online when one fails (KIP-112, KIP-113, KIP-858). Each directory has its own lock,
 // identity and checkpoints.
 
-import { assert, present } from '../../core/assert.ts';
+import { assert, assertDefined } from '../../core/assert.ts';
 import { partitionName, type PartitionId, type TopicId } from '../../core/ids.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import type { LogConfig } from './log-config.ts';
@@ -42,7 +42,7 @@ export class LogDirectories {
 
   /** The directory with the metadata log. The node cannot run without it. */
   get main(): LogDirectory {
-    return present(this.#online[0], 'main log directory');
+    return assertDefined(this.#online[0], 'main log directory');
   }
 
   get online(): readonly LogDirectory[] {
@@ -161,8 +161,8 @@ export class LogDirectories {
    */
   replaceByFuture(log: PartitionLog, future: PartitionLog): PartitionLog {
     const { topic, partition, highWatermark } = log;
-    const from = present(this.directoryOf(log), `directory of ${log.name}`);
-    const to = present(this.directoryOf(future), `directory of future log ${future.name}`);
+    const from = assertDefined(this.directoryOf(log), `directory of ${log.name}`);
+    const to = assertDefined(this.directoryOf(future), `directory of future log ${future.name}`);
     future.flush();
     // Delete the current log before promoting the future log, so that a crash never leaves two live logs. After a crash
     // between the two steps, `promoteAbandoned` finishes the move.

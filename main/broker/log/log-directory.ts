@@ -8,7 +8,7 @@
 // the same name is created.
 
 import { errorMessage } from '../../core/error-message.ts';
-import { assert, present } from '../../core/assert.ts';
+import { assert, assertDefined } from '../../core/assert.ts';
 import {
   metadataTopicName,
   partitionName,
@@ -24,7 +24,7 @@ import { DiskError, type Clock, type Disk, type Random } from '../../runtime/run
 import {
   deletedDirectoryName,
   futureDirectoryName,
-  liveDirectoryName,
+  choosePartitionDirectoryName,
   parsePartitionDirectory,
 } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
@@ -38,11 +38,11 @@ import { defaultLogConfig, type LogConfig } from './log-config.ts';
 import { LogDirectoryError } from './log-error.ts';
 import type { MetaProperties } from './meta-properties.ts';
 import { OffsetCheckpoint } from './offset-checkpoint.ts';
-import type { LogEnvironment, PartitionLogOptions } from './log-environment.ts';
+import type { SharedLogResources, PartitionLogOptions } from './log-environment.ts';
 import { PartitionLog } from './partition-log.ts';
 import { joinPath } from './segment-names.ts';
 import { syncLogsForShutdown } from './shutdown-sync.ts';
-import { TailCache, tailCacheBytesMaxDefault } from './tail-cache.ts';
+import { TailCache, defaultTailCacheMaxBytes } from './tail-cache.ts';
 import { TopicIdFile } from './topic-id-file.ts';
 
 export { bootstrapCheckpointName, formatLogDirectory } from './directory-format.ts';
@@ -81,7 +81,7 @@ export type LogDirectoryOptions = {
    * Resources to share with the node's other log directories, such as the file pool and the tail cache. If omitted, the
    * directory creates its own.
    */
-  readonly environment?: LogEnvironment;
+  readonly environment?: SharedLogResources;
 };
 
 type LogIdentity = Pick<PartitionLogOptions, 'directory' | 'topic' | 'partition' | 'topicId' | 'config'>;
@@ -104,7 +104,7 @@ export class LogDirectory {
   readonly path: string;
   readonly meta: MetaProperties;
   readonly #options: LogDirectoryOptions;
-  readonly #environment: LogEnvironment;
+  readonly #environment: SharedLogResources;
   readonly #topicIds: TopicIdFile;
   readonly #lock: { release(): void };
   readonly #shutdownMarkers: ShutdownMarkers;
@@ -153,7 +153,7 @@ export class LogDirectory {
       clock,
       jitter: () => options.random.next(),
       preallocateIndexes: options.preallocateIndexes ?? true,
-      tailCache: new TailCache(options.tailCacheBytesMax ?? tailCacheBytesMaxDefault),
+      tailCache: new TailCache(options.tailCacheBytesMax ?? defaultTailCacheMaxBytes),
       deferredWrites: new DeferredWriteQueue(clock),
       ...(options.journal === undefined ? {} : { journal: options.journal }),
     };
@@ -281,7 +281,7 @@ export class LogDirectory {
    */
   promoteFuture(topic: string, partition: PartitionId): PartitionLog {
     const name = partitionName(topic, partition);
-    const future = present(this.#futures.get(name), `future log of ${name} in ${this.path}`);
+    const future = assertDefined(this.#futures.get(name), `future log of ${name} in ${this.path}`);
     const { logStartOffset, recoveryPoint, config, topicId, highWatermark } = future;
     future.close();
     this.#futures.delete(name);
@@ -329,7 +329,7 @@ export class LogDirectory {
   }
 
   /** The resources shared by this directory's logs. Raft uses them to open the metadata log. */
-  get environment(): LogEnvironment {
+  get environment(): SharedLogResources {
     return this.#environment;
   }
 
@@ -348,7 +348,7 @@ export class LogDirectory {
   }
 
   #liveDirectory(topic: string, partition: PartitionId): string {
-    return joinPath(this.path, liveDirectoryName(this.#options.disk, this.path, topic, partition));
+    return joinPath(this.path, choosePartitionDirectoryName(this.#options.disk, this.path, topic, partition));
   }
 
   #renameToDelete(log: PartitionLog): void {

@@ -12,7 +12,7 @@ import type { TopicIdFile } from './topic-id-file.ts';
  * Resources shared between logs. `topicIds` belongs to one log directory, and the others can be shared by the whole
  * node.
  */
-export type LogEnvironment = SegmentEnvironment & {
+export type SharedLogResources = SegmentEnvironment & {
   readonly tailCache: TailCache;
   readonly deferredWrites: DeferredWriteQueue;
   readonly journal?: Journal;
@@ -24,7 +24,7 @@ export type LogEnvironment = SegmentEnvironment & {
 };
 
 export type PartitionLogOptions = {
-  readonly environment: LogEnvironment;
+  readonly environment: SharedLogResources;
   /** The partition's directory, such as `…/topic-3`. Created if missing. */
   readonly directory: string;
   /** True if the caller knows that the directory exists, which saves a system call. */

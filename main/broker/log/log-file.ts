@@ -1,7 +1,7 @@
 // Scans a `.log` file, which is a sequence of batches. Callers read only headers where possible, and whole batches
 // where they need records or checksums.
 
-import { RecordBatch, completeBatchSize } from '../../wire/records/record-batch.ts';
+import { RecordBatch, sizeOfCompleteBatch } from '../../wire/records/record-batch.ts';
 import type { PooledFile, ReadableFile } from './file-pool.ts';
 
 /** The size of the largest batch header of any message format version. */
@@ -83,7 +83,7 @@ export function forEachStoredBatch(
     const length = log.get().read(chunk, 0, Math.min(chunk.length, end - position), position);
     let at = 0;
     for (;;) {
-      const size = completeBatchSize(chunk, at, length);
+      const size = sizeOfCompleteBatch(chunk, at, length);
       if (size === 0) break;
       batch.moveTo(chunk, at);
       const shouldContinue = visit(batch, position + at);

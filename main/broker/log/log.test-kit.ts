@@ -10,7 +10,7 @@ import { FilePool } from './file-pool.ts';
 import { DeferredWriteQueue } from './deferred-writes.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import type { AppendResult, ReadLimit } from './log-types.ts';
-import type { LogEnvironment } from './log-environment.ts';
+import type { SharedLogResources } from './log-environment.ts';
 import { PartitionLog } from './partition-log.ts';
 import { TailCache } from './tail-cache.ts';
 
@@ -46,7 +46,7 @@ export type TestLogOptions = {
   readonly journal?: Journal;
 };
 
-export function testLogEnvironment(options: TestLogOptions): LogEnvironment {
+export function testLogEnvironment(options: TestLogOptions): SharedLogResources {
   return {
     pool: new FilePool(options.disk, options.openFilesMax ?? 16),
     clock: options.clock ?? createManualClock(),

@@ -5,7 +5,7 @@
  * The default memory limit of the offset map. Kafka's default (`log.cleaner.dedupe.buffer.size`) is 128 MiB, about five
  * million keys, but logs on a laptop have fewer keys.
  */
-export const offsetMapBytesMaxDefault = 32 * 1024 * 1024;
+export const defaultOffsetMapMaxBytes = 32 * 1024 * 1024;
 /** The approximate memory per entry, excluding its key. */
 const entryBytes = 64;
 
@@ -16,7 +16,7 @@ export class OffsetMap {
   /** The map covers all dirty records up to and including this offset. */
   latestOffset = -1;
 
-  constructor(bytesMax: number = offsetMapBytesMaxDefault) {
+  constructor(bytesMax: number = defaultOffsetMapMaxBytes) {
     this.#bytesMax = bytesMax;
   }
 

@@ -27,7 +27,7 @@ import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-
 import type { TopicIdFile } from './topic-id-file.ts';
 
 /** An object whose files, such as a new segment's indexes, are not created until `completeFiles` is called. */
-export type DeferredFileCreator = { completeFiles(): void };
+export type DeferredFileOwner = { completeFiles(): void };
 
 /** The delay before retrying the removal of a file that another program has open. */
 export const fileInUseRetryMs = 60_000;
@@ -77,7 +77,7 @@ export class PartitionDirectory implements DeferredWriter {
    */
   #deferredEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
-  #deferredFileCreator: DeferredFileCreator | null = null;
+  #deferredFileCreator: DeferredFileOwner | null = null;
   #removals: readonly Removal[] = none;
   /** The metadata files (partition.metadata and leader-epoch-checkpoint) that existed when the log was opened. */
   #preexistingFiles: readonly MetadataFileName[] = none;
@@ -229,7 +229,7 @@ export class PartitionDirectory implements DeferredWriter {
    * Defers creating the index files. Thousands of logs may be created at once, and their first appends should not wait
    * for these files.
    */
-  completeLater(files: DeferredFileCreator): void {
+  completeLater(files: DeferredFileOwner): void {
     if (this.#deferredFileCreator !== null) return;
     this.#deferredFileCreator = files;
     this.#deferredWrites.add(this);

@@ -13,7 +13,7 @@
 // An append is not synced by default. As in Kafka, replication provides durability. After a failed write or sync
 // the log rejects all appends, because its files and its memory may disagree until recovery runs.
 
-import { assert, present } from '../../core/assert.ts';
+import { assert, assertDefined } from '../../core/assert.ts';
 import {
   maxOffset,
   minOffset,
@@ -30,7 +30,7 @@ import type { ValidatedAppend } from '../../wire/records/validation.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { appendInParts } from './append-parts.ts';
 import {
-  duplicateAppendResult,
+  appendResultForDuplicate,
   emptyAppendResult,
   toAppendResult,
   validateAsFollower,
@@ -41,7 +41,7 @@ import { computeCleaningRange, type CleaningRange } from './cleaning-range.ts';
 import { RecoveryPointTracker } from './durability.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
 import { infiniteDurationMs, type LogConfig } from './log-config.ts';
-import type { LogEnvironment, PartitionLogOptions } from './log-environment.ts';
+import type { SharedLogResources, PartitionLogOptions } from './log-environment.ts';
 import { LogError, OffsetOutOfRangeError, UnexpectedAppendOffsetError } from './log-error.ts';
 import type {
   AbortedTransaction,
@@ -79,7 +79,7 @@ export class PartitionLog implements BackgroundErrorListener {
   readonly partition: PartitionId;
   /** The partition's name, such as `topic-3`. */
   readonly name: string;
-  readonly #environment: LogEnvironment;
+  readonly #environment: SharedLogResources;
   readonly #directory: PartitionDirectory;
   readonly #tail: LogTailCache;
   readonly #epochs: LeaderEpochs;
@@ -230,7 +230,7 @@ export class PartitionLog implements BackgroundErrorListener {
     const validated = validateAsLeader(records, options, appendContext);
     if (validated.recordCount === 0) return emptyAppendResult(this.#logEndOffset, this.#logStartOffset);
     const duplicate = this.#append(validated, options.origin, options);
-    if (duplicate !== null) return duplicateAppendResult(duplicate, validated, this.#logStartOffset);
+    if (duplicate !== null) return appendResultForDuplicate(duplicate, validated, this.#logStartOffset);
     return toAppendResult(validated, this.#logStartOffset);
   }
 
@@ -460,7 +460,7 @@ export class PartitionLog implements BackgroundErrorListener {
     const count = countDeletableSegments(segments, nowMs, this);
     if (count === 0) return 0;
     if (count === segments.length) this.#lifecycle.roll(this.#logEndOffset);
-    const first = present(segments[count], 'segment after the deleted ones');
+    const first = assertDefined(segments[count], 'segment after the deleted ones');
     this.incrementLogStartOffset(Math.max(this.#logStartOffset, first.baseOffset));
     this.#lifecycle.drop(this.#segments.removeFirst(count));
     return count;

@@ -2,7 +2,7 @@
 // reached the disk.
 
 import { describe, expect, test } from 'vitest';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { append, batchOf, readLogContents, openTestLog, record, startMs } from './log.test-kit.ts';
 
@@ -135,7 +135,7 @@ test('recovery does not mistake records compacted away at the end of an unflushe
   const { open } = machine(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
   const log = open();
   for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [record('.'.repeat(3000), startMs, key)]);
-  const cleaning = log.clean(present(log.cleaningRange(null, startMs), 'range'), startMs);
+  const cleaning = log.clean(assertDefined(log.cleaningRange(null, startMs), 'range'), startMs);
   while (cleaning.next().done !== true);
   log.abandon();
   expect(readLogContents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);

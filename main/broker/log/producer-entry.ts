@@ -88,7 +88,7 @@ export type CompletedTransaction = {
  */
 export type BatchOrigin = AppendOrigin | 'replication';
 
-export type ProducerCheckOptions = {
+export type ProducerAppendValidatorOptions = {
   readonly origin: BatchOrigin;
   /** The partition's name, for error messages. */
   readonly partitionName: string;
@@ -101,9 +101,9 @@ export class ProducerAppendValidator {
   readonly startedTransactions: number[] = [];
   readonly #current: ProducerEntry;
   readonly #verification: VerificationState | null;
-  readonly #options: ProducerCheckOptions;
+  readonly #options: ProducerAppendValidatorOptions;
 
-  constructor(current: ProducerEntry, verification: VerificationState | null, options: ProducerCheckOptions) {
+  constructor(current: ProducerEntry, verification: VerificationState | null, options: ProducerAppendValidatorOptions) {
     this.#current = current;
     this.updated = { ...current, batches: [] };
     this.#verification = verification;

@@ -14,7 +14,7 @@ import {
   ProducerAppendValidator,
   retainedBatchesMax,
   type CompletedTransaction,
-  type ProducerCheckOptions,
+  type ProducerAppendValidatorOptions,
   type ProducerEntry,
   type VerificationState,
 } from './producer-entry.ts';
@@ -73,7 +73,7 @@ export class ProducerState {
     return Math.min(undecided, unreplicated);
   }
 
-  prepare(producerId: number, options: ProducerCheckOptions): ProducerAppendValidator {
+  prepare(producerId: number, options: ProducerAppendValidatorOptions): ProducerAppendValidator {
     const current = this.#producers.get(producerId) ?? emptyProducerEntry(producerId);
     return new ProducerAppendValidator(current, this.#verifications.get(producerId) ?? null, options);
   }

@@ -12,13 +12,13 @@
 
 import { maxOffset, toOffset, type Offset, type PartitionId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
-import { corruptRecord, RecordsError } from '../../wire/records/errors.ts';
+import { createCorruptRecordError, RecordsError } from '../../wire/records/errors.ts';
 import { forEachStoredBatch } from './log-file.ts';
 import type { PartitionLogOptions } from './log-environment.ts';
 import type { EpochEntry } from './log-types.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { ProducerSnapshots, parseSnapshotOffsets } from './producer-snapshots.ts';
-import { endMatchesEpochCheckpoint, recoverSegment } from './segment-recovery.ts';
+import { lastBatchMatchesEpochCheckpoint, recoverSegment } from './segment-recovery.ts';
 import { Segment, type SegmentEnvironment } from './segment.ts';
 import {
   cleanedSuffix,
@@ -311,7 +311,10 @@ class Recovery {
       const segment = this.#segments[index];
       const end = this.#segments[index + 1]?.baseOffset;
       if (hasKeptPower !== true || segment === undefined || end === undefined) return index;
-      if (!this.#snapshots.includes(end) || !endMatchesEpochCheckpoint(segment, end, new LeaderEpochs(checkpointed)))
+      if (
+        !this.#snapshots.includes(end) ||
+        !lastBatchMatchesEpochCheckpoint(segment, end, new LeaderEpochs(checkpointed))
+      )
         return index;
       const start = Math.max(recoveryPoint, segment.baseOffset);
       for (const { epoch, startOffset } of checkpointed) {
@@ -354,7 +357,7 @@ class Recovery {
         const epoch = batch.partitionLeaderEpoch;
         const latest = this.#preloaded.epochs.latestEpoch;
         if (!hadCleanShutdown && epoch >= 0 && epoch < (latest ?? -1) && batch.baseOffset >= recoveryPoint) {
-          throw corruptRecord(`a batch of epoch ${epoch} follows the start of epoch ${latest ?? -1}`);
+          throw createCorruptRecordError(`a batch of epoch ${epoch} follows the start of epoch ${latest ?? -1}`);
         }
         if (epoch >= 0 && (latest === null || epoch > latest)) {
           this.#preloaded.epochs.assign(epoch, batch.baseOffset);

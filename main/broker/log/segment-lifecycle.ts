@@ -5,7 +5,7 @@
 import type { Offset } from '../../core/ids.ts';
 import type { RecoveryPointTracker } from './durability.ts';
 import type { LogConfig } from './log-config.ts';
-import type { LogEnvironment } from './log-environment.ts';
+import type { SharedLogResources } from './log-environment.ts';
 import type { PartitionDirectory } from './partition-directory.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { Segment, type SegmentOptions } from './segment.ts';
@@ -14,7 +14,7 @@ import { cleanedSuffix, swapSuffix } from './segment-names.ts';
 import type { UnsyncedChangeMarkers } from './unsynced-markers.ts';
 
 type SegmentLifecycleOptions = {
-  readonly environment: LogEnvironment;
+  readonly environment: SharedLogResources;
   readonly log: { readonly config: LogConfig };
   readonly segments: SegmentList;
   readonly directory: PartitionDirectory;

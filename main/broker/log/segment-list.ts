@@ -1,7 +1,7 @@
 // The segments of a log, sorted by base offset. The list is never empty while the log is open, and its last element is
 // the active segment.
 
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { forEachBatch } from '../../wire/records/record-batch.ts';
 import { binarySearchBoundary } from './index-file.ts';
 import type { AbortedTransaction, SegmentSummary } from './log-types.ts';
@@ -19,7 +19,7 @@ export class SegmentList {
   }
 
   get active(): Segment {
-    return present(this.#segments.at(-1), 'active segment');
+    return assertDefined(this.#segments.at(-1), 'active segment');
   }
 
   completeFiles(): void {
@@ -27,7 +27,7 @@ export class SegmentList {
   }
 
   get first(): Segment {
-    return present(this.#segments[0], 'first segment');
+    return assertDefined(this.#segments[0], 'first segment');
   }
 
   get sizeBytes(): number {

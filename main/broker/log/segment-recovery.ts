@@ -1,6 +1,6 @@
 // Recovers one segment: rebuilds its indexes from its batches and truncates it after the last valid batch.
 
-import { corruptRecord, RecordsError } from '../../wire/records/errors.ts';
+import { createCorruptRecordError, RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
 import { forEachBatchHeader, forEachStoredBatch, readFileRange } from './log-file.ts';
@@ -27,7 +27,11 @@ export type SegmentRecoveryOptions = {
  * checkpoint is always rewritten as a whole, so if it has that epoch, it also has the segment's earlier epochs. Do not
  * rely on this after a power loss, which can revert the checkpoint and the batches independently.
  */
-export function endMatchesEpochCheckpoint(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
+export function lastBatchMatchesEpochCheckpoint(
+  segment: Segment,
+  nextBaseOffset: number,
+  checkpoint: LeaderEpochs,
+): boolean {
   let matchesCheckpoint = false;
   const end = forEachBatchHeader(segment.log, segment.positionBefore(nextBaseOffset), segment.sizeBytes, (header) => {
     const { lastOffset, partitionLeaderEpoch } = header;
@@ -48,13 +52,13 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
   const visit = (batch: RecordBatch, position: number): void => {
     const lastOffset = batch.lastOffset;
     if (lastOffset < nextOffset || !segment.canHold(lastOffset)) {
-      throw corruptRecord(`a batch ends at offset ${lastOffset}, expected ${nextOffset} or higher`);
+      throw createCorruptRecordError(`a batch ends at offset ${lastOffset}, expected ${nextOffset} or higher`);
     }
     // Check that leader epochs never decrease. After a power loss, truncated batches can reappear after the newer
     // batches that replaced them. Their lower epoch is the only way to detect them.
     const epoch = batch.partitionLeaderEpoch;
     if (epoch >= 0 && epoch < leaderEpoch)
-      throw corruptRecord(`a batch of epoch ${epoch} follows epoch ${leaderEpoch}`);
+      throw createCorruptRecordError(`a batch of epoch ${epoch} follows epoch ${leaderEpoch}`);
     leaderEpoch = Math.max(leaderEpoch, epoch);
     recovery.onBatch(batch);
     if (batch.maxTimestamp > maxTimestamp.timestamp)

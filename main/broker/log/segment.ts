@@ -10,7 +10,7 @@ import { assert } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import {
   forEachBatch,
-  batchHeaderThroughMagicBytes,
+  headerSizeUpToMagic,
   RecordBatch,
   recordBatchOverheadBytes,
 } from '../../wire/records/record-batch.ts';
@@ -592,7 +592,7 @@ export function findReadEndPosition(
   const batch = new RecordBatch(chunk);
   let end = start;
   let previousOffset = -1;
-  while (chunk.length - end >= batchHeaderThroughMagicBytes) {
+  while (chunk.length - end >= headerSizeUpToMagic) {
     const isComplete = isHeaderPlausible(batch.moveTo(chunk, end)) && batch.sizeInBytes <= chunk.length - end;
     if (!isComplete) return end;
     const { sizeInBytes, lastOffset } = batch;
@@ -616,7 +616,7 @@ function isIndexedBatch(
   const header = new RecordBatch(
     readFileRange(file, position, Math.min(recordBatchOverheadBytes, sizeBytes - position)),
   );
-  if (header.buffer.length < batchHeaderThroughMagicBytes || !isHeaderPlausible(header)) return false;
+  if (header.buffer.length < headerSizeUpToMagic || !isHeaderPlausible(header)) return false;
   if (!header.isLegacy && header.buffer.length < recordBatchOverheadBytes) return false;
   const { lastOffset } = header;
   return lastOffset >= baseOffset && lastOffset <= offset && position + header.sizeInBytes <= sizeBytes;

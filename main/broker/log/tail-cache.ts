@@ -15,7 +15,7 @@ import { findReadEndPosition } from './segment.ts';
  * calls. The size is small because long-lived buffers are promoted to V8's old generation and trigger full garbage
  * collections. Writing 800 MB caused 16 full collections with a 16 MB cache, and one with this size.
  */
-export const tailCacheBytesMaxDefault = 4 * 1024 * 1024;
+export const defaultTailCacheMaxBytes = 4 * 1024 * 1024;
 /** The approximate memory per entry, excluding its records. */
 const entryOverheadBytes = 160;
 /** Records are cached without copying if their underlying buffer is at most this many times their size. */
@@ -53,7 +53,7 @@ export class TailCache {
   #slab = nothing;
   #slabUsed = 0;
 
-  constructor(bytesMax: number = tailCacheBytesMaxDefault) {
+  constructor(bytesMax: number = defaultTailCacheMaxBytes) {
     this.#bytesMax = bytesMax;
   }
 

@@ -2,7 +2,7 @@
 
 import { quotaEntityKey, type ClientQuotasImage, type QuotaEntity } from './settings-image.ts';
 
-export type QuotaClient = { readonly principal: string; readonly clientId: string | null };
+export type QuotaClientIdentity = { readonly principal: string; readonly clientId: string | null };
 
 /** A quota limit. `sharedBy` is a key that is equal for all clients whose usage counts against this limit together. */
 export type QuotaLimit = { readonly bound: number; readonly sharedBy: string };
@@ -10,7 +10,7 @@ export type QuotaLimit = { readonly bound: number; readonly sharedBy: string };
 const principalPrefix = 'User:';
 
 /** Returns the most specific quota for a key such as `producer_byte_rate`, or null if none applies. */
-export function resolveQuota(image: ClientQuotasImage, key: string, client: QuotaClient): QuotaLimit | null {
+export function resolveQuota(image: ClientQuotasImage, key: string, client: QuotaClientIdentity): QuotaLimit | null {
   if (image.size === 0) return null;
   const { principal } = client;
   const user = principal.startsWith(principalPrefix) ? principal.slice(principalPrefix.length) : principal;

@@ -6,7 +6,7 @@
 // shared. An inconsistent record, such as a PartitionChangeRecord for an unknown partition, fails an assertion.
 // Skipping it would let this node's metadata diverge from that of the other nodes.
 
-import { present, unreachable } from '../../core/assert.ts';
+import { assertDefined, unreachable } from '../../core/assert.ts';
 import type {
   ClientQuotaRecord,
   ConfigRecord,
@@ -27,7 +27,7 @@ import {
   ConfigResourceType,
   metadataVersionFeature,
   quotaEntityKey,
-  scramKey,
+  scramCredentialMapKey,
   type ClientQuotaImage,
   type ConfigResource,
   type ConfigurationImage,
@@ -235,10 +235,13 @@ export class MetadataDelta {
         this.#acls.delete(record.value.id);
         return;
       case 'UserScramCredentialRecord':
-        this.#scram.set(scramKey(record.value.mechanism, record.value.name), ownedCredential(record.value));
+        this.#scram.set(
+          scramCredentialMapKey(record.value.mechanism, record.value.name),
+          ownedCredential(record.value),
+        );
         return;
       case 'RemoveUserScramCredentialRecord':
-        this.#scram.delete(scramKey(record.value.mechanism, record.value.name));
+        this.#scram.delete(scramCredentialMapKey(record.value.mechanism, record.value.name));
         return;
       case 'DelegationTokenRecord':
         this.#tokens.set(record.value.tokenId, record.value);
@@ -282,7 +285,7 @@ export class MetadataDelta {
   }
 
   #changeBroker(id: number, change: (broker: BrokerRegistration) => BrokerRegistration): void {
-    this.#brokers.set(id, change(present(this.#brokers.get(id), `registration of broker ${id}`)));
+    this.#brokers.set(id, change(assertDefined(this.#brokers.get(id), `registration of broker ${id}`)));
   }
 
   /** Removes a topic together with its configs. */

@@ -58,14 +58,14 @@ export function quotaEntityKey(entity: QuotaEntity): string {
     .join();
 }
 
-/** SCRAM credentials, keyed by `scramKey`. */
+/** SCRAM credentials, keyed by `scramCredentialMapKey`. */
 export type ScramImage = ReadonlyMap<string, UserScramCredentialRecord>;
 /** ACLs, keyed by ACL id. */
 export type AclsImage = ReadonlyMap<string, AccessControlEntryRecord>;
 /** Delegation tokens, keyed by token id. */
 export type DelegationTokensImage = ReadonlyMap<string, DelegationTokenRecord>;
 
-export function scramKey(mechanism: number, user: string): string {
+export function scramCredentialMapKey(mechanism: number, user: string): string {
   return `${mechanism}:${user}`;
 }
 

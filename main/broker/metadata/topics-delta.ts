@@ -1,7 +1,7 @@
 // The changes to topics and partitions between two images, and their effect on one broker's replicas.
 
 import type { TopicId } from '../../core/ids.ts';
-import { assert, present } from '../../core/assert.ts';
+import { assert, assertDefined } from '../../core/assert.ts';
 import type {
   PartitionChangeRecord,
   PartitionRecord,
@@ -101,14 +101,14 @@ export class TopicsDelta {
     const change = this.#changeOf(record.topicId);
     const before = change.all.get(record.partitionId);
     const what = `partition ${record.partitionId} of topic ${record.topicId}`;
-    this.#set(record.topicId, record.partitionId, applyPartitionChangeRecord(present(before, what), record));
+    this.#set(record.topicId, record.partitionId, applyPartitionChangeRecord(assertDefined(before, what), record));
   }
 
   /** Removes the topic and returns its name. */
   replayRemoveTopic(topicId: string): string {
     const change = this.#changes.get(topicId);
     const before = change === undefined ? (this.before.byId.get(topicId) ?? null) : change.before;
-    const topic = present(change?.topic ?? before, `topic ${topicId}`);
+    const topic = assertDefined(change?.topic ?? before, `topic ${topicId}`);
     this.#local = null;
     this.#changes.delete(topicId);
     if (before !== null) this.#deleted.set(topicId, before);
@@ -208,7 +208,7 @@ export class TopicsDelta {
     const known = this.#changes.get(topicId);
     if (known !== undefined) return known;
     assert(!this.#deleted.has(topicId), `topic ${topicId} was already deleted`);
-    const topic = present(this.before.byId.get(topicId), `topic ${topicId}`);
+    const topic = assertDefined(this.before.byId.get(topicId), `topic ${topicId}`);
     return this.#open(topic, topic);
   }
 

@@ -11,7 +11,7 @@ import { createListInterner } from './shared-lists.ts';
 /** The leader id of a partition that has no leader. */
 export const noLeader = -1;
 /** The special leader id that means "no change" in a PartitionChangeRecord. */
-export const leaderUnchanged = -2;
+export const unchangedLeaderId = -2;
 /** The reserved directory ids (KIP-858). */
 export const migratingDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAA';
 export const unassignedDirectoryId = 'AAAAAAAAAAAAAAAAAAAAAQ';
@@ -94,7 +94,7 @@ export function applyPartitionChangeRecord(
   before: PartitionRegistration,
   change: PartitionChangeRecord,
 ): PartitionRegistration {
-  const changesLeader = change.leader !== leaderUnchanged;
+  const changesLeader = change.leader !== unchangedLeaderId;
   return {
     replicas: changedList(change.replicas, before.replicas),
     directories: mergedDirectories(before, change),

@@ -4,7 +4,7 @@
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { resolveQuota, type QuotaClient, type QuotaLimit } from '../metadata/client-quota-limits.ts';
+import { resolveQuota, type QuotaClientIdentity, type QuotaLimit } from '../metadata/client-quota-limits.ts';
 import type { ClientQuotasImage } from '../metadata/settings-image.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { QuotaRate } from '../../wire/net/quota-rate.ts';
@@ -54,7 +54,7 @@ export class ClientQuotas {
    * Adds `amount` to the client's measured usage, and returns the throttle time in milliseconds. Returns 0 without
    * measuring if no quota applies to the client.
    */
-  use(kind: QuotaKind, client: QuotaClient, amount: number): number {
+  use(kind: QuotaKind, client: QuotaClientIdentity, amount: number): number {
     const limit = this.#limit(kind, client);
     if (limit === null) return 0;
     const nowMs = this.#clock.monotonicMs();
@@ -65,7 +65,7 @@ export class ClientQuotas {
   }
 
   /** Reverses a call to `use`. Called when the records of a throttled Fetch response are dropped instead of sent. */
-  unrecord(kind: QuotaKind, client: QuotaClient, amount: number): void {
+  unrecord(kind: QuotaKind, client: QuotaClientIdentity, amount: number): void {
     const limit = this.#limit(kind, client);
     if (limit === null) return;
     const nowMs = this.#clock.monotonicMs();
@@ -76,7 +76,7 @@ export class ClientQuotas {
    * The largest burst that the quota allows within its measurement window, or Infinity if no quota applies. A
    * consumer's Fetch `maxBytes` is capped at this value.
    */
-  maxInWindow(kind: QuotaKind, client: QuotaClient): number {
+  maxInWindow(kind: QuotaKind, client: QuotaClientIdentity): number {
     const limit = this.#limit(kind, client);
     return limit === null ? Number.POSITIVE_INFINITY : (limit.bound * (this.#sampleCount - 1) * this.#sampleMs) / 1000;
   }
@@ -99,7 +99,7 @@ export class ClientQuotas {
     return 0;
   }
 
-  #limit(kind: QuotaKind, { principal, clientId }: QuotaClient): QuotaLimit | null {
+  #limit(kind: QuotaKind, { principal, clientId }: QuotaClientIdentity): QuotaLimit | null {
     const { clientQuotas } = this.#image();
     if (clientQuotas.size === 0) return null;
     if (this.#limits.of !== clientQuotas) this.#limits = { of: clientQuotas, known: new Map() };

@@ -7,7 +7,7 @@ import type { Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { fetchApi, type FetchRequest, type FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClientQuotas } from './client-quotas.ts';
 
@@ -66,14 +66,14 @@ function throttled(
     if (route.api.key === produceApi.key) {
       throttleMs = Math.max(throttleMs, quotas.use('producer_byte_rate', context, context.requestFrame.length));
     } else if (isFetch && response !== null) {
-      const bytes = recordBytes(response as Writable<FetchResponse>);
+      const bytes = recordBytes(response as Encodable<FetchResponse>);
       const bandwidthMs = quotas.use('consumer_byte_rate', context, bytes);
       throttleMs = Math.max(throttleMs, bandwidthMs);
       if (throttleMs > 0) {
         // The consumer is over its byte rate or request quota, so drop the records from the response and stop counting
         // their bytes. The consumer fetches them again after the throttle time.
         quotas.unrecord('consumer_byte_rate', context, bytes);
-        finished = emptyThrottledResponse(original as FetchRequest, response as Writable<FetchResponse>);
+        finished = emptyThrottledResponse(original as FetchRequest, response as Encodable<FetchResponse>);
       }
     }
     if (throttleMs <= 0) return finished;
@@ -93,7 +93,7 @@ function withinQuota(quotas: ClientQuotas, context: RequestContext, request: Fet
   return { ...request, maxBytes: Math.max(1, Math.floor(most)), minBytes: Math.min(request.minBytes, most) };
 }
 
-function recordBytes({ responses }: Writable<FetchResponse>): number {
+function recordBytes({ responses }: Encodable<FetchResponse>): number {
   let bytes = 0;
   for (const { partitions } of responses ?? []) {
     for (const { records } of partitions ?? []) {
@@ -116,8 +116,8 @@ function sizeOf(records: unknown): number {
  */
 function emptyThrottledResponse(
   { sessionEpoch }: FetchRequest,
-  response: Writable<FetchResponse>,
-): Writable<FetchResponse> {
+  response: Encodable<FetchResponse>,
+): Encodable<FetchResponse> {
   const isIncremental = sessionEpoch > 0;
   return { errorCode: ErrorCode.NONE, sessionId: isIncremental ? (response.sessionId ?? 0) : 0, responses: [] };
 }

@@ -4,7 +4,7 @@
 
 import type { BrokerId, LeaderEpoch, Offset } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
-import type { LogEnvironment } from '../log/log-environment.ts';
+import type { SharedLogResources } from '../log/log-environment.ts';
 import type { AddRaftVoterRequest, AddRaftVoterResponse } from '../../wire/protocol/messages/add-raft-voter.ts';
 import type { ApiVersionsRequest, ApiVersionsResponse } from '../../wire/protocol/messages/api-versions.ts';
 import type {
@@ -23,7 +23,7 @@ import type {
   UpdateRaftVoterResponse,
 } from '../../wire/protocol/messages/update-raft-voter.ts';
 import type { VoteRequest, VoteResponse } from '../../wire/protocol/messages/vote.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 
 /**
@@ -113,7 +113,7 @@ export type RaftTransport = {
   send<Name extends RaftApiName>(
     to: Voter,
     api: Name,
-    request: Writable<RaftApis[Name]['request']>,
+    request: Encodable<RaftApis[Name]['request']>,
     timeoutMs: number,
   ): Promise<RaftApis[Name]['response']>;
 };
@@ -173,7 +173,7 @@ export const defaultRaftConfig: RaftConfig = {
 export type RaftNodeOptions<R> = {
   readonly runtime: Runtime;
   /** Resources shared by all logs of the node. */
-  readonly logEnvironment: LogEnvironment;
+  readonly logEnvironment: SharedLogResources;
   readonly nodeId: BrokerId;
   readonly clusterId: string;
   /** `directory.id` from meta.properties. */

@@ -9,7 +9,7 @@
 // and fetches again until the logs match. Truncation never goes below the high watermark. The follower's high watermark
 // is the leader's, capped at the locally synced offset.
 
-import { assert, present } from '../../core/assert.ts';
+import { assert, assertDefined } from '../../core/assert.ts';
 import type { VoterChangeHandler } from './voter-changes.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { QuorumCore } from './quorum-core.ts';
@@ -158,7 +158,10 @@ export class FollowerReplication {
     if (others.some((id) => this.#core.peers.readyAtMs(id) === Infinity)) return;
     const ready = others.filter((id) => this.#core.peers.readyAtMs(id) <= this.#core.nowMs);
     if (ready.length > 0) {
-      this.#core.send(present(ready[this.#core.randomBelow(ready.length)], 'a node to query'), this.#fetchRequest());
+      this.#core.send(
+        assertDefined(ready[this.#core.randomBelow(ready.length)], 'a node to query'),
+        this.#fetchRequest(),
+      );
       return;
     }
     for (const id of others) this.#core.wakeAt(this.#core.peers.readyAtMs(id));

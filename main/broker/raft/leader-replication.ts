@@ -9,7 +9,7 @@
 // A fetch with nothing to return is parked until records are appended, the high watermark advances or the fetch's
 // maximum wait expires.
 
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { VoterChangeHandler } from './voter-changes.ts';
@@ -87,7 +87,7 @@ export class LeaderReplication {
     const isBeforeTheLog =
       earliest !== null &&
       (offset < log.startOffset || (offset === log.startOffset && epoch !== earliest.epoch) || epoch < earliest.epoch);
-    if (isBeforeTheLog) return { snapshot: present(log.latestSnapshotId, 'latest snapshot') };
+    if (isBeforeTheLog) return { snapshot: assertDefined(log.latestSnapshotId, 'latest snapshot') };
     const end = log.endOffsetForEpoch(epoch);
     return end.epoch !== epoch || end.offset < offset ? { diverging: end } : 'valid';
   }
@@ -98,7 +98,7 @@ export class LeaderReplication {
    */
   advanceCommitOffset(role: Leader): void {
     if (!role.advanceHighWatermark()) return;
-    this.#core.commit(present(role.highWatermark, 'high watermark'));
+    this.#core.commit(assertDefined(role.highWatermark, 'high watermark'));
     this.completeReadyFetches(role);
     this.#changes.onHighWatermark(role);
   }

@@ -1,7 +1,7 @@
 // Majority arithmetic, kept separate so that it can be tested exhaustively. Raft's safety rests on the fact that any
 // two majorities of the same voter set share a voter.
 
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 
 /** The smallest number of voters that is more than half of `voterCount`. */
 export function majoritySize(voterCount: number): number {
@@ -16,5 +16,5 @@ export function isElectionLost(voterCount: number, refusals: number): boolean {
 /** The largest end offset that a majority has reached, given the synced end offset of every voter. */
 export function majorityEndOffset(endOffsets: readonly number[]): number {
   const descending = [...endOffsets].sort((a, b) => b - a);
-  return present(descending[majoritySize(endOffsets.length) - 1], 'end offset of a majority');
+  return assertDefined(descending[majoritySize(endOffsets.length) - 1], 'end offset of a majority');
 }

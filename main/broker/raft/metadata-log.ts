@@ -11,13 +11,13 @@ import { assert } from '../../core/assert.ts';
 import { metadataTopicId, metadataTopicName, toLeaderEpoch, toOffset, toPartitionId } from '../../core/ids.ts';
 import { defaultLogConfig } from '../log/log-config.ts';
 import { LogDirectoryError } from '../log/log-error.ts';
-import type { LogEnvironment } from '../log/log-environment.ts';
+import type { SharedLogResources } from '../log/log-environment.ts';
 import { PartitionLog } from '../log/partition-log.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import type { OffsetAndEpoch, RaftConfig } from './contract.ts';
 import { readControlBatch } from './control-batches.ts';
-import type { LogView } from './quorum-types.ts';
+import type { ReadonlyMetadataLog } from './quorum-types.ts';
 import { snapshotTimestampMs, SnapshotStore } from './snapshots.ts';
 import type { VoterHistory } from './voter-history.ts';
 import { voterSetFromRecord } from './voter-set.ts';
@@ -25,12 +25,12 @@ import { voterSetFromRecord } from './voter-set.ts';
 const recoveryReadBytes = 1024 * 1024;
 
 export type MetadataLogOptions = {
-  readonly environment: LogEnvironment;
+  readonly environment: SharedLogResources;
   readonly directory: string;
   readonly config: RaftConfig;
 };
 
-export class MetadataLog implements LogView {
+export class MetadataLog implements ReadonlyMetadataLog {
   readonly snapshots: SnapshotStore;
   readonly #log: PartitionLog;
   readonly #config: RaftConfig;
@@ -244,7 +244,7 @@ export class MetadataLog implements LogView {
    * segment is missing or belongs to another log. The records after the gap cannot be replayed without the missing
    * ones. A follower fetches them again from the leader.
    */
-  #truncateAtGap({ journal }: LogEnvironment): void {
+  #truncateAtGap({ journal }: SharedLogResources): void {
     const { sizeBytes, endOffset } = this;
     let offset = this.startOffset;
     while (offset < this.endOffset) {

@@ -14,7 +14,7 @@ import type {
   VoterChangeResponse,
   QuorumEffect,
   ElectionState,
-  LogView,
+  ReadonlyMetadataLog,
   QuorumTimeouts,
   QuorumRequest,
   RaftError,
@@ -48,7 +48,7 @@ export type QuorumOptions = {
   /** Whether this node adds itself as a voter once it has caught up (`controller.quorum.auto.join.enable`). */
   readonly autoJoins: boolean;
   readonly timeouts: QuorumTimeouts;
-  readonly log: LogView;
+  readonly log: ReadonlyMetadataLog;
   /** Returns a uniformly distributed random integer in [0, limit). */
   readonly randomBelow: (limit: number) => number;
   /** The contents of `quorum-state`, or null on a new node. */
@@ -66,7 +66,7 @@ export class QuorumCore {
    */
   voterSet: VoterSet;
   readonly timeouts: QuorumTimeouts;
-  readonly log: LogView;
+  readonly log: ReadonlyMetadataLog;
   readonly randomBelow: (limit: number) => number;
   readonly peers: PeerRequestTracker;
   role: QuorumRole;

@@ -1,13 +1,13 @@
 // Runs a scenario file against a single QuorumStateMachine and prints the resulting effects. A file consists of
 // commands (see `QuorumScenarioRunner.play`), each followed by its expected effects on indented lines.
 
-import { assert, present } from '../../core/assert.ts';
+import { assert, assertDefined } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type {
   QuorumEffect,
   ElectionState,
-  LogView,
+  ReadonlyMetadataLog,
   QuorumInput,
   QuorumResponse,
   QuorumRequest,
@@ -17,7 +17,7 @@ import { VoterHistory } from './voter-history.ts';
 import { VoterSet } from './voter-set.ts';
 
 /** A fake log that stores only the epoch of each record. */
-class EpochLog implements LogView {
+class EpochLog implements ReadonlyMetadataLog {
   startOffset = 0;
   epochs: number[] = [];
   snapshot: OffsetAndEpoch | null = null;
@@ -102,7 +102,7 @@ export class QuorumScenarioRunner {
         this.#log.epochs.push(this.#node.epoch);
         return this.#step({ type: 'appended' });
       case 'flushed': {
-        const flush = present(this.#pendingFlush, 'a flush in progress');
+        const flush = assertDefined(this.#pendingFlush, 'a flush in progress');
         this.#pendingFlush = null;
         return this.#step({ type: 'flushed', ...flush });
       }
@@ -122,7 +122,7 @@ export class QuorumScenarioRunner {
   }
 
   get #node(): QuorumStateMachine {
-    return present(this.#quorum, 'the node of the scenario');
+    return assertDefined(this.#quorum, 'the node of the scenario');
   }
 
   #open(words: string[], args: Arguments): string[] {
@@ -219,7 +219,7 @@ export class QuorumScenarioRunner {
   }
 
   #correlationOf(peer: number, api = ''): number {
-    return present(this.#correlations.get(`${peer} ${api}`.trim()), `a request to ${peer}`);
+    return assertDefined(this.#correlations.get(`${peer} ${api}`.trim()), `a request to ${peer}`);
   }
 
   #request(api: string, args: Arguments): QuorumRequest {
@@ -313,7 +313,7 @@ export class QuorumScenarioRunner {
 }
 
 function num(args: Arguments, name: string): number {
-  return Number(present(args.get(name), `argument ${name}`));
+  return Number(assertDefined(args.get(name), `argument ${name}`));
 }
 
 function id(args: Arguments, name: string): number | null {

@@ -258,7 +258,7 @@ export type QuorumEffect =
  * The quorum state machine's read-only view of the log. An append or truncation requested in one step becomes visible
  * only in the next step.
  */
-export type LogView = {
+export type ReadonlyMetadataLog = {
   readonly startOffset: number;
   readonly endOffset: number;
   /** Epoch of the last record, or of the latest snapshot if no record follows it. 0 for a new log. */

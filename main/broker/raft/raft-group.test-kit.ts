@@ -9,7 +9,7 @@ import { FilePool } from '../log/file-pool.ts';
 import { DeferredWriteQueue } from '../log/deferred-writes.ts';
 import { TailCache } from '../log/tail-cache.ts';
 import { latestStableVersion } from '../../wire/protocol/api-keys.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { uuidFromBytes } from '../../wire/protocol/uuid.ts';
 import { NetworkError, type Disk } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -474,7 +474,7 @@ export class RaftGroup {
 }
 
 /** Encodes and decodes a request, which fills in the defaults of omitted fields. */
-export function withRequestDefaults<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = api.versions.max): Q {
+export function withRequestDefaults<Q, P>(api: Api<Q, P>, body: Encodable<Q>, version = api.versions.max): Q {
   return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
 }
 

@@ -6,7 +6,7 @@
 // - A disk error or failed assertion stops the node. After a failed write, the node could otherwise acknowledge records
 // or votes that it has not stored.
 
-import { assert, present, unreachable } from '../../core/assert.ts';
+import { assert, assertDefined, unreachable } from '../../core/assert.ts';
 import { toBrokerId, toLeaderEpoch, toOffset, type BrokerId, type LeaderEpoch, type Offset } from '../../core/ids.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import type { Timer } from '../../runtime/runtime.ts';
@@ -510,7 +510,7 @@ export class RaftNode<R> {
   }
 
   #send(to: number, correlation: number, request: QuorumRequest): void {
-    const voter = request.api === 'apiVersions' ? request.voter : present(this.#addresses.of(to), `node ${to}`);
+    const voter = request.api === 'apiVersions' ? request.voter : assertDefined(this.#addresses.of(to), `node ${to}`);
     const { clock } = this.#options.runtime;
     const dueMs = clock.monotonicMs() + (request.api === 'fetch' ? request.maxWaitMs : 0);
     sendRaftRequest(this.#options.transport, this.#wire, voter, request)

@@ -10,7 +10,7 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { RaftGroup, withRequestDefaults, type RaftGroupMember } from './raft-group.test-kit.ts';
 
 async function settled(): Promise<{
@@ -46,7 +46,7 @@ const fetchBody = (topicId: string, epoch: number, fetchOffset: number) => ({
 describe('raft request validation', () => {
   it('rejects a Vote request with a wrong cluster id, no partition, or a non-metadata topic', async () => {
     const { leader, epoch } = await settled();
-    const vote = (body: Writable<Parameters<typeof leader.node.requests.vote>[0]>) =>
+    const vote = (body: Encodable<Parameters<typeof leader.node.requests.vote>[0]>) =>
       leader.node.requests.vote(withRequestDefaults(voteApi, body));
     expect(await vote(voteBody('other', metadataTopicName, epoch))).toEqual({
       errorCode: ErrorCode.INCONSISTENT_CLUSTER_ID,

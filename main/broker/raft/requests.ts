@@ -22,7 +22,7 @@ import type {
   UpdateRaftVoterResponse,
 } from '../../wire/protocol/messages/update-raft-voter.ts';
 import type { VoteRequest, VoteResponse } from '../../wire/protocol/messages/vote.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { MetadataLog } from './metadata-log.ts';
@@ -50,7 +50,7 @@ import {
   type RaftMessageContext,
 } from './wire-messages.ts';
 
-export type RaftHandlerResult<T> = Writable<T> | Promise<Writable<T>>;
+export type RaftHandlerResult<T> = Encodable<T> | Promise<Encodable<T>>;
 
 /** The parts of the RaftNode that the handlers use. */
 export type RaftRequestDependencies = {
@@ -90,7 +90,7 @@ export class RaftRequestHandlers {
     const wire = this.#wire;
     const parsed = parseVoteRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
-    const refused = (code: number): Writable<VoteResponse> =>
+    const refused = (code: number): Encodable<VoteResponse> =>
       buildVoteResponse(wire, { ...this.#refused(code), granted: false });
     return this.#handle(parsed, refused, (response) =>
       response.api === 'vote' ? buildVoteResponse(wire, response) : null,
@@ -116,7 +116,7 @@ export class RaftRequestHandlers {
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const { log } = this.#host;
     const nothing = { highWatermark: -1, bytes: null, divergingEpoch: null, snapshotId: null };
-    const refused = (code: number): Writable<FetchResponse> =>
+    const refused = (code: number): Encodable<FetchResponse> =>
       buildFetchResponse(wire, log.startOffset, { ...this.#refused(code), ...nothing });
     return this.#handle(parsed, refused, (response) => {
       if (response.api !== 'fetch') return null;
@@ -129,7 +129,7 @@ export class RaftRequestHandlers {
     const parsed = parseFetchSnapshotRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const bytesMax = Math.max(0, request.maxBytes);
-    const refused = (code: number): Writable<FetchSnapshotResponse> => {
+    const refused = (code: number): Encodable<FetchSnapshotResponse> => {
       const nothing = { snapshotId: { offset: 0, epoch: 0 }, position: 0, sizeBytes: 0, chunk: Buffer.alloc(0) };
       return buildFetchSnapshotResponse(wire, { ...this.#refused(code), ...nothing });
     };
@@ -139,7 +139,7 @@ export class RaftRequestHandlers {
     });
   }
 
-  describeQuorum(request: DescribeQuorumRequest, apiVersion: number): Writable<DescribeQuorumResponse> {
+  describeQuorum(request: DescribeQuorumRequest, apiVersion: number): Encodable<DescribeQuorumResponse> {
     const [topic] = request.topics;
     const [partition] = topic?.partitions ?? [];
     const isMetadata = topic?.topicName === metadataTopicName && partition?.partitionIndex === 0;
@@ -158,7 +158,7 @@ export class RaftRequestHandlers {
         ? states
         : states.map((state) => ({ ...state, replicaDirectoryId: zeroUuid }));
     const head = { partitionIndex: 0, leaderId: role.leader ?? -1, leaderEpoch: role.epoch };
-    const describe = (partitionData: object): Writable<DescribeQuorumResponse> => ({
+    const describe = (partitionData: object): Encodable<DescribeQuorumResponse> => ({
       errorCode: ErrorCode.NONE,
       topics: [{ topicName: metadataTopicName, partitions: [{ ...head, ...partitionData }] }],
       ...(apiVersion >= directoryIdsVersionMin && role.name === 'leader' ? { nodes: this.#nodes() } : {}),
@@ -186,7 +186,7 @@ export class RaftRequestHandlers {
    * this request at kraft.version 0, to prepare for an upgrade.
    */
   updateRaftVoter(request: UpdateRaftVoterRequest): RaftHandlerResult<UpdateRaftVoterResponse> {
-    const respond = (errorCode: number): Writable<UpdateRaftVoterResponse> => ({
+    const respond = (errorCode: number): Encodable<UpdateRaftVoterResponse> => ({
       errorCode,
       currentLeader: this.#currentLeader(),
     });

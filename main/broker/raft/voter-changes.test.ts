@@ -6,7 +6,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { addRaftVoterApi, type AddRaftVoterResponse } from '../../wire/protocol/messages/add-raft-voter.ts';
 import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import {
   RaftGroup,
   writeMemberSnapshot,
@@ -18,7 +18,7 @@ import {
 const seedCount = Number(process.env['RAFT_SEEDS'] ?? 12);
 const firstSeed = Number(process.env['RAFT_FIRST_SEED'] ?? 1);
 
-type ChangeResponse = Writable<AddRaftVoterResponse>;
+type ChangeResponse = Encodable<AddRaftVoterResponse>;
 
 function dynamicGroup(options: Partial<RaftGroupOptions> & { readonly seed: number | string }): RaftGroup {
   return new RaftGroup({ voterCount: 3, observerCount: 1, delayMaxMs: 2, dynamic: {}, ...options });

@@ -12,7 +12,7 @@ import type {
   UpdateRaftVoterRequest,
   UpdateRaftVoterResponse,
 } from '../../wire/protocol/messages/update-raft-voter.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Endpoint, Voter } from './contract.ts';
 import type {
@@ -106,7 +106,7 @@ export function buildAddVoterRequest(
   wire: RaftMessageContext,
   request: AddVoterRequest,
   timeoutMs: number,
-): Writable<AddRaftVoterRequest> {
+): Encodable<AddRaftVoterRequest> {
   const { clusterId } = wire;
   return { clusterId, timeoutMs, ...voterFields(request.voter), ackWhenCommitted: request.ackWhenCommitted };
 }
@@ -114,14 +114,14 @@ export function buildAddVoterRequest(
 export function buildRemoveVoterRequest(
   wire: RaftMessageContext,
   { voter }: RemoveVoterRequest,
-): Writable<RemoveRaftVoterRequest> {
+): Encodable<RemoveRaftVoterRequest> {
   return { clusterId: wire.clusterId, voterId: voter.id, voterDirectoryId: voter.directoryId ?? zeroUuid };
 }
 
 export function buildUpdateVoterRequest(
   wire: RaftMessageContext,
   request: UpdateVoterRequest,
-): Writable<UpdateRaftVoterRequest> {
+): Encodable<UpdateRaftVoterRequest> {
   const { min = 0, max = 0 } = request.voter.kraftVersions ?? {};
   return {
     clusterId: wire.clusterId,
@@ -136,7 +136,7 @@ function voterFields({ id, directoryId = zeroUuid, endpoints = [] }: Voter) {
   return { voterId: id, voterDirectoryId: directoryId, listeners };
 }
 
-export function buildApiVersionsRequest(): Writable<ApiVersionsRequest> {
+export function buildApiVersionsRequest(): Encodable<ApiVersionsRequest> {
   return { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' };
 }
 

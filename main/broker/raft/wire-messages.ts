@@ -13,7 +13,7 @@ import type { EndQuorumEpochRequest, EndQuorumEpochResponse } from '../../wire/p
 import type { FetchSnapshotRequest, FetchSnapshotResponse } from '../../wire/protocol/messages/fetch-snapshot.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import type { VoteRequest, VoteResponse } from '../../wire/protocol/messages/vote.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { RaftConfig, Voter } from './contract.ts';
@@ -207,7 +207,7 @@ export function buildVoteResponse(context: RaftMessageContext, response: Head & 
     errorCode: ErrorCode.NONE,
     topics: [{ topicName: metadataTopicName, partitions: [partition] }],
     nodeEndpoints: endpointsOf(context, leader),
-  } satisfies Writable<VoteResponse>;
+  } satisfies Encodable<VoteResponse>;
 }
 
 export function buildQuorumEpochResponse(context: RaftMessageContext, response: Head & { code?: number }) {
@@ -218,7 +218,7 @@ export function buildQuorumEpochResponse(context: RaftMessageContext, response: 
     errorCode: ErrorCode.NONE,
     topics: [{ topicName: metadataTopicName, partitions: [partition] }],
     nodeEndpoints: endpointsOf(context, leader),
-  } satisfies Writable<BeginQuorumEpochResponse> & Writable<EndQuorumEpochResponse>;
+  } satisfies Encodable<BeginQuorumEpochResponse> & Encodable<EndQuorumEpochResponse>;
 }
 
 export function buildFetchResponse(
@@ -245,7 +245,7 @@ export function buildFetchResponse(
     // Set both the name and the id. The response version decides which one is encoded.
     responses: [{ topic: metadataTopicName, topicId: metadataTopicId, partitions: [partition] }],
     nodeEndpoints: endpointsOf(context, leader),
-  } satisfies Writable<FetchResponse>;
+  } satisfies Encodable<FetchResponse>;
 }
 
 export function buildFetchSnapshotResponse(
@@ -266,10 +266,10 @@ export function buildFetchSnapshotResponse(
     errorCode: ErrorCode.NONE,
     topics: [{ name: metadataTopicName, partitions: [partition] }],
     nodeEndpoints: endpointsOf(context, leader),
-  } satisfies Writable<FetchSnapshotResponse>;
+  } satisfies Encodable<FetchSnapshotResponse>;
 }
 
-export function buildVoteRequest(context: RaftMessageContext, request: QuorumVoteRequest): Writable<VoteRequest> {
+export function buildVoteRequest(context: RaftMessageContext, request: QuorumVoteRequest): Encodable<VoteRequest> {
   const partition = {
     partitionIndex: 0,
     replicaEpoch: request.epoch,
@@ -287,7 +287,7 @@ export function buildVoteRequest(context: RaftMessageContext, request: QuorumVot
 export function buildBeginQuorumEpochRequest(
   context: RaftMessageContext,
   request: BeginEpochRequest,
-): Writable<BeginQuorumEpochRequest> {
+): Encodable<BeginQuorumEpochRequest> {
   const partition = {
     partitionIndex: 0,
     voterDirectoryId: request.voterDirectory ?? zeroUuid,
@@ -301,7 +301,7 @@ export function buildBeginQuorumEpochRequest(
 export function buildEndQuorumEpochRequest(
   context: RaftMessageContext,
   request: EndEpochRequest,
-): Writable<EndQuorumEpochRequest> {
+): Encodable<EndQuorumEpochRequest> {
   const preferredCandidates = request.preferredCandidates.map((candidateId) => ({
     candidateId,
     candidateDirectoryId: directoryOf(context, candidateId),
@@ -311,7 +311,7 @@ export function buildEndQuorumEpochRequest(
   return { clusterId: context.clusterId, topics, leaderEndpoints: ownEndpoints(context) };
 }
 
-export function buildFetchRequest(context: RaftMessageContext, request: QuorumFetchRequest): Writable<FetchRequest> {
+export function buildFetchRequest(context: RaftMessageContext, request: QuorumFetchRequest): Encodable<FetchRequest> {
   const partition = {
     partition: 0,
     currentLeaderEpoch: request.epoch,
@@ -334,7 +334,7 @@ export function buildFetchRequest(context: RaftMessageContext, request: QuorumFe
 export function buildFetchSnapshotRequest(
   context: RaftMessageContext,
   request: QuorumFetchSnapshotRequest,
-): Writable<FetchSnapshotRequest> {
+): Encodable<FetchSnapshotRequest> {
   const partition = {
     partition: 0,
     currentLeaderEpoch: request.epoch,

@@ -5,12 +5,12 @@
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 
 export type ActiveController = { readonly leaderId: number | null; readonly epoch: number };
 
-export type ControllerAttemptOptions = {
+export type ControllerRequestAttemptOptions = {
   readonly clock: Clock;
   /** The current leader according to this node's raft client. */
   readonly activeController: () => ActiveController;
@@ -18,7 +18,7 @@ export type ControllerAttemptOptions = {
 
 type Attempt<Q> = {
   readonly lane: NodeConnections;
-  readonly request: Writable<Q>;
+  readonly request: Encodable<Q>;
   readonly timeoutMs: number;
   /** How long to keep waiting for the former controller's response after a new controller has been elected. */
   readonly formerLeaderTimeoutMs: number;
@@ -31,7 +31,7 @@ const movedCheckMs = 100;
 
 /** Sends a request to the active controller. Returns `not-sent` immediately if there is none. */
 export function attemptControllerRequest<Q, P>(
-  { clock, activeController }: ControllerAttemptOptions,
+  { clock, activeController }: ControllerRequestAttemptOptions,
   api: Api<Q, P>,
   { lane, request, timeoutMs, ...rest }: Attempt<Q>,
 ): Promise<Outcome<P>> {
@@ -40,7 +40,7 @@ export function attemptControllerRequest<Q, P>(
   if (leaderId === null) return Promise.resolve({ kind: 'not-sent' });
   let isSent = false;
   // Called at the moment when the request is written to the connection.
-  const body = (): Writable<Q> => {
+  const body = (): Encodable<Q> => {
     isSent = true;
     return request;
   };
@@ -67,7 +67,7 @@ export function attemptControllerRequest<Q, P>(
  * controller may be frozen or unreachable, and would then never respond.
  */
 function untilControllerChanges<P>(
-  { clock, activeController }: ControllerAttemptOptions,
+  { clock, activeController }: ControllerRequestAttemptOptions,
   target: ActiveController,
   outcome: Promise<Outcome<P>>,
   formerLeaderTimeoutMs: number,

@@ -11,9 +11,9 @@ import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { envelopeApi } from '../../wire/protocol/messages/envelope.ts';
 import { defaultPrincipalData } from '../../wire/protocol/messages/embedded-messages.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { pause } from '../../runtime/pause.ts';
-import { attemptControllerRequest, type ControllerAttemptOptions } from './controller-attempt.ts';
+import { attemptControllerRequest, type ControllerRequestAttemptOptions } from './controller-attempt.ts';
 import { ControllerConnectionPool } from './controller-lanes.ts';
 
 export type ControllerSendOptions = {
@@ -46,12 +46,12 @@ export type ControllerChannel = {
    * Sends one of the broker's own requests, which must be safe to repeat. A response with a top-level NOT_CONTROLLER
    * error causes a retry. Rejects with ControllerUnavailableError if no controller responds in time.
    */
-  send<Q, P>(api: Api<Q, P>, request: Writable<Q>, options: ControllerSendOptions): Promise<P>;
+  send<Q, P>(api: Api<Q, P>, request: Encodable<Q>, options: ControllerSendOptions): Promise<P>;
   /** Forwards a client's request in an Envelope. Resolves to the serialized response, including its header. */
   forward(context: RequestContext, options: ControllerForwardOptions): Promise<Buffer>;
 };
 
-export type ControllerChannelOptions = ControllerAttemptOptions & {
+export type ControllerChannelOptions = ControllerRequestAttemptOptions & {
   /** Creates a new set of connections to the controller listeners, addressed by node id. */
   readonly connections: () => NodeConnections;
   /** How long to wait for a response (`controller.socket.timeout.ms`). */
@@ -86,7 +86,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
   async function sendOver<Q, P>(
     lanesOfKind: ControllerConnectionPool,
     api: Api<Q, P>,
-    request: Writable<Q>,
+    request: Encodable<Q>,
     { apiName, timeoutMs, isRepeatable }: ControllerForwardOptions,
     attemptTimeout: (leftMs: number) => number,
   ): Promise<P> {
@@ -126,7 +126,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
     }
   }
 
-  function send<Q, P>(api: Api<Q, P>, request: Writable<Q>, { timeoutMs }: ControllerSendOptions): Promise<P> {
+  function send<Q, P>(api: Api<Q, P>, request: Encodable<Q>, { timeoutMs }: ControllerSendOptions): Promise<P> {
     const sendOptions = { apiName: api.name, timeoutMs, isRepeatable: true };
     return sendOver(forBroker, api, request, sendOptions, (leftMs) => Math.min(leftMs, responseTimeoutMs));
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toBrokerId, toLeaderEpoch, toPartitionId, type TopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { ReplicaAssignmentQueue, changesPerChunk, changesPerIteration } from './assignment-queue.ts';
+import { ReplicaAssignmentQueue, replicaChangesPerChunk, replicaChangesPerLoopIteration } from './assignment-queue.ts';
 import type { AssignmentChanges, LocalReplicaAssignment } from './contract.ts';
 
 function assignment(topic: string, partition: number, leaderEpoch = 0): LocalReplicaAssignment {
@@ -54,7 +54,7 @@ test("applies 1000 partition changes in order and in chunks, but an internal top
   expect(applied.map(({ changed }) => changed.map(({ topic }) => topic))).toEqual([['__consumer_offsets']]);
   await world.settle(queue.done());
   const later = applied.slice(1).map(({ changed }) => changed.length);
-  expect(Math.max(...later)).toBe(changesPerChunk);
+  expect(Math.max(...later)).toBe(replicaChangesPerChunk);
   expect(applied.slice(1).flatMap(({ changed }) => changed.map(({ partition }) => Number(partition)))).toEqual(
     Array.from({ length: 1000 }, (_, index) => index),
   );
@@ -86,13 +86,13 @@ test('yields to the event loop when its time slice is used up', async () => {
     queue.close();
     return count;
   };
-  expect(await partsPerIteration(0)).toBe(changesPerIteration / changesPerChunk);
+  expect(await partsPerIteration(0)).toBe(replicaChangesPerLoopIteration / replicaChangesPerChunk);
   expect(await partsPerIteration(6)).toBe(2);
   expect(await partsPerIteration(60)).toBe(1);
 });
 
 test('reports that no chunk follows a large update that contains only internal topics', () => {
   const { hasMoreFlags, queue } = setUp();
-  queue.enqueue({ removed: [], changed: many('__consumer_offsets', changesPerIteration + 2) });
+  queue.enqueue({ removed: [], changed: many('__consumer_offsets', replicaChangesPerLoopIteration + 2) });
   expect(hasMoreFlags).toEqual([false]);
 });

@@ -14,12 +14,12 @@ import type { AssignmentChanges } from './contract.ts';
  * The number of partition changes in one chunk. The queue can yield to the event loop only between chunks, and each
  * change creates up to six files.
  */
-export const changesPerChunk = 4;
+export const replicaChangesPerChunk = 4;
 /**
  * The maximum number of queued replica changes applied in one event-loop iteration. If the queue is empty, an update
  * with at most this many changes is applied immediately.
  */
-export const changesPerIteration = 48;
+export const replicaChangesPerLoopIteration = 48;
 
 export type ReplicaAssignmentQueueOptions = {
   readonly clock: Clock;
@@ -55,7 +55,7 @@ export class ReplicaAssignmentQueue {
   /** Queues the changes. A small set is applied synchronously if the queue is empty. */
   enqueue(changes: AssignmentChanges): void {
     const { apply, isUrgent } = this.#options;
-    if (this.isDone && changes.removed.length + changes.changed.length <= changesPerIteration)
+    if (this.isDone && changes.removed.length + changes.changed.length <= replicaChangesPerLoopIteration)
       return apply(changes, false);
     const urgent = {
       removed: changes.removed.filter(({ topic }) => isUrgent(topic)),
@@ -88,7 +88,7 @@ export class ReplicaAssignmentQueue {
     this.#isDraining = true;
     const { clock } = this.#options;
     clock.soon(() => {
-      const rest = runInTimeSlices(clock, this.#chunks(), changesPerIteration / changesPerChunk);
+      const rest = runInTimeSlices(clock, this.#chunks(), replicaChangesPerLoopIteration / replicaChangesPerChunk);
       if (rest === undefined) this.#settle();
       else void rest.then(() => this.#settle());
     });
@@ -102,8 +102,8 @@ export class ReplicaAssignmentQueue {
    * Applies one chunk. Removals come first, because a new topic may reuse the name and directories of a deleted one.
    */
   #applyChunk(): void {
-    const removed = takeFrom(this.#removed, changesPerChunk);
-    const changed = takeFrom(this.#changed, changesPerChunk - removed.length);
+    const removed = takeFrom(this.#removed, replicaChangesPerChunk);
+    const changed = takeFrom(this.#changed, replicaChangesPerChunk - removed.length);
     this.#options.apply({ removed, changed }, !this.isDone);
   }
 

@@ -5,7 +5,7 @@ import type { BrokerId, LeaderEpoch, Offset, PartitionId, TopicId } from '../../
 import type { AlterPartitionRequest, AlterPartitionResponse } from '../../wire/protocol/messages/alter-partition.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import type { ListOffsetsRequest, ListOffsetsResponse } from '../../wire/protocol/messages/list-offsets.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { LogConfig } from '../log/log-config.ts';
 import type { AppendAsLeaderOptions } from '../log/log-types.ts';
 
@@ -82,8 +82,8 @@ export type AlterPartitionChannel = {
 /** A follower's requests to leader brokers. Each rejects if the leader is unreachable or the connection breaks. */
 export type LeaderConnections = {
   /** Fetches to one broker are pipelined on one connection, in call order. */
-  fetch(leader: BrokerId, request: Writable<FetchRequest>): Promise<FetchResponse>;
-  listOffsets(leader: BrokerId, request: Writable<ListOffsetsRequest>): Promise<ListOffsetsResponse>;
+  fetch(leader: BrokerId, request: Encodable<FetchRequest>): Promise<FetchResponse>;
+  listOffsets(leader: BrokerId, request: Encodable<ListOffsetsRequest>): Promise<ListOffsetsResponse>;
 };
 
 /** A failed operation on one partition, with its Kafka error code. */

@@ -3,19 +3,24 @@ import { toBrokerId, toTopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { fetchApi, type FetchRequest, type FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
-import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import {
+  buildTestBatch,
+  ReplicationTestCluster,
+  testTopic,
+  testTopicId,
+} from '../../../tests/support/replica-cluster.ts';
 
-type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
+type Position = Encodable<FetchRequest['topics'][number]['partitions'][number]>;
 type Row = FetchResponse['responses'][number]['partitions'][number];
 
 function at(partition: number, fetchOffset: number, more: Position = {}): Position {
   return { partition, fetchOffset, partitionMaxBytes: 1024 * 1024, ...more };
 }
 
-function request(positions: Position[], more: Writable<FetchRequest> = {}): Writable<FetchRequest> {
+function request(positions: Position[], more: Encodable<FetchRequest> = {}): Encodable<FetchRequest> {
   const topics = positions.length === 0 ? [] : [{ topicId: testTopicId, partitions: positions }];
   return { maxWaitMs: 0, minBytes: 1, maxBytes: 50 * 1024 * 1024, topics, ...more };
 }
@@ -32,15 +37,15 @@ function valuesOf(row: Row | undefined): string[] {
   return values;
 }
 
-async function oneNode(partitionCount = 1): Promise<ReplicaCluster> {
-  const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1 });
+async function oneNode(partitionCount = 1): Promise<ReplicationTestCluster> {
+  const cluster = new ReplicationTestCluster({ seed: 1, nodeCount: 1 });
   await cluster.createTopic(partitionCount);
   return cluster;
 }
 
 function fetch(
-  cluster: ReplicaCluster,
-  body: Writable<FetchRequest>,
+  cluster: ReplicationTestCluster,
+  body: Encodable<FetchRequest>,
   version?: number,
   nodeId = 1,
 ): Promise<FetchResponse> {
@@ -164,7 +169,7 @@ describe('a consumer fetch', () => {
   });
 
   test('returns the diverging epoch if the last fetched epoch ends before the fetch offset', async () => {
-    const cluster = new ReplicaCluster({ seed: 3 });
+    const cluster = new ReplicationTestCluster({ seed: 3 });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     cluster.controller.elect(cluster.key, toBrokerId(2));
@@ -174,7 +179,7 @@ describe('a consumer fetch', () => {
   });
 
   test('returns the new leader and its endpoint when sent to a former leader', async () => {
-    const cluster = new ReplicaCluster({ seed: 4 });
+    const cluster = new ReplicationTestCluster({ seed: 4 });
     await cluster.createTopic();
     cluster.controller.elect(cluster.key, toBrokerId(2));
     await cluster.world.runFor(100);
@@ -187,7 +192,7 @@ describe('a consumer fetch', () => {
   });
 
   test('may read committed data from a follower from version 11 on', async () => {
-    const cluster = new ReplicaCluster({ seed: 5 });
+    const cluster = new ReplicationTestCluster({ seed: 5 });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
@@ -197,7 +202,7 @@ describe('a consumer fetch', () => {
   });
 
   test("is redirected to the in-sync replica in the consumer's rack", async () => {
-    const cluster = new ReplicaCluster({ seed: 6, config: { isRackAwareReads: true } });
+    const cluster = new ReplicationTestCluster({ seed: 6, config: { isRackAwareReads: true } });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
@@ -211,7 +216,7 @@ describe('a consumer fetch', () => {
 
 describe('idle follower fetches', () => {
   test('the long polls of idle followers complete at the same time, within their maxWaitMs', async () => {
-    const cluster = new ReplicaCluster({ seed: 12 });
+    const cluster = new ReplicationTestCluster({ seed: 12 });
     await cluster.createTopic();
     const respondedMs: number[] = [];
     const waitedMs: number[] = [];
@@ -262,7 +267,7 @@ describe('a fetch session', () => {
   });
 
   test('resends the watermarks after a response with a diverging epoch', async () => {
-    const cluster = new ReplicaCluster({ seed: 3 });
+    const cluster = new ReplicationTestCluster({ seed: 3 });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     cluster.controller.elect(cluster.key, toBrokerId(2));
@@ -292,7 +297,7 @@ describe('a fetch session', () => {
   test('drops forgotten partitions and closes when none remain', async () => {
     const cluster = await oneNode(2);
     const { sessionId } = await fetch(cluster, request([at(0, 0), at(1, 0)], { sessionEpoch: 0 }));
-    const forget = (partitions: number[]): Writable<FetchRequest> => ({
+    const forget = (partitions: number[]): Encodable<FetchRequest> => ({
       forgottenTopicsData: [{ topicId: testTopicId, partitions }],
     });
     await fetch(cluster, request([], { sessionId, sessionEpoch: 1, ...forget([0]) }));
@@ -306,7 +311,7 @@ describe('a fetch session', () => {
   test('rejects a wrong epoch, an unknown id and a switch from topic ids to names', async () => {
     const cluster = await oneNode();
     const { sessionId } = await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
-    const code = async (more: Writable<FetchRequest>, version?: number): Promise<number> =>
+    const code = async (more: Encodable<FetchRequest>, version?: number): Promise<number> =>
       (await fetch(cluster, request([], more), version)).errorCode;
     expect(await code({ sessionId, sessionEpoch: 7 })).toBe(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
     expect(await code({ sessionId: sessionId + 1, sessionEpoch: 1 })).toBe(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
@@ -314,7 +319,7 @@ describe('a fetch session', () => {
   });
 
   test('no session is created when the cache is full, but the fetch is still served', async () => {
-    const cluster = new ReplicaCluster({ seed: 9, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
+    const cluster = new ReplicationTestCluster({ seed: 9, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
     expect((await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }))).sessionId).not.toBe(0);
     const second = await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
@@ -323,7 +328,7 @@ describe('a fetch session', () => {
   });
 
   test('a session that has been idle for two minutes is evicted to make room for a new one', async () => {
-    const cluster = new ReplicaCluster({ seed: 10, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
+    const cluster = new ReplicationTestCluster({ seed: 10, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
     await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
     await cluster.world.runFor(121_000);
@@ -337,7 +342,7 @@ describe('a fetch with an unauthorized topic', () => {
   const isUnauthorized = (topicId: string): boolean => topicId === secretId;
   const both = [testTopicId, secretId].map((topicId) => ({ topicId, partitions: [at(0, 0)] }));
 
-  async function twoTopics(): Promise<ReplicaCluster> {
+  async function twoTopics(): Promise<ReplicationTestCluster> {
     const cluster = await oneNode();
     cluster.controller.createTopic(secret, secretId, 1, [1]);
     await cluster.world.runFor(100);
@@ -348,7 +353,7 @@ describe('a fetch with an unauthorized topic', () => {
   }
 
   /** Fetches with an authorization filter, as the handler does, and round-trips both messages through the codec. */
-  async function guardedFetch(cluster: ReplicaCluster, body: Writable<FetchRequest>): Promise<FetchResponse> {
+  async function guardedFetch(cluster: ReplicationTestCluster, body: Encodable<FetchRequest>): Promise<FetchResponse> {
     const version = fetchApi.versions.max;
     const decoded = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(version, body), version);
     const reply = await cluster.node(1).replicas.fetch(decoded, version, isUnauthorized);

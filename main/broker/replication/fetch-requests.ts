@@ -9,7 +9,7 @@ import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import { toTopicId, zeroTopicId, type TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { DiskError, type Clock, type Random } from '../../runtime/runtime.ts';
 import type { ClusterMetadata, ReplicationConfig, ReplicationThrottle } from './contract.ts';
 import type { Deadline, DeadlineQueue } from './deadlines.ts';
@@ -90,7 +90,7 @@ export class FetchRequestHandler {
     request: FetchRequest,
     version: number,
     isUnauthorized: FetchParameters['isUnauthorized'] = null,
-  ): Writable<FetchResponse> | Promise<Writable<FetchResponse>> {
+  ): Encodable<FetchResponse> | Promise<Encodable<FetchResponse>> {
     const nowMs = this.clock.monotonicMs();
     const fetch = this.parameters(request, version, isUnauthorized);
     const opened = this.openSession(request, version, fetch, nowMs);
@@ -309,7 +309,7 @@ export class FetchRequestHandler {
     fetch: FetchParameters,
     reading: FetchRead,
     nowMs: number,
-  ): Writable<FetchResponse> {
+  ): Encodable<FetchResponse> {
     if (mode === 'full' && !this.sessions.add(session, nowMs)) session.unwatchAll();
     if (reading.bytes > 0) this.onBytesOut(reading.bytes, session.isFollower);
     if (mode !== 'sessionless') this.markSent(session, fetch, reading);
@@ -410,7 +410,7 @@ class FetchWait implements FetchSessionWaiter {
   readonly session: FetchSession;
   readonly mode: Mode;
   readonly fetch: FetchParameters;
-  readonly resolve: (response: Writable<FetchResponse>) => void;
+  readonly resolve: (response: Encodable<FetchResponse>) => void;
   readonly changed = new Set<FetchSessionEntry>();
   deadline: Deadline | null = null;
   expiresMs = 0;
@@ -426,7 +426,7 @@ class FetchWait implements FetchSessionWaiter {
     session: FetchSession,
     mode: Mode,
     fetch: FetchParameters,
-    resolve: (response: Writable<FetchResponse>) => void,
+    resolve: (response: Encodable<FetchResponse>) => void,
     woken: FetchWait[],
   ) {
     this.session = session;

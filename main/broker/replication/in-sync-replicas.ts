@@ -117,12 +117,12 @@ export function isCaughtUp(
 /**
  * Whether the follower's last fetch is at most `pollAgeMaxMs` old and still needs to be checked for an ISR expansion.
  */
-export function hasFetchPendingIsrCheck(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
+export function hasRecentUncheckedFetch(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
   return polledMs > follower.isrCheckedFetchMs && nowMs - polledMs <= pollAgeMaxMs;
 }
 
-export function markFetchCheckedForIsr(follower: FollowerProgress): void {
+export function requireRefetchBeforeIsrExpansion(follower: FollowerProgress): void {
   follower.isrCheckedFetchMs = follower.contact?.lastFetchMs ?? follower.isrCheckedFetchMs;
 }
 
@@ -130,8 +130,9 @@ export function markFetchCheckedForIsr(follower: FollowerProgress): void {
  * Ensures that a current ISR member that is later removed must send a new fetch to rejoin. Otherwise a fetch from
  * before its removal could add it back at once.
  */
-export function markIsrMemberFetchesChecked(followers: readonly FollowerProgress[], state: IsrState): void {
-  for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markFetchCheckedForIsr(follower);
+export function requireRefetchFromIsrMembers(followers: readonly FollowerProgress[], state: IsrState): void {
+  for (const follower of followers)
+    if (state.inSync.includes(follower.brokerId)) requireRefetchBeforeIsrExpansion(follower);
 }
 
 /** An ISR change that the controller has not yet accepted. */

@@ -9,7 +9,7 @@ import {
   type ListOffsetsRequest,
   type ListOffsetsResponse,
 } from '../../wire/protocol/messages/list-offsets.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { LeaderConnections } from './contract.ts';
 
 export class NetworkLeaderConnections implements LeaderConnections {
@@ -24,11 +24,11 @@ export class NetworkLeaderConnections implements LeaderConnections {
     this.timeoutMs = timeoutMs;
   }
 
-  fetch(leader: BrokerId, request: Writable<FetchRequest>): Promise<FetchResponse> {
+  fetch(leader: BrokerId, request: Encodable<FetchRequest>): Promise<FetchResponse> {
     return this.polls.send(leader, fetchApi, request, { timeoutMs: this.timeoutMs });
   }
 
-  listOffsets(leader: BrokerId, request: Writable<ListOffsetsRequest>): Promise<ListOffsetsResponse> {
+  listOffsets(leader: BrokerId, request: Encodable<ListOffsetsRequest>): Promise<ListOffsetsResponse> {
     return this.offsetLookups.send(leader, listOffsetsApi, request, { timeoutMs: this.timeoutMs });
   }
 }

@@ -35,7 +35,7 @@ import {
 import { nextHighWatermark } from './high-watermark.ts';
 import {
   proposeIsrExpansion,
-  hasFetchPendingIsrCheck,
+  hasRecentUncheckedFetch,
   isIsrChangePending,
   matchesIsrProposal,
   maximalIsr,
@@ -43,8 +43,8 @@ import {
   updateFollowerProgress,
   resetFollowerProgress,
   markCaughtUpIfIdle,
-  markIsrMemberFetchesChecked,
-  markFetchCheckedForIsr,
+  requireRefetchFromIsrMembers,
+  requireRefetchBeforeIsrExpansion,
   proposeIsrShrink,
   newFollowerProgress,
   type FollowerLastFetchTime,
@@ -166,7 +166,7 @@ export class Partition {
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
-    if (before.kind === 'leader') markIsrMemberFetchesChecked(known, before.inSync);
+    if (before.kind === 'leader') requireRefetchFromIsrMembers(known, before.inSync);
     const followers = assignment.replicas
       .filter((id) => id !== nodeId)
       .map((id) => known.find((follower) => follower.brokerId === id) ?? newFollowerProgress(id));
@@ -357,11 +357,11 @@ export class Partition {
     const { replicaLagTimeMaxMs: lagMaxMs, replicaFetchWaitMaxMs } = this.context.config;
     const pollAgeMaxMs = Math.min(lagMaxMs, 2 * replicaFetchWaitMaxMs);
     if (!isIsrChangePending(role.inSync)) {
-      markIsrMemberFetchesChecked(role.followers, role.inSync);
+      requireRefetchFromIsrMembers(role.followers, role.inSync);
       const lagging = outOfSyncReplicas(role.inSync, role.followers, end, nowMs, lagMaxMs);
       if (lagging.length > 0) this.propose(role, proposeIsrShrink(role.inSync, lagging));
       for (const follower of role.followers) {
-        if (hasFetchPendingIsrCheck(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
+        if (hasRecentUncheckedFetch(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
       }
     }
     let againMs = isIsrChangePending(role.inSync) ? lagMaxMs / 2 : Infinity;
@@ -398,7 +398,7 @@ export class Partition {
       return true;
     }
     this.countAccepted(item.proposal);
-    markIsrMemberFetchesChecked(role.followers, role.inSync);
+    requireRefetchFromIsrMembers(role.followers, role.inSync);
     role.inSync = { kind: 'committed', inSync: outcome.inSyncReplicas };
     this.partitionEpoch = outcome.partitionEpoch;
     this.context.changed.add(this);
@@ -454,7 +454,7 @@ export class Partition {
     // Check eligibility first, because the next call uses up the follower's last fetch. A fenced follower, for example,
     // can then still join the ISR on the basis of that fetch once it is unfenced.
     if (!this.isEligible(follower)) return;
-    markFetchCheckedForIsr(follower);
+    requireRefetchBeforeIsrExpansion(follower);
     const hasCaughtUp =
       follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;
     if (hasCaughtUp) this.propose(role, proposeIsrExpansion(role.inSync, follower.brokerId));

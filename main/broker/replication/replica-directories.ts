@@ -10,9 +10,9 @@ import type { PartitionLog } from '../log/partition-log.ts';
 import type { DiskError } from '../../runtime/runtime.ts';
 import type { LocalReplicaAssignment } from './contract.ts';
 import type { Partition } from './partition.ts';
-import { LogDirectoryMover, type LogDirectoryMoverOptions } from './replica-moves.ts';
+import { ReplicaLogMover, type ReplicaLogMoverOptions } from './replica-moves.ts';
 
-export type ReplicaDirectoriesOptions = LogDirectoryMoverOptions & {
+export type ReplicaDirectoriesOptions = ReplicaLogMoverOptions & {
   readonly logConfig: (topic: string) => LogConfig;
   readonly partitions: () => Iterable<Partition>;
   /** Stops serving a replica whose directory failed. */
@@ -26,7 +26,7 @@ export type DescribedLog = { readonly log: PartitionLog; readonly isFuture: bool
 
 export class ReplicaDirectories {
   readonly logs: LogDirectories;
-  readonly moves: LogDirectoryMover;
+  readonly moves: ReplicaLogMover;
   readonly #options: ReplicaDirectoriesOptions;
   /** The replicas whose log directory is offline. Maps each topic id to its partition indexes. */
   readonly #offline = new Map<TopicId, Set<number>>();
@@ -34,7 +34,7 @@ export class ReplicaDirectories {
   constructor(options: ReplicaDirectoriesOptions) {
     this.#options = options;
     this.logs = options.logs;
-    this.moves = new LogDirectoryMover(options);
+    this.moves = new ReplicaLogMover(options);
   }
 
   get offlineCount(): number {

@@ -14,7 +14,7 @@
 import type { BrokerId, TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { LogError, UnexpectedAppendOffsetError } from '../log/log-error.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
@@ -224,9 +224,9 @@ export class ReplicaFetcher {
     );
   }
 
-  private buildRequest(sent: SentRequest): Writable<FetchRequest> {
+  private buildRequest(sent: SentRequest): Encodable<FetchRequest> {
     const { config, nodeId, brokerEpoch } = this.options;
-    type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
+    type Position = Encodable<FetchRequest['topics'][number]['partitions'][number]>;
     const byTopic = new Map<TopicId, Position[]>();
     for (const entry of this.changed) {
       const { partition } = entry;

@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest';
 import { toBrokerId, toLeaderEpoch, toOffset, toPartitionId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { fetchApi, type FetchRequest } from '../../wire/protocol/messages/fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import {
   buildTestBatch,
-  ReplicaCluster,
+  ReplicationTestCluster,
   testTopic,
   testTopicId,
   type ProducePartitionResult,
 } from '../../../tests/support/replica-cluster.ts';
 import { ReplicationError } from './contract.ts';
 
-async function threeNodes(seed: number): Promise<ReplicaCluster> {
-  const cluster = new ReplicaCluster({ seed });
+async function threeNodes(seed: number): Promise<ReplicationTestCluster> {
+  const cluster = new ReplicationTestCluster({ seed });
   await cluster.createTopic();
   return cluster;
 }
@@ -106,13 +106,13 @@ describe('replication', () => {
   });
 
   test("a follower does not join a partition's ISR after dropping that partition from its fetch session", async () => {
-    const cluster = new ReplicaCluster({ seed: 8, nodeCount: 2 });
+    const cluster = new ReplicationTestCluster({ seed: 8, nodeCount: 2 });
     await cluster.createTopic(2);
     const inSync = (index: number) => cluster.controller.partitions.get(`${testTopicId}:${index}`)?.inSyncReplicas;
     cluster.world.kill(2);
     // From here on, the test sends broker 2's fetches itself. A later fetch drops partition 0 from the session, as
     // broker 2 would if that partition's log directory failed.
-    const poll = (more: Writable<FetchRequest>) =>
+    const poll = (more: Encodable<FetchRequest>) =>
       cluster.world.settle(cluster.send(1, fetchApi, { replicaState: { replicaId: 2, replicaEpoch: -1 }, ...more }));
     const partitions = [0, 1].map((partition) => ({ partition, fetchOffset: 0, partitionMaxBytes: 1000 }));
     const { sessionId } = await poll({ sessionEpoch: 0, topics: [{ topicId: testTopicId, partitions }] });
@@ -257,7 +257,7 @@ describe('replication', () => {
   });
 
   test('a partition added during a long poll is fetched at once', async () => {
-    const cluster = new ReplicaCluster({ seed: 12 });
+    const cluster = new ReplicationTestCluster({ seed: 12 });
     await cluster.createTopic(3);
     await cluster.world.runFor(5000);
     // Move the leadership of partition 1 from node 2 to node 1, while both followers are waiting in a long poll on node
@@ -271,7 +271,7 @@ describe('replication', () => {
   });
 
   test('a replica that is removed and added again during one long poll resumes fetching', async () => {
-    const cluster = new ReplicaCluster({ seed: 17, nodeCount: 2 });
+    const cluster = new ReplicationTestCluster({ seed: 17, nodeCount: 2 });
     // Node 1 leads partitions 0 and 2. Partition 2 keeps node 2's fetch session open while partition 0 is removed.
     await cluster.createTopic(3);
     await cluster.world.settle(cluster.produce(1, ['a']));
@@ -419,7 +419,7 @@ describe('CoordinatorPartitionAccess', () => {
 
 describe('telemetry', () => {
   test('the watchReports listener is called once for several changes between two reports', async () => {
-    const cluster = new ReplicaCluster({ seed: 23 });
+    const cluster = new ReplicationTestCluster({ seed: 23 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
     let signals = 0;
@@ -431,7 +431,7 @@ describe('telemetry', () => {
   });
 
   test('reports only changed and removed replicas', async () => {
-    const cluster = new ReplicaCluster({ seed: 23 });
+    const cluster = new ReplicationTestCluster({ seed: 23 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
     expect(replicas.takeReports(100).changed.map(({ partition, role }) => [partition, role])).toEqual([
@@ -450,7 +450,7 @@ describe('telemetry', () => {
   });
 
   test('takeReports returns at most the requested number of replicas and keeps the rest for later calls', async () => {
-    const cluster = new ReplicaCluster({ seed: 25 });
+    const cluster = new ReplicationTestCluster({ seed: 25 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
     const reported = () => replicas.takeReports(1).changed.map(({ partition }) => partition);
@@ -458,7 +458,7 @@ describe('telemetry', () => {
   });
 
   test('a leader reports its minimum ISR size, and reports it again after a topic config change', async () => {
-    const cluster = new ReplicaCluster({ seed: 24 });
+    const cluster = new ReplicationTestCluster({ seed: 24 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
     const minima = () => replicas.takeReports(100).changed.map(({ partition, inSyncMin }) => [partition, inSyncMin]);

@@ -26,7 +26,7 @@ import type { PartitionLog } from '../log/partition-log.ts';
 import { LogError, OffsetOutOfRangeError } from '../log/log-error.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { AlterPartitionSender } from './alter-partition-sender.ts';
 import { LeaderAppender, type AppendOutcome, type PartitionAppendRequest, type AppendOptions } from './appends.ts';
@@ -408,7 +408,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     request: FetchRequest,
     version: number,
     isUnauthorized: FetchParameters['isUnauthorized'] = null,
-  ): Writable<FetchResponse> | Promise<Writable<FetchResponse>> {
+  ): Encodable<FetchResponse> | Promise<Encodable<FetchResponse>> {
     const response = this.fetches.handle(request, version, isUnauthorized);
     this.endEvent();
     return response;

@@ -9,7 +9,7 @@
 // informed before the swap, because recovery uses the metadata to finish a swap that a crash interrupted.
 
 import { toLeaderEpoch, toOffset, type PartitionId, type TopicId } from '../../core/ids.ts';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import type { LogDirectories } from '../log/log-directories.ts';
 import type { PartitionLog } from '../log/partition-log.ts';
 import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
@@ -35,7 +35,7 @@ type Move = {
   timer: Timer | null;
 };
 
-export type LogDirectoryMoverOptions = {
+export type ReplicaLogMoverOptions = {
   readonly clock: Clock;
   readonly logs: LogDirectories;
   readonly assignments: DirectoryAssignmentReporter;
@@ -44,11 +44,11 @@ export type LogDirectoryMoverOptions = {
   readonly onDiskError: (error: DiskError) => void;
 };
 
-export class LogDirectoryMover {
-  readonly #options: LogDirectoryMoverOptions;
+export class ReplicaLogMover {
+  readonly #options: ReplicaLogMoverOptions;
   readonly #moves = new Map<Partition, Move>();
 
-  constructor(options: LogDirectoryMoverOptions) {
+  constructor(options: ReplicaLogMoverOptions) {
     this.#options = options;
   }
 
@@ -128,7 +128,7 @@ export class LogDirectoryMover {
     if (move.state === 'accepted') return this.#finish(move);
     if (move.state === 'assigning') return;
     move.state = 'assigning';
-    const directory = present(this.#options.logs.directoryOf(future), `directory of future log ${future.name}`);
+    const directory = assertDefined(this.#options.logs.directoryOf(future), `directory of future log ${future.name}`);
     this.#options.assignments.assign(partition.topicId, partition.partition, directory.meta.directoryId, () => {
       if (move.state !== 'assigning') return;
       move.state = 'accepted';

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
-import { ReplicaCluster, readLogValues } from '../../../tests/support/replica-cluster.ts';
+import { ReplicationTestCluster, readLogValues } from '../../../tests/support/replica-cluster.ts';
 
 const nodeIds = [1, 2, 3];
 const seedCount = 15;
@@ -12,7 +12,7 @@ const faultCount = 25;
 type Acknowledged = { readonly value: string; readonly offset: number };
 
 class Run {
-  readonly cluster: ReplicaCluster;
+  readonly cluster: ReplicationTestCluster;
   readonly acknowledged: Acknowledged[] = [];
   /** The values seen below any leader's high watermark, by offset. */
   readonly read = new Map<number, string>();
@@ -22,7 +22,7 @@ class Run {
   private nextValue = 0;
 
   constructor(seed: number) {
-    this.cluster = new ReplicaCluster({ seed });
+    this.cluster = new ReplicationTestCluster({ seed });
   }
 
   async run(): Promise<void> {

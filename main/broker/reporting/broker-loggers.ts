@@ -3,7 +3,7 @@
 
 import type { JournalEntry } from '../../core/journal.ts';
 import { LoggerRegistry, type Logger } from '../../core/loggers.ts';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 
 /** The Kafka logger name for each broker component. */
 export const loggerNames = {
@@ -34,7 +34,7 @@ export class BrokerLoggers extends LoggerRegistry {
   }
 
   of(part: keyof typeof loggerNames): Logger {
-    return present(this.get(loggerNames[part]), `the logger of ${part}`);
+    return assertDefined(this.get(loggerNames[part]), `the logger of ${part}`);
   }
 
   /** Writes a journal event to its component's logger at DEBUG. */

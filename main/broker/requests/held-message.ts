@@ -5,7 +5,7 @@ import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { BrokerReport, CapturedBytes } from '../contract.ts';
 import { captureFetchResponse } from './fetch-response.ts';
 import { capturePartialFrame } from './frame-capture.ts';
-import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
+import { secretResponseApis, apisWithSensitiveRequests } from './secret-apis.ts';
 
 export function buildHeldMessageReport(intercepted: InterceptedMessage): BrokerReport {
   const { holdId, from, request, frameBytes } = intercepted;
@@ -23,7 +23,8 @@ export function buildHeldMessageReport(intercepted: InterceptedMessage): BrokerR
 
 function captureHeldFrame({ request, message, frame, frameBytes }: InterceptedMessage): CapturedBytes | null {
   const { apiKey, apiVersion } = request;
-  if (message === 'request') return secretRequestApis.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
+  if (message === 'request')
+    return apisWithSensitiveRequests.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
   if (secretResponseApis.has(apiKey)) return null;
   // Unlike a held request, a held response is always a complete frame, so a Fetch response can be decoded.
   return apiKey === ApiKey.Fetch ? captureFetchResponse(frame, apiVersion) : capturePartialFrame(frame, frameBytes);

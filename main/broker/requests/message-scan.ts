@@ -10,7 +10,7 @@ export type MessageScanResult = {
 /** The maximum number of objects to visit, which bounds the cost for a response with thousands of partitions. */
 const objectsMax = 2000;
 
-export function findErrorsAndRecords(message: object): MessageScanResult {
+export function collectErrorCodesAndRecordSets(message: object): MessageScanResult {
   const found: MessageScanResult = { errors: [], records: [] };
   const queue: object[] = [message];
   for (let index = 0; index < queue.length && index < objectsMax; index++) {

@@ -18,7 +18,7 @@ import { encodeRequest } from '../../wire/protocol/headers.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
-import type { BrokerReport, ConnectionReport, RequestReport } from '../contract.ts';
+import type { BrokerReport, ConnectionReport, ObservedRequestReport } from '../contract.ts';
 import { buildHeldMessageReport } from './held-message.ts';
 import { RequestMonitor } from './request-watch.ts';
 
@@ -34,7 +34,7 @@ async function watched(handlers: TestServerHandlers = {}) {
 }
 
 function watching(server: RpcServer) {
-  const requests: RequestReport[] = [];
+  const requests: ObservedRequestReport[] = [];
   const connections = new Map<string, ConnectionReport>();
   let reports = 0;
   const watch = new RequestMonitor(clock, [server], (report: BrokerReport) => {

@@ -9,11 +9,11 @@ import type { RpcServer } from '../../wire/net/server.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
-import type { BrokerReport, ConnectionReport, CapturedBytes, RequestReport } from '../contract.ts';
+import type { BrokerReport, ConnectionReport, CapturedBytes, ObservedRequestReport } from '../contract.ts';
 import { captureFetchResponse } from './fetch-response.ts';
 import { captureResponse, captureFrame } from './frame-capture.ts';
-import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
-import { findErrorsAndRecords, type MessageScanResult } from './message-scan.ts';
+import { secretResponseApis, apisWithSensitiveRequests } from './secret-apis.ts';
+import { collectErrorCodesAndRecordSets, type MessageScanResult } from './message-scan.ts';
 
 const intervalMs = 100;
 /**
@@ -52,7 +52,7 @@ export class RequestMonitor implements RequestTap {
   readonly #connections = new Map<string, Watched>();
   /** The requests that were selected for a detailed report and have no response yet. */
   readonly #inProgress = new Set<Trace>();
-  #reports: RequestReport[] = [];
+  #reports: ObservedRequestReport[] = [];
   #requestCount = 0;
   #described = 0;
   #errorsDescribed = 0;
@@ -160,8 +160,8 @@ export class RequestMonitor implements RequestTap {
   }
 
   captureRequest({ context, body, route }: DecodedRequest): CapturedBytes | null {
-    if (this.#capturedChars >= capturedCharsMax || secretRequestApis.has(route.api.key)) return null;
-    const { records } = route.api.key === ApiKey.Produce ? findErrorsAndRecords(body as object) : nothing;
+    if (this.#capturedChars >= capturedCharsMax || apisWithSensitiveRequests.has(route.api.key)) return null;
+    const { records } = route.api.key === ApiKey.Produce ? collectErrorCodesAndRecordSets(body as object) : nothing;
     return this.#counted(captureFrame(context.requestFrame, records));
   }
 
@@ -187,7 +187,7 @@ export class RequestMonitor implements RequestTap {
     return this.#errorsDescribed++ < errorReportsMax;
   }
 
-  ended(trace: Trace, report: RequestReport | null): void {
+  ended(trace: Trace, report: ObservedRequestReport | null): void {
     // Ignore requests that finish after the watch has stopped.
     if (this.#timer === null) return;
     this.#inProgress.delete(trace);
@@ -290,7 +290,7 @@ class Trace implements RequestProgressCallbacks {
   decided(response: unknown): void {
     this.#decidedMs = this.#watch.nowMs;
     if (typeof response !== 'object' || response === null) return;
-    this.#found = findErrorsAndRecords(response);
+    this.#found = collectErrorCodesAndRecordSets(response);
     const { throttleTimeMs } = response as { readonly throttleTimeMs?: number };
     this.#throttleMs = throttleTimeMs ?? 0;
   }
@@ -331,7 +331,7 @@ class Trace implements RequestProgressCallbacks {
   }
 
   /** Returns a report for a request that has no response yet. Returns null if the request has already been reported. */
-  inProgressReport(): RequestReport | null {
+  inProgressReport(): ObservedRequestReport | null {
     return this.#isReported ? null : this.#report(null);
   }
 
@@ -340,7 +340,7 @@ class Trace implements RequestProgressCallbacks {
     return { handledMs: handledUntilMs - this.startedMs, waitedMs: untilMs - handledUntilMs };
   }
 
-  #report(outcome: RequestReport['outcome']): RequestReport {
+  #report(outcome: ObservedRequestReport['outcome']): ObservedRequestReport {
     const { context } = this.#opened;
     const request = this.#isReported ? null : this.request;
     this.#isReported = true;

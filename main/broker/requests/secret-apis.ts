@@ -3,7 +3,7 @@
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 
 /** APIs whose requests may contain passwords, keys or tokens. */
-export const secretRequestApis: ReadonlySet<number> = new Set([
+export const apisWithSensitiveRequests: ReadonlySet<number> = new Set([
   ApiKey.AlterConfigs,
   ApiKey.IncrementalAlterConfigs,
   ApiKey.SaslAuthenticate,
@@ -19,4 +19,4 @@ export const secretRequestApis: ReadonlySet<number> = new Set([
  * APIs whose responses are never captured, because they may contain secrets. FetchSnapshot is included because metadata
  * snapshots hold password configs and SCRAM keys.
  */
-export const secretResponseApis: ReadonlySet<number> = new Set([...secretRequestApis, ApiKey.FetchSnapshot]);
+export const secretResponseApis: ReadonlySet<number> = new Set([...apisWithSensitiveRequests, ApiKey.FetchSnapshot]);

@@ -77,7 +77,7 @@ export type AcquireRequest = {
   readonly isStrict: boolean;
 };
 
-export type AcknowledgeRejection =
+export type AcknowledgeFailureReason =
   'not-acquired' | 'in-change' | 'not-owner' | 'unknown-offsets' | 'past-first' | 'past-last';
 
 const stateCodes: Readonly<Record<DeliveryState, number>> = {
@@ -284,7 +284,7 @@ export class InFlightRecords {
     batches: readonly AcknowledgementBatch[],
     change: PendingShareStateWrite,
     { deliveryCountLimit, renewedUntilMs }: { readonly deliveryCountLimit: number; readonly renewedUntilMs: number },
-  ): AcknowledgeRejection | PersistedOffsetRange[] {
+  ): AcknowledgeFailureReason | PersistedOffsetRange[] {
     const before = this.#ranges;
     const stored: PersistedOffsetRange[] = [];
     for (const batch of batches) {
@@ -306,7 +306,7 @@ export class InFlightRecords {
     return stored;
   }
 
-  #findRejection(memberId: string, { firstOffset, lastOffset }: AcknowledgementBatch): AcknowledgeRejection | null {
+  #findRejection(memberId: string, { firstOffset, lastOffset }: AcknowledgementBatch): AcknowledgeFailureReason | null {
     if (this.#ranges.length === 0) return 'unknown-offsets';
     if (firstOffset >= this.nextOffset) return 'past-first';
     if (lastOffset >= this.nextOffset) return 'past-last';

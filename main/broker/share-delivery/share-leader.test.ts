@@ -1,7 +1,7 @@
 // Tests SharePartitionManager on a real partition log, with a stub share coordinator that accepts every request.
 
 import { expect, it } from 'vitest';
-import { ReplicaCluster, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import { ReplicationTestCluster, testTopicId } from '../../../tests/support/replica-cluster.ts';
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
@@ -34,7 +34,7 @@ const acceptingStore: ShareStateStore = {
 /** Starts a SharePartitionManager with the group configs in `settings`. */
 async function start(settings: Readonly<Record<string, string>> = {}) {
   const logConfig = { minInsyncReplicas: 1, transactionPartitionVerificationEnable: false };
-  const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig });
+  const cluster = new ReplicationTestCluster({ seed: 1, nodeCount: 1, logConfig });
   const image = new MetadataDelta(emptyMetadataImage)
     .replayAll(
       Object.entries(settings).map(([name, value]) => ({

@@ -13,7 +13,7 @@ import type { Partition, PartitionChangeKind, PartitionWatcher } from '../replic
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { AcknowledgementBatch } from './in-flight-records.ts';
 import { parseIsoDurationMs } from './iso-duration.ts';
-import { SharePartition, type ShareError } from './share-partition.ts';
+import { SharePartition, type SharePartitionError } from './share-partition.ts';
 import { ShareFetchReader, type ShareReadResult, type ShareReadRequest } from './share-reads.ts';
 import {
   initialShareSessionEpoch,
@@ -35,7 +35,7 @@ export type SharePartitionManagerOptions = {
 type Cached = { readonly share: SharePartition; readonly led: Partition; readonly watcher: PartitionWatcher };
 
 /** A partition that a share fetch cannot read, with the error to return to the client. */
-export type UnreadablePartition = ShareSessionPartition & ShareError;
+export type UnreadablePartition = ShareSessionPartition & SharePartitionError;
 
 export type ShareMemberFetchRequest = Omit<ShareReadRequest, 'partitions' | 'isReadCommitted'> & {
   readonly groupId: string;
@@ -127,7 +127,7 @@ export class SharePartitionManager {
     memberId: string,
     { topicId, partition }: ShareSessionPartition,
     batches: readonly AcknowledgementBatch[],
-  ): Promise<ShareError> {
+  ): Promise<SharePartitionError> {
     const cached = this.#cached.get(cacheKey(groupId, topicId, partition));
     if (cached === undefined) return errorOf(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     return cached.share.acknowledge(memberId, batches);
@@ -199,7 +199,7 @@ export class SharePartitionManager {
     for (const { share } of [...this.#cached.values()]) if (share.groupId === groupId) this.#evict(share);
   }
 
-  async #firstOffset(groupId: string, led: Partition): Promise<number | ShareError> {
+  async #firstOffset(groupId: string, led: Partition): Promise<number | SharePartitionError> {
     const { autoOffsetReset } = this.settings(groupId);
     for (;;) {
       try {
@@ -214,7 +214,7 @@ export class SharePartitionManager {
     }
   }
 
-  #resetOffset(autoOffsetReset: string, { log, name }: Partition): number | ShareError {
+  #resetOffset(autoOffsetReset: string, { log, name }: Partition): number | SharePartitionError {
     if (autoOffsetReset === 'latest') return log.highWatermark;
     if (autoOffsetReset === 'earliest') return log.logStartOffset;
     const agoMs = parseIsoDurationMs(autoOffsetReset.slice(durationPrefix.length));
@@ -228,7 +228,7 @@ export class SharePartitionManager {
   }
 }
 
-function errorOf(errorCode: number): ShareError {
+function errorOf(errorCode: number): SharePartitionError {
   return { errorCode, errorMessage: errorName(errorCode) };
 }
 

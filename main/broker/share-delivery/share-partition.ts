@@ -15,7 +15,7 @@ import {
   type AcquireRequest,
   type PendingShareStateWrite,
   type DeliveredOffsetRange,
-  type AcknowledgeRejection,
+  type AcknowledgeFailureReason,
   type PersistedOffsetRange,
 } from './in-flight-records.ts';
 
@@ -30,7 +30,7 @@ export type SharePartitionOptions = {
   /** Returns the group's current settings. */
   readonly settings: () => ShareGroupSettings;
   /** Returns the start offset for a group that has never read this partition, or an error. */
-  readonly firstOffset: () => Promise<number | ShareError>;
+  readonly firstOffset: () => Promise<number | SharePartitionError>;
   /**
    * Called when waiting fetches should retry, for example because loading has ended or records may have become
    * available.
@@ -43,9 +43,9 @@ export type SharePartitionOptions = {
   readonly onUnusable: (partition: SharePartition) => void;
 };
 
-export type ShareError = { readonly errorCode: number; readonly errorMessage: string };
+export type SharePartitionError = { readonly errorCode: number; readonly errorMessage: string };
 
-const noError: ShareError = { errorCode: ErrorCode.NONE, errorMessage: '' };
+const noError: SharePartitionError = { errorCode: ErrorCode.NONE, errorMessage: '' };
 
 export class SharePartition {
   readonly groupId: string;
@@ -54,7 +54,7 @@ export class SharePartition {
   readonly partition: number;
   phase: 'unloaded' | 'loading' | 'active' | 'failed' | 'fenced' = 'unloaded';
   /** The error that made loading fail, or `noError`. */
-  failure: ShareError = noError;
+  failure: SharePartitionError = noError;
   readonly #options: SharePartitionOptions;
   readonly #records = new InFlightRecords();
   #stateEpoch = 0;
@@ -63,8 +63,10 @@ export class SharePartition {
    * State changes that wait for the current write to finish. Only one write is in flight at a time, so that the share
    * coordinator never sees the start offset decrease.
    */
-  #unwritten: { readonly stored: readonly PersistedOffsetRange[]; readonly settle: (outcome: ShareError) => void }[] =
-    [];
+  #unwritten: {
+    readonly stored: readonly PersistedOffsetRange[];
+    readonly settle: (outcome: SharePartitionError) => void;
+  }[] = [];
   #isWriting = false;
 
   constructor(options: SharePartitionOptions) {
@@ -98,7 +100,7 @@ export class SharePartition {
     this.#options.onProgress(this);
   }
 
-  #fail(failure: ShareError): void {
+  #fail(failure: SharePartitionError): void {
     if (this.#isFenced) return;
     this.phase = 'failed';
     this.failure = failure;
@@ -153,7 +155,7 @@ export class SharePartition {
 
   // ── acknowledgement and release ──
 
-  async acknowledge(memberId: string, batches: readonly AcknowledgementBatch[]): Promise<ShareError> {
+  async acknowledge(memberId: string, batches: readonly AcknowledgementBatch[]): Promise<SharePartitionError> {
     if (this.phase !== 'active') return clientError(ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
     const { clock, settings } = this.#options;
     const { recordLockDurationMs, deliveryCountLimit, isRenewAllowed } = settings();
@@ -175,13 +177,13 @@ export class SharePartition {
    * Releases the records that a departed member has acquired, and persists the change. Does nothing unless this share
    * partition is active.
    */
-  async release(memberId: string): Promise<ShareError> {
+  async release(memberId: string): Promise<SharePartitionError> {
     if (this.phase !== 'active') return noError;
     const change: PendingShareStateWrite = { id: Symbol(memberId) };
     return this.#store(change, this.#records.release(memberId, change, this.#limits.deliveryCountLimit));
   }
 
-  async #store(change: PendingShareStateWrite, stored: readonly PersistedOffsetRange[]): Promise<ShareError> {
+  async #store(change: PendingShareStateWrite, stored: readonly PersistedOffsetRange[]): Promise<SharePartitionError> {
     if (stored.length === 0) return noError;
     const failure = await this.#write(stored);
     const { clock, onProgress, onUnusable } = this.#options;
@@ -196,7 +198,7 @@ export class SharePartition {
     return failure;
   }
 
-  #write(stored: readonly PersistedOffsetRange[]): Promise<ShareError> {
+  #write(stored: readonly PersistedOffsetRange[]): Promise<SharePartitionError> {
     return new Promise((settle) => {
       this.#unwritten.push({ stored, settle });
       if (!this.#isWriting) void this.#writeAll();
@@ -214,7 +216,7 @@ export class SharePartition {
     this.#isWriting = false;
   }
 
-  async #send(stateBatches: readonly PersistedOffsetRange[]): Promise<ShareError> {
+  async #send(stateBatches: readonly PersistedOffsetRange[]): Promise<SharePartitionError> {
     const { groupId, topicId, partition, leaderEpoch, state } = this.#options;
     const { startOffset, deliveryCompleteCount } = this.#records;
     const stateEpoch = this.#stateEpoch;
@@ -254,7 +256,7 @@ export class SharePartition {
 }
 
 /** Maps a share coordinator error to one that clients expect from a partition leader. */
-function clientError(errorCode: number, errorMessage: string | null): ShareError {
+function clientError(errorCode: number, errorMessage: string | null): SharePartitionError {
   const message = errorMessage ?? errorName(errorCode);
   switch (errorCode) {
     case ErrorCode.NOT_COORDINATOR:
@@ -284,13 +286,16 @@ export function isFatalShareError(errorCode: number): boolean {
   }
 }
 
-const invalidState = (errorMessage: string): ShareError => ({
+const invalidState = (errorMessage: string): SharePartitionError => ({
   errorCode: ErrorCode.INVALID_RECORD_STATE,
   errorMessage,
 });
-const invalidRequest = (errorMessage: string): ShareError => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
+const invalidRequest = (errorMessage: string): SharePartitionError => ({
+  errorCode: ErrorCode.INVALID_REQUEST,
+  errorMessage,
+});
 
-const rejectionErrors: Readonly<Record<AcknowledgeRejection, ShareError>> = {
+const rejectionErrors: Readonly<Record<AcknowledgeFailureReason, SharePartitionError>> = {
   'not-acquired': invalidState('The batch cannot be acknowledged. The batch is not in the acquired state.'),
   'in-change': invalidState('The record state is invalid. The acknowledgement of delivery could not be completed.'),
   'not-owner': invalidState('Member is not the owner of batch record'),

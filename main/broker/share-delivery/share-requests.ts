@@ -11,16 +11,16 @@ import type {
   ShareAcknowledgeResponse,
 } from '../../wire/protocol/messages/share-acknowledge.ts';
 import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { AcknowledgementBatch, AcknowledgeType } from './in-flight-records.ts';
 import type { SharePartitionManager } from './share-leader.ts';
 import { finalShareSessionEpoch, initialShareSessionEpoch, type ShareSessionPartition } from './share-sessions.ts';
 
-type FetchRow = NonNullable<NonNullable<Writable<ShareFetchResponse>['responses']>[number]['partitions']>[number];
+type FetchRow = NonNullable<NonNullable<Encodable<ShareFetchResponse>['responses']>[number]['partitions']>[number];
 type AcknowledgeRow = NonNullable<
-  NonNullable<Writable<ShareAcknowledgeResponse>['responses']>[number]['partitions']
+  NonNullable<Encodable<ShareAcknowledgeResponse>['responses']>[number]['partitions']
 >[number];
 
 type Outcome = { readonly errorCode: number; readonly errorMessage: string | null };
@@ -60,7 +60,7 @@ export class ShareRequestHandler {
     request: ShareFetchRequest,
     source: ShareRequestSource,
     access: ShareTopicAuthorizer,
-  ): Promise<Writable<ShareFetchResponse>> {
+  ): Promise<Encodable<ShareFetchResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
     if (groupId === null || !isValidShareMemberId(memberId) || (isRenewAck && requestsRecords(request))) {
       return { errorCode: ErrorCode.INVALID_REQUEST };
@@ -108,7 +108,7 @@ export class ShareRequestHandler {
     request: ShareAcknowledgeRequest,
     source: ShareRequestSource,
     access: ShareTopicAuthorizer,
-  ): Promise<Writable<ShareAcknowledgeResponse>> {
+  ): Promise<Encodable<ShareAcknowledgeResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
     if (groupId === null || !isValidShareMemberId(memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
     const { leader } = this.#options;

@@ -5,12 +5,12 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createPartitionsApi } from '../../wire/protocol/messages/create-partitions.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 
 const timeoutMs = 5000;
 
 /** Sends a request to the broker that `requestIndex` selects, round-robin. */
-export type RoundRobinRequestSender = <Q, P>(requestIndex: number, api: Api<Q, P>, request: Writable<Q>) => Promise<P>;
+export type RoundRobinRequestSender = <Q, P>(requestIndex: number, api: Api<Q, P>, request: Encodable<Q>) => Promise<P>;
 
 export type ExpectedTopicState = { readonly exists: boolean; readonly partitions: number } | 'unknown';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
-import { errorFaultApis, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';
-import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
+import { apisWithInjectableErrors, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';
+import type { BrokerErrorResponseFault } from '../../runtime/faulty/broker-faults.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ApiKey, listKafkaAdvertisedVersions } from '../../wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -11,19 +11,19 @@ import { shareFetchApi } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Fields } from '../../wire/protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { ErrorFaultRegistry } from '../error-faults/error-faults.ts';
+import { InjectedErrorRegistry } from '../error-faults/error-faults.ts';
 import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
 
 const cluster = new SimulatedCluster(1, 1, { 'default.replication.factor': '1', 'min.insync.replicas': '1' });
 const errorCode = ErrorCode.POLICY_VIOLATION;
 const topicIds = new Map<string, string>();
 const reported = new Map<string, number>();
-let faults: ErrorFaultRegistry;
+let faults: InjectedErrorRegistry;
 let faultCount = 0;
 
 beforeAll(async () => {
   cluster.errorFaultsOf = ({ clock }) =>
-    (faults = new ErrorFaultRegistry(clock, (id, failed) => reported.set(id, failed)));
+    (faults = new InjectedErrorRegistry(clock, (id, failed) => reported.set(id, failed)));
   await cluster.startAll();
   const topics = ['orders', 'audit', 'sample'].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
   for (const { name, topicId } of (await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 })).topics) {
@@ -34,7 +34,7 @@ beforeAll(async () => {
 
 afterEach(() => faults.apply([]));
 
-function inject(...changes: readonly Partial<BrokerErrorFault>[]): BrokerErrorFault[] {
+function inject(...changes: readonly Partial<BrokerErrorResponseFault>[]): BrokerErrorResponseFault[] {
   const usual = { apiKey: ApiKey.Produce, errorCode, topic: null, clientId: null, isCarriedOut: false, count: null };
   const added = changes.map((change) => ({ faultId: `fault-${++faultCount}`, failed: 0, ...usual, ...change }));
   reported.clear();
@@ -94,7 +94,9 @@ const advertised = listKafkaAdvertisedVersions('broker');
 
 test('error faults can be injected into every advertised API except the SASL and share group state APIs', () => {
   const names = advertised.map(({ api }) => api.name);
-  expect(names.filter((name) => !errorFaultApis.includes(name) && !/^Sasl|ShareGroupState/.test(name))).toEqual([]);
+  expect(
+    names.filter((name) => !apisWithInjectableErrors.includes(name) && !/^Sasl|ShareGroupState/.test(name)),
+  ).toEqual([]);
 });
 
 // A per-topic fault would need a share session or an existing group for these APIs, so the test injects only faults
@@ -102,7 +104,7 @@ test('error faults can be injected into every advertised API except the SASL and
 const needsSession = /^Share(Fetch|Acknowledge)$/;
 const needsGroup = /^(OffsetFetch|DescribeShareGroupOffsets)$/;
 
-test.each(advertised.filter(({ api }) => errorFaultApis.includes(api.name)))(
+test.each(advertised.filter(({ api }) => apisWithInjectableErrors.includes(api.name)))(
   'every version of $api.name returns the injected error code, and the fault counts the failure',
   async ({ api, versions }) => {
     const max = api.key === ApiKey.AddPartitionsToTxn ? 3 : versions.max;

@@ -5,12 +5,12 @@ import type { JournalEvent } from '../../core/journal.ts';
 import { NodeConnections } from '../../wire/net/node-connections.ts';
 import { logIn, type SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { startBroker, type RunningBroker } from '../broker.ts';
 import type { BrokerReport } from '../contract.ts';
-import type { ErrorFaultRegistry } from '../error-faults/error-faults.ts';
+import type { InjectedErrorRegistry } from '../error-faults/error-faults.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { SimulatedCopier, type SimulatedCopierOptions } from './simulated-copier.test-kit.ts';
 import { SimulatedShareMember } from './simulated-share-member.test-kit.ts';
@@ -51,7 +51,7 @@ export class SimulatedCluster {
   /** Lets a test wrap each broker's runtime, for example to inject faults. */
   wrapRuntime: (runtime: Runtime) => Runtime = (runtime) => runtime;
   /** Lets a test give each broker an ErrorFaultRegistry, which makes requests fail with chosen error codes. */
-  errorFaultsOf: (runtime: Runtime) => ErrorFaultRegistry | null = () => null;
+  errorFaultsOf: (runtime: Runtime) => InjectedErrorRegistry | null = () => null;
   /** Called after every simulated event. Use it to check invariants. */
   afterEvent: () => void = () => undefined;
 
@@ -163,16 +163,16 @@ export class SimulatedCluster {
     return new SimulatedShareMember(this.#client, this.world.runtimeFor(clientNodeId), this.#ids, options);
   }
 
-  send<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, timeoutMs = 10_000): Promise<P> {
+  send<Q, P>(id: number, api: Api<Q, P>, request: Encodable<Q>, timeoutMs = 10_000): Promise<P> {
     return this.world.settle(this.#client.send(id, api, request, { timeoutMs }), timeoutMs + 1000);
   }
 
-  sendVersion<Q, P>(id: number, api: Api<Q, P>, version: number, request: Writable<Q>): Promise<P> {
+  sendVersion<Q, P>(id: number, api: Api<Q, P>, version: number, request: Encodable<Q>): Promise<P> {
     return this.world.settle(this.#client.send(id, api, request, { timeoutMs: 10_000, version }), 11_000);
   }
 
   /** Sends a request without advancing the simulation, so that several clients can run concurrently. */
-  request<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, timeoutMs = 60_000): Promise<P> {
+  request<Q, P>(id: number, api: Api<Q, P>, request: Encodable<Q>, timeoutMs = 60_000): Promise<P> {
     return this.#client.send(id, api, request, { timeoutMs });
   }
 
@@ -195,7 +195,7 @@ export class SimulatedCluster {
   }
 
   /** Sends a request and, like a real client, retries after network errors. */
-  async ask<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, timeoutMs = 10_000): Promise<P> {
+  async ask<Q, P>(id: number, api: Api<Q, P>, request: Encodable<Q>, timeoutMs = 10_000): Promise<P> {
     const deadlineMs = this.world.nowMs + timeoutMs;
     for (;;) {
       try {

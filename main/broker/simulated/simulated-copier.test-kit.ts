@@ -11,7 +11,7 @@ import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinato
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
@@ -183,7 +183,7 @@ export class SimulatedCopier {
   async #coordinated<Q, P>(
     { keyType, key }: CoordinatorKey,
     api: Api<Q, P>,
-    request: Writable<Q>,
+    request: Encodable<Q>,
     version: number,
   ): Promise<P | null> {
     const found = await this.#send(this.#nextBroker(), findCoordinatorApi, { keyType, coordinatorKeys: [key] }, 4);
@@ -198,7 +198,7 @@ export class SimulatedCopier {
     return response?.topics[0]?.partitions.find((each) => each.partitionIndex === partition)?.leaderId ?? -1;
   }
 
-  async #send<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, version: number): Promise<P | null> {
+  async #send<Q, P>(id: number, api: Api<Q, P>, request: Encodable<Q>, version: number): Promise<P | null> {
     if (id < 0) return null;
     this.onRequest(id, api.name);
     return this.#client.send(id, api, request, { timeoutMs: attemptTimeoutMs, version }).catch(nullOnNetworkError);

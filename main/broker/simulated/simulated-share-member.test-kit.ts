@@ -7,7 +7,7 @@ import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinato
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import { shareFetchApi, type ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
 import { shareGroupHeartbeatApi } from '../../wire/protocol/messages/share-group-heartbeat.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
@@ -210,7 +210,7 @@ export class SimulatedShareMember {
     return this.#ids[this.#requestCount++ % this.#ids.length] ?? 1;
   }
 
-  #send<Q, P>(brokerId: number, api: Api<Q, P>, request: Writable<Q>): Promise<P | null> {
+  #send<Q, P>(brokerId: number, api: Api<Q, P>, request: Encodable<Q>): Promise<P | null> {
     return this.#client.send(brokerId, api, request, { timeoutMs: attemptTimeoutMs }).catch(nullOnNetworkError);
   }
 }

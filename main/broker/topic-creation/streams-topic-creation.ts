@@ -15,7 +15,7 @@ const failuresMax = 1000;
 
 type Failure = { readonly message: string; readonly untilMs: number };
 
-export class StreamsTopicCreation {
+export class StreamsTopicCreator {
   readonly #channel: Pick<ControllerChannel, 'send'>;
   readonly #clock: Clock;
   readonly #inFlight = new Set<string>();

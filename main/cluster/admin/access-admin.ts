@@ -8,7 +8,7 @@ import {
   aclPermissionTypes,
   quotaKeys,
   aclResourceTypes,
-  type AccessOutputs,
+  type AccessEndpointOutputs,
   type AclList,
   type AclView,
   type QuotaKey,
@@ -28,7 +28,7 @@ import { deleteAclsApi } from '../../wire/protocol/messages/delete-acls.ts';
 import { describeAclsApi } from '../../wire/protocol/messages/describe-acls.ts';
 import { describeClientQuotasApi } from '../../wire/protocol/messages/describe-client-quotas.ts';
 import { describeUserScramCredentialsApi } from '../../wire/protocol/messages/describe-user-scram-credentials.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, requireOk } from '../cluster-error.ts';
@@ -53,7 +53,7 @@ export class AccessAdmin {
     this.#runtime = runtime;
   }
 
-  handlers(): Pick<EndpointHandlers, keyof AccessOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof AccessEndpointOutputs> {
     return {
       'access.acls': () => this.#acls(),
       'access.createAcls': ({ acls }) => this.#createAcls(acls),
@@ -177,7 +177,7 @@ export class AccessAdmin {
     return null;
   }
 
-  async #alterUser(body: Writable<AlterUserScramCredentialsRequest>): Promise<void> {
+  async #alterUser(body: Encodable<AlterUserScramCredentialsRequest>): Promise<void> {
     const { results } = await this.#client.sendToAny(alterUserScramCredentialsApi, body);
     for (const { errorCode, errorMessage } of results) requireOk(errorCode, errorMessage);
   }

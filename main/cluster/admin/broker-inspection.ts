@@ -2,8 +2,8 @@
 // Kafka protocol. It also reads the broker's application log from disk.
 
 import {
-  type BrokerOutputs,
-  logDirReplicasMax,
+  type BrokerEndpointOutputs,
+  listedLogDirReplicasMax,
   type LogDirView,
   type LogTail,
 } from '../../contract/endpoints/brokers.ts';
@@ -20,7 +20,7 @@ import { buildDescribeAllConfigsRequest, toConfigView, configResourceType } from
 import { pollUntil } from '../client/poll-until.ts';
 import { fetchBrokerLoggers, setLogLevel } from './logger-levels.ts';
 
-type BrokerHandlers = Pick<EndpointHandlers, keyof BrokerOutputs>;
+type BrokerHandlers = Pick<EndpointHandlers, keyof BrokerEndpointOutputs>;
 
 const tailBytes = 64 * 1024;
 const unknownSize = -1;
@@ -116,7 +116,7 @@ export class BrokerInspectionHandlers {
         totalBytes: result.totalBytes === unknownSize ? null : result.totalBytes,
         usableBytes: result.usableBytes === unknownSize ? null : result.usableBytes,
         usedBytes: replicas.reduce((sum, replica) => sum + replica.sizeBytes, 0),
-        replicas: replicas.slice(0, logDirReplicasMax),
+        replicas: replicas.slice(0, listedLogDirReplicasMax),
         replicaCount: replicas.length,
       };
     });

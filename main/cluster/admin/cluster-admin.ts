@@ -1,7 +1,7 @@
 // Creates and deletes topics and elects preferred leaders over the Kafka protocol.
 
 import type { InputOf } from '../../contract/contract.ts';
-import type { ClusterOutputs } from '../../contract/endpoints/cluster.ts';
+import type { ClusterEndpointOutputs } from '../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
@@ -41,7 +41,7 @@ export class ClusterAdmin {
     return { topicId: requireOkResult(response.topics).topicId };
   }
 
-  async #deleteTopics(names: readonly string[]): Promise<ClusterOutputs['topics.delete']> {
+  async #deleteTopics(names: readonly string[]): Promise<ClusterEndpointOutputs['topics.delete']> {
     const response = await this.#client.sendToController(
       deleteTopicsApi,
       (version) => ({

@@ -2,7 +2,7 @@
 
 import type { ConfigKind, ConfigSource, ConfigView } from '../../contract/endpoints/topics.ts';
 import type { DescribeConfigsRequest, DescribeConfigsResponse } from '../../wire/protocol/messages/describe-configs.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 /** Kafka's config resource type codes. */
 export const configResourceType = { topic: 2, broker: 4, brokerLogger: 8 } as const;
@@ -34,7 +34,7 @@ export function buildConfigChange(name: string, value: string | null) {
 export function buildDescribeAllConfigsRequest(
   type: number,
   name: string,
-): (version: number) => Writable<DescribeConfigsRequest> {
+): (version: number) => Encodable<DescribeConfigsRequest> {
   const resources = [{ resourceType: type, resourceName: name, configurationKeys: null }];
   return (version) => ({
     resources,

@@ -32,14 +32,14 @@ export async function findHangingTransactions(
   const allPartitions = client
     .topics()
     .flatMap(({ name, partitions }) => partitions.map((_, partition) => ({ topic: name, partition })));
-  const { found, problems } = await findHangingTransactionsIn(client, allPartitions, olderThanWallMs);
+  const { found, problems } = await findHangingTransactionsInPartitions(client, allPartitions, olderThanWallMs);
   return { found, unseen: countByReason(problems.values()) };
 }
 
 /**
  * Finds hanging transactions in the given partitions only. The client must already have metadata for these partitions.
  */
-export async function findHangingTransactionsIn(
+export async function findHangingTransactionsInPartitions(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
   olderThanWallMs: number,

@@ -6,7 +6,7 @@ import {
   transactionsListedMax,
   type HangingTransaction,
   type TransactionList,
-  type TransactionOutputs,
+  type TransactionEndpointOutputs,
   type TransactionPartition,
 } from '../../contract/endpoints/transactions.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -49,7 +49,7 @@ export class TransactionAdmin {
     this.#clock = clock;
   }
 
-  handlers(): Pick<EndpointHandlers, keyof TransactionOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof TransactionEndpointOutputs> {
     return {
       'transactions.list': () => this.list(),
       'transactions.partitions': ({ transactionalId }) => this.partitions(transactionalId),

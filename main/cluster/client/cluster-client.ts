@@ -11,11 +11,11 @@ import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinato
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import { isNonIdempotent } from '../../wire/protocol/non-idempotent-apis.ts';
 import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
-import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
-import { TrackedRequestBody } from './send-tracking-body.ts';
+import { SendTrackingRequestBody } from './send-tracking-body.ts';
 
 export type ClusterClientOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
@@ -243,7 +243,7 @@ export class ClusterClient {
    * Sends a request that has no response, such as Produce with acks=0. Returns false if the connection has closed in
    * the meantime.
    */
-  async post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>): Promise<boolean> {
+  async post<Q, P>(nodeId: number, api: Api<Q, P>, body: Encodable<Q>): Promise<boolean> {
     this.requireSameCluster();
     return this.#connections.post(nodeId, api, body);
   }
@@ -274,7 +274,7 @@ export class ClusterClient {
   async #sendOnce<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     await this.refresh([]);
     const respondingNodeId = this.#preferred ?? -1;
-    const trackedBody = new TrackedRequestBody(body);
+    const trackedBody = new SendTrackingRequestBody(body);
     try {
       return await this.#connections.send(respondingNodeId, api, trackedBody.write, { timeoutMs });
     } catch (error) {

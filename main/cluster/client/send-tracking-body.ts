@@ -2,9 +2,9 @@
 // executed it, even if the call then fails.
 
 import type { RequestBody } from '../../wire/net/rpc-client.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
-export class TrackedRequestBody<Q> {
+export class SendTrackingRequestBody<Q> {
   isSent = false;
   readonly #body: RequestBody<Q>;
 
@@ -13,9 +13,9 @@ export class TrackedRequestBody<Q> {
   }
 
   /** Returns the request body and marks the request as sent. The connection calls this when it writes the request. */
-  readonly write = (version: number): Writable<Q> => {
+  readonly write = (version: number): Encodable<Q> => {
     this.isSent = true;
     const body = this.#body;
-    return typeof body === 'function' ? (body as (version: number) => Writable<Q>)(version) : body;
+    return typeof body === 'function' ? (body as (version: number) => Encodable<Q>)(version) : body;
   };
 }

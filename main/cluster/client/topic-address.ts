@@ -12,7 +12,10 @@ const byNameVersionMax = 12;
  * restrict the request to versions that use topic names. For example, brokers with `inter.broker.protocol.version`
  * below 2.8 advertise newer versions but assign no topic ids.
  */
-export function topicIdAndSendOptions(client: ClusterClient, topic: string): { topicId: string; options: SendOptions } {
+export function resolveTopicAddressing(
+  client: ClusterClient,
+  topic: string,
+): { topicId: string; options: SendOptions } {
   const topicId = client.topic(topic)?.topicId ?? zeroUuid;
   return { topicId, options: topicId === zeroUuid ? { versionMax: byNameVersionMax } : {} };
 }

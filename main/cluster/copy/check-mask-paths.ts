@@ -4,15 +4,15 @@
 
 import type { MaskRules } from '../../serde/masking/mask-rules.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { CopyChunk } from './source-reader.ts';
+import type { SourceRecordChunk } from './source-reader.ts';
 
 /**
  * Checks that each field path in the masking `rules` occurs in at least one record, reading the topics round-robin
  * until all are found. Throws ClusterError if a path is never found, unless no record could be decoded at all.
  */
-export async function requireMaskPathsToMatch(
+export async function requireMaskPathsMatchFields(
   rules: MaskRules,
-  topics: ReadonlyMap<string, AsyncGenerator<CopyChunk>>,
+  topics: ReadonlyMap<string, AsyncGenerator<SourceRecordChunk>>,
   onPortion: (topic: string) => void,
 ): Promise<void> {
   // In `allExcept` mode, the paths name the fields to leave unmasked. A misspelled path then only masks more than

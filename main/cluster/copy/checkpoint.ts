@@ -10,7 +10,7 @@ import * as v from 'valibot';
 import { encodeHex } from '../../core/bytes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { CopyOptions } from './copy-types.ts';
-import { createMaskHash } from './mask-secret.ts';
+import { createMaskingHashFunction } from './mask-secret.ts';
 
 const settings = v.record(v.string(), v.string());
 
@@ -66,7 +66,9 @@ export const restartCopyAdvice = 'delete the copy and start again';
 export function hashCopyOptions({ slice, masking }: CopyOptions): string {
   const rules = masking && [masking.rules.mode, masking.rules.paths.toSorted()];
   const text = `checkpoint ${JSON.stringify([slice.expression, slice.count, rules])}`;
-  return encodeHex(masking ? createMaskHash(masking.secret)(text) : createHash('sha256').update(text).digest());
+  return encodeHex(
+    masking ? createMaskingHashFunction(masking.secret)(text) : createHash('sha256').update(text).digest(),
+  );
 }
 
 /**

@@ -1,6 +1,6 @@
 // Builds the progress totals, result and warnings of a copy from its checkpoint. Pure.
 
-import { maskPathsForTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
+import { findMaskPathsForTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import type { CopyCheckpoint, PartitionCopyState, TopicCopyState } from './checkpoint.ts';
 import type { CopiedTopic, CopyProgress, CopyResult } from './copy-types.ts';
 
@@ -63,7 +63,7 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
 
 /** Whether this topic has mask paths for its record values, but none of them matched a field. */
 function missesAllValuePaths({ topic, matchedPaths }: CopiedTopic, rules: MaskRules): boolean {
-  const paths = maskPathsForTopic(rules, topic).filter(
+  const paths = findMaskPathsForTopic(rules, topic).filter(
     ({ segments: [root] }) => root?.kind === 'name' && root.name === 'value',
   );
   return paths.length > 0 && !paths.some(({ text }) => matchedPaths.includes(text));

@@ -1,6 +1,6 @@
 // The option and result types of `copyRecords` in copy-records.ts.
 
-import type { Bridge } from '../../contract/contract.ts';
+import type { EngineTransport } from '../../contract/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { MaskingSettings } from '../../serde/masking/mask-rules.ts';
 
@@ -36,12 +36,12 @@ export type CheckpointStore = {
 
 export type CopyOptions = {
   /** Sends requests to the source cluster. The copy sends only read-only requests to it. */
-  readonly source: Bridge['request'];
+  readonly source: EngineTransport['request'];
   /**
    * Sends requests to the target cluster. The topics must already exist there, with at least as many partitions as in
    * the source.
    */
-  readonly target: Bridge['request'];
+  readonly target: EngineTransport['request'];
   readonly clock: Clock;
   readonly topics: readonly string[];
   readonly slice: CopySelection;

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import type { InputOf } from '../../contract/contract.ts';
 import type { MaskPreview, PreviewedRecord } from '../../contract/endpoints/copy.ts';
 import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
-import { maskPathsForTopic } from '../../serde/masking/mask-rules.ts';
+import { findMaskPathsForTopic } from '../../serde/masking/mask-rules.ts';
 import { PersonalFieldFinder } from '../../serde/masking/personal-fields.ts';
 import type { RecordContents } from '../../serde/masking/record-masker.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -48,7 +48,7 @@ export async function previewMask(
   });
   const skipped = records.filter(({ after }) => typeof after === 'string');
   const copied = records.filter(({ after }) => typeof after !== 'string');
-  const paths = rules === null ? [] : maskPathsForTopic(rules, topic).map(({ text }) => text);
+  const paths = rules === null ? [] : findMaskPathsForTopic(rules, topic).map(({ text }) => text);
   return {
     sampled: sample.length,
     records: [...copied.slice(0, shownMax - Math.min(skipped.length, 3)), ...skipped].slice(0, shownMax),

@@ -5,7 +5,7 @@ import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
 
 let latest: { readonly secret: string; readonly hash: KeyedHash } | null = null;
 
-export function generateMaskSecret(): string {
+export function generateMaskingSecret(): string {
   return randomBytes(18).toString('hex');
 }
 
@@ -14,7 +14,7 @@ export function generateMaskSecret(): string {
  * guesses of the secret, so the key is derived with scrypt to make guessing slow. The salt is fixed, so that the same
  * secret always gives the same masked values.
  */
-export function createMaskHash(secret: string): KeyedHash {
+export function createMaskingHashFunction(secret: string): KeyedHash {
   if (latest?.secret !== secret) latest = { secret, hash: createHmacHash(scryptSync(secret, 'highwater masks 1', 32)) };
   return latest.hash;
 }

@@ -6,14 +6,14 @@ import type { CopyReadResponse } from '../../contract/endpoints/copy.ts';
 import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
-import { maskRulesProblem, type MaskingSettings, type MaskRules } from '../../serde/masking/mask-rules.ts';
+import { findMaskRulesProblem, type MaskingSettings, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import { RecordMasker, type RecordContents } from '../../serde/masking/record-masker.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { rethrowAsInvalidFilter, type MessageEndpointHandlers } from '../messages/messages.ts';
 import type { RecordDecoder } from '../messages/record-decoder.ts';
-import { createMaskHash } from './mask-secret.ts';
+import { createMaskingHashFunction } from './mask-secret.ts';
 
 export type SourceRecord = { readonly partition: number; readonly record: StoredRecord };
 type Skipped = CopyReadResponse['skipped'];
@@ -29,7 +29,7 @@ export async function readRange(
   return { ...portion, positions, atEnd, problems, gaps, scanned, scannedBytes, unfiltered: read.unfiltered };
 }
 
-export async function readSelected(
+export async function readRecordsAtOffsets(
   messages: MessageEndpointHandlers,
   input: InputOf<'copy.readSelected'>,
 ): Promise<CopyReadResponse> {
@@ -60,7 +60,7 @@ async function pack(
   records: readonly SourceRecord[],
   masking: MaskingSettings | null,
 ): Promise<CopyReadResponse> {
-  const masker = masking && createMasker(topic, masking.rules, createMaskHash(masking.secret));
+  const masker = masking && createMasker(topic, masking.rules, createMaskingHashFunction(masking.secret));
   const decoder = await messages.search.decoderFor(topic, masker === null ? [] : records.map(({ record }) => record));
   const packer = new RecordPacker();
   const offsets: number[] = [];
@@ -79,7 +79,7 @@ async function pack(
 }
 
 export function createMasker(topic: string, rules: MaskRules, hash: KeyedHash): RecordMasker {
-  const problem = maskRulesProblem(rules);
+  const problem = findMaskRulesProblem(rules);
   if (problem !== null) throw new ClusterError('INVALID_MASK', problem);
   return new RecordMasker(topic, rules, hash);
 }

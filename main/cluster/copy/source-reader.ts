@@ -1,8 +1,8 @@
 // Determines the offset ranges to copy and reads them from the source, within the rate limit. It sends only read-only
 // requests.
 
-import type { Bridge, OutputOf } from '../../contract/contract.ts';
-import { copyReadRecordsMax } from '../../contract/endpoints/copy.ts';
+import type { EngineTransport, OutputOf } from '../../contract/contract.ts';
+import { recordsPerCopyRequestMax } from '../../contract/endpoints/copy.ts';
 import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { pause } from '../../runtime/pause.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -10,7 +10,7 @@ import { findRangeOfLastRecords } from '../messages/last-records.ts';
 import { endPositionsOf, resolveStartPositions, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
 import type { CopyOptions } from './copy-types.ts';
 
-export type CopyChunk = OutputOf<'copy.read'>;
+export type SourceRecordChunk = OutputOf<'copy.read'>;
 
 const firstLimit = 100;
 const portionBytesMax = 1_600_000;
@@ -59,7 +59,7 @@ export class SourceReader {
   }
 
   /** Yields the records of the range in chunks. Throws ClusterError if a partition stays unreadable. */
-  async *read(topic: string, range: ReadRange): AsyncGenerator<CopyChunk> {
+  async *read(topic: string, range: ReadRange): AsyncGenerator<SourceRecordChunk> {
     const { slice, masking, bytesPerSecond, clock } = this.#options;
     const ends = offsetsByPartition(range.until);
     const isOpen = ({ partition, offset }: PartitionOffset): boolean => offset < (ends.get(partition) ?? 0);
@@ -77,7 +77,7 @@ export class SourceReader {
       if (!hasMoved) await pause(clock, stalledPauseMs);
       positions = portion.positions.filter(isOpen);
       if (portion.scannedBytes > 0) {
-        limit = Math.min(copyReadRecordsMax, Math.ceil((portionBytes * portion.scanned) / portion.scannedBytes));
+        limit = Math.min(recordsPerCopyRequestMax, Math.ceil((portionBytes * portion.scanned) / portion.scannedBytes));
       }
     }
   }
@@ -86,7 +86,7 @@ export class SourceReader {
    * Sends a request to the source once the rate limit allows it. If the copy is cancelled, throws the abort signal's
    * reason.
    */
-  readonly #request: Bridge['request'] = async (endpoint, input) => {
+  readonly #request: EngineTransport['request'] = async (endpoint, input) => {
     const { source, clock, signal, bytesPerSecond } = this.#options;
     for (;;) {
       signal?.throwIfAborted();
@@ -102,7 +102,7 @@ export class SourceReader {
   };
 }
 
-function unreadable(topic: string, { problems: [problem] }: CopyChunk): ClusterError {
+function unreadable(topic: string, { problems: [problem] }: SourceRecordChunk): ClusterError {
   const what = problem === undefined ? topic : `${topic}-${problem.partition}`;
   const why = problem?.message ?? 'the source returned no records';
   return new ClusterError(

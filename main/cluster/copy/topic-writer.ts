@@ -2,7 +2,7 @@
 
 import type { ConfigView } from '../../contract/endpoints/topics.ts';
 import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
-import { SchemaTranslator } from '../../contract/schema-translator.ts';
+import { SchemaIdTranslator } from '../../contract/schema-translator.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -11,7 +11,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { offsetsByPartition } from '../messages/read-range.ts';
 import type { PartitionCopyState, TopicCopyState } from './checkpoint.ts';
 import type { CopyOptions } from './copy-types.ts';
-import type { CopyChunk } from './source-reader.ts';
+import type { SourceRecordChunk } from './source-reader.ts';
 import { findNeededConfigChanges, type PlannedWrite } from './target-settings.ts';
 
 /**
@@ -37,7 +37,7 @@ export class TopicWriter {
   readonly #options: CopyOptions;
   readonly #state: TopicCopyState;
   readonly #save: () => void;
-  readonly #translator: SchemaTranslator;
+  readonly #translator: SchemaIdTranslator;
   #configs: readonly ConfigView[] | null = null;
 
   constructor(options: CopyOptions, state: TopicCopyState, save: () => void) {
@@ -45,14 +45,14 @@ export class TopicWriter {
     this.#state = state;
     this.#save = save;
     const { topic } = state;
-    this.#translator = new SchemaTranslator({
+    this.#translator = new SchemaIdTranslator({
       source: { request: options.source, topic },
       target: { request: options.target, topic },
       registers: true,
     });
   }
 
-  async write(portion: CopyChunk): Promise<void> {
+  async write(portion: SourceRecordChunk): Promise<void> {
     const state = this.#state;
     state.matchedPaths = [...new Set([...state.matchedPaths, ...portion.matchedPaths])];
     let [entries, bytes]: [Entry[], number] = [[], 0];
@@ -90,7 +90,7 @@ export class TopicWriter {
    * Returns the records of a chunk, including skipped ones, sorted by partition and offset. Schema ids are translated
    * to those of the target's registry.
    */
-  async #entriesOf({ records, offsets, skipped }: CopyChunk): Promise<readonly Entry[]> {
+  async #entriesOf({ records, offsets, skipped }: SourceRecordChunk): Promise<readonly Entry[]> {
     const entries: Entry[] = skipped.map(({ partition, offset, reason }) => ({ partition, offset, record: reason }));
     const { compacts } = parseRetentionConfigs(await this.#currentConfigs());
     for (const [index, read] of unpackRecords(Buffer.from(records, 'base64')).entries()) {

@@ -15,7 +15,7 @@ import { BrokerHealthCheck } from './broker-health-check.ts';
 import { deriveEventsBetweenPolls } from './observed-changes.ts';
 import { buildBrokerReports, type MessagesInByBroker } from './observed-reports.ts';
 import type { ClusterObservation, ObservedBroker } from './observation.ts';
-import { ClusterObserver } from './observer.ts';
+import { ExternalClusterPoller } from './observer.ts';
 
 export type ClusterWatcherOptions = {
   readonly client: ClusterClient;
@@ -50,7 +50,7 @@ const retryMsMax = 60_000;
 export class ClusterWatcher {
   readonly view: ClusterViewState;
   readonly #options: ClusterWatcherOptions;
-  readonly #observer: ClusterObserver;
+  readonly #observer: ExternalClusterPoller;
   readonly #messagesIn: MessagesInByBroker = new Map();
   #last: ClusterObservation | null = null;
   #timer: Timer | null = null;
@@ -79,7 +79,7 @@ export class ClusterWatcher {
 
   constructor(options: ClusterWatcherOptions) {
     this.#options = options;
-    this.#observer = new ClusterObserver(options.client, options.controllerClient ?? options.client);
+    this.#observer = new ExternalClusterPoller(options.client, options.controllerClient ?? options.client);
     this.#healthCheck = new BrokerHealthCheck({
       clock: options.clock,
       ping: (id, timeoutMs) => this.#pingBroker(id, timeoutMs),

@@ -3,7 +3,7 @@
 import { createServer, isIP, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { getTestCertificates } from '../../../tests/support/certificates.ts';
-import { testFeatures } from '../../../tests/support/test-server.ts';
+import { sampleApiVersionsFeatures } from '../../../tests/support/test-server.ts';
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
 import { route } from '../../wire/net/route.ts';
 import { RpcServer } from '../../wire/net/server.ts';
@@ -67,7 +67,10 @@ async function broker(
       route(
         apiVersionsApi,
         {},
-        createApiVersionsHandler({ advertised: () => server.router.advertised, features: () => testFeatures }),
+        createApiVersionsHandler({
+          advertised: () => server.router.advertised,
+          features: () => sampleApiVersionsFeatures,
+        }),
       ),
       route(metadataApi, {}, () => ({
         clusterId: 'foreign',

@@ -36,13 +36,13 @@ import { formatHostAndPort, type ConnectionSettings } from './connection-setting
 import { wrapNetworkWithTls, tlsHandshake, acceptsTlsHandshake } from './tls-handshake.ts';
 
 /** The functions that resolve host names and detect TLS. Tests can replace them with fakes. */
-export type DnsAndTlsLookups = {
+export type ConnectionTestProbes = {
   /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;
   acceptsTls(where: ConnectOptions): Promise<boolean>;
 };
 
-const systemLookups: DnsAndTlsLookups = {
+const systemLookups: ConnectionTestProbes = {
   resolve: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
   acceptsTls: acceptsTlsHandshake,
 };
@@ -52,7 +52,7 @@ export type ConnectionTestOptions = {
   readonly settings: ConnectionSettings;
   /** Timeout of each network operation. */
   readonly timeoutMs?: number;
-  readonly lookups?: DnsAndTlsLookups;
+  readonly lookups?: ConnectionTestProbes;
   /**
    * Called with the result of each step. The steps for the advertised addresses are reported together, after all have
    * finished.
@@ -102,7 +102,7 @@ class ConnectionTest {
   readonly #options: ConnectionTestOptions;
   readonly #timeoutMs: number;
   readonly #network: Network;
-  readonly #lookups: DnsAndTlsLookups;
+  readonly #lookups: ConnectionTestProbes;
 
   constructor(options: ConnectionTestOptions) {
     this.#options = options;

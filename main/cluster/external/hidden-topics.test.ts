@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { HiddenTopicDetector } from './hidden-topics.ts';
+import { UnauthorizedTopicDetector } from './hidden-topics.ts';
 
 test('a topic that disappears from the topic list counts as hidden only if a Metadata request by name is denied', async () => {
   const refused = new Set(['payments']);
@@ -17,7 +17,7 @@ test('a topic that disappears from the topic list counts as hidden only if a Met
       });
     },
   } as unknown as ClusterClient;
-  const hidden = new HiddenTopicDetector(client);
+  const hidden = new UnauthorizedTopicDetector(client);
   const pollHidden = async (...listed: readonly string[]) => [...(await hidden.poll(new Set(listed)))];
   expect(await pollHidden('orders', 'payments', 'ledger')).toEqual([]);
   expect(await pollHidden('orders')).toEqual(['payments']);

@@ -11,7 +11,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
  */
 const requestedTopicsMax = 100;
 
-export class HiddenTopicDetector {
+export class UnauthorizedTopicDetector {
   readonly #client: ClusterClient;
   #listed: ReadonlySet<string> = new Set();
   #hidden: ReadonlySet<string> = new Set();

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { fetchMinInSyncReplicas } from './min-in-sync-replicas.ts';
-import { MissingPollData } from './missing-poll-data.ts';
+import { MissingDataReasons } from './missing-poll-data.ts';
 
 test.each([
   [500, undefined],
@@ -13,7 +13,7 @@ test.each([
     ];
     const names = Array.from({ length: count }, (_, index) => `topic-${index}`);
     const topics = new Map(names.map((topic) => [topic, { topic, topicId: topic, internal: false, partitions }]));
-    const gaps = new MissingPollData();
+    const gaps = new MissingDataReasons();
     await fetchMinInSyncReplicas({ sendToAny: vi.fn().mockResolvedValue({ results: [] }) }, topics, gaps);
     expect(gaps.get('min.insync.replicas')).toBe(gap);
   },

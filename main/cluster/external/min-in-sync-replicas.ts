@@ -5,7 +5,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { configResourceType } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import type { MissingPollData } from './missing-poll-data.ts';
+import type { MissingDataReasons } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 const setting = 'min.insync.replicas';
@@ -22,7 +22,7 @@ const topicsMax = 500;
 export async function fetchMinInSyncReplicas(
   client: Pick<ClusterClient, 'sendToAny'>,
   topics: ClusterObservation['topics'],
-  gaps: MissingPollData,
+  gaps: MissingDataReasons,
 ): Promise<ReadonlyMap<string, number>> {
   const underReplicated = [...topics.values()].filter(({ partitions }) =>
     partitions.some(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length),

@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 
-export class MissingPollData extends Map<string, string> {
+export class MissingDataReasons extends Map<string, string> {
   /**
    * True if `fail` was called for a request that got no response. The poll may then have waited for a timeout, so its
    * duration must not affect the polling interval.

@@ -3,7 +3,7 @@
 import type { QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';
-import type { MissingPollData } from './missing-poll-data.ts';
+import type { MissingDataReasons } from './missing-poll-data.ts';
 
 export type ObservedBroker = {
   readonly id: number;
@@ -40,5 +40,5 @@ export type ClusterObservation = {
   /** True if brokers respond, but requests that they forward to the controller time out. */
   readonly isControllerSilent: boolean;
   /** The data that could not be fetched, with reasons. */
-  readonly gaps: MissingPollData;
+  readonly gaps: MissingDataReasons;
 };

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { deriveEventsBetweenPolls } from './observed-changes.ts';
 import { buildBrokerReports } from './observed-reports.ts';
-import { MissingPollData } from './missing-poll-data.ts';
+import { MissingDataReasons } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 type ObservationOptions = {
@@ -50,7 +50,7 @@ function buildObservation({
     quorum: { leaderId: 3000, epoch: 7, highWatermark: 99, nodes: [] },
     isControllerSilent: false,
     hiddenTopics: new Set(),
-    gaps: new MissingPollData(),
+    gaps: new MissingDataReasons(),
   };
 }
 

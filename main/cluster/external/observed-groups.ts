@@ -18,7 +18,7 @@ import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { isTransientCoordinatorError } from '../cluster-error.ts';
-import type { MissingPollData } from './missing-poll-data.ts';
+import type { MissingDataReasons } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 /** The maximum number of groups that a poll describes, or fetches offsets for, in one request. */
@@ -41,7 +41,7 @@ export class GroupObserver {
   #last: ClusterObservation['groups'] = new Map();
   readonly #orphanPolls = new Map<string, number>();
 
-  async poll(client: ClusterClient, gaps: MissingPollData): Promise<ClusterObservation['groups']> {
+  async poll(client: ClusterClient, gaps: MissingDataReasons): Promise<ClusterObservation['groups']> {
     const { groups, respondedCoordinators, loading } = await observeGroups(client, gaps);
     for (const [groupId, group] of this.#last) {
       const polls = (this.#orphanPolls.get(groupId) ?? 0) + 1;
@@ -72,7 +72,7 @@ type GroupPollResult = {
   readonly loading: ReadonlySet<string>;
 };
 
-async function observeGroups(client: ClusterClient, gaps: MissingPollData): Promise<GroupPollResult> {
+async function observeGroups(client: ClusterClient, gaps: MissingDataReasons): Promise<GroupPollResult> {
   const nameOf = new Map(client.topics().map(({ topicId, name }) => [topicId, name]));
   const groups: ObservedGroups = new Map();
   const respondedCoordinators = new Set<number>();
@@ -168,7 +168,7 @@ async function shareOffsetsOf(
   client: ClusterClient,
   coordinator: number,
   groups: readonly Listed[],
-  gaps: MissingPollData,
+  gaps: MissingDataReasons,
 ): Promise<ReadonlyMap<string, ShareGroupOffsets>> {
   const groupIds = groups.filter(({ protocolType }) => protocolType === 'share').map(({ groupId }) => groupId);
   try {
@@ -193,7 +193,7 @@ function report(
   response: { readonly errorCode: number; readonly detail: Described } | null,
   offsets: OffsetFetchGroupResponse | null,
   nameOf: ReadonlyMap<string, string>,
-  gaps: MissingPollData,
+  gaps: MissingDataReasons,
 ): ObservedGroup | null {
   if (response !== null && isTransientCoordinatorError(response.errorCode)) return null;
   const described = response?.errorCode === ErrorCode.NONE ? response.detail : null;

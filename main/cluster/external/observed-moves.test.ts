@@ -3,13 +3,13 @@
 
 import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { alterReassignments } from '../topics/reassignments.ts';
 import { buildTopicView } from '../view/topic-view.ts';
-import { ClusterObserver } from './observer.ts';
+import { ExternalClusterPoller } from './observer.ts';
 
 /** Creates a partition on brokers 1 and 2. Broker 4 is down, so a reassignment to it stays in progress. */
 async function observed() {
@@ -22,7 +22,7 @@ async function observed() {
   await cluster.world.runFor(5000);
   const runtime = cluster.world.runtimeFor(200);
   const client = new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'watch' });
-  const observer = new ClusterObserver(client, client);
+  const observer = new ExternalClusterPoller(client, client);
   const settle = <Result>(work: Promise<Result>) => cluster.world.settle(work, 30_000);
   return {
     cluster,
@@ -37,8 +37,8 @@ async function observed() {
       vi.spyOn(client, 'metadata').mockResolvedValueOnce(metadata);
     },
     async poll() {
-      const topic = present((await settle(observer.poll())).topics.get('orders'), 'the topic');
-      const { replicas, move } = present(topic.partitions[0], 'its partition');
+      const topic = assertDefined((await settle(observer.poll())).topics.get('orders'), 'the topic');
+      const { replicas, move } = assertDefined(topic.partitions[0], 'its partition');
       return { factor: buildTopicView(topic).replicationFactor, replicas, move };
     },
   };

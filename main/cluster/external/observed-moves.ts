@@ -6,7 +6,7 @@ import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listReassignments } from '../topics/reassignments.ts';
-import type { MissingPollData } from './missing-poll-data.ts';
+import type { MissingDataReasons } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
@@ -28,7 +28,7 @@ export class ReassignmentObserver {
   }
 
   /** Lists the reassignments in progress. If the request fails, it records the reason in `gaps` and returns null. */
-  async poll(gaps: MissingPollData): Promise<Moves | null> {
+  async poll(gaps: MissingDataReasons): Promise<Moves | null> {
     try {
       const topics = await listReassignments(this.#client, null);
       return new Map(

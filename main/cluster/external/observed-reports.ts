@@ -2,7 +2,7 @@
 // report contains the changes since the previous poll.
 
 import type { TopicReport } from '../../broker/contract.ts';
-import type { ClusterReport, ObservedReplica } from '../view/cluster-report.ts';
+import type { ObservedBrokerTelemetry, ObservedReplica } from '../view/cluster-report.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ClusterObservation } from './observation.ts';
 
@@ -20,7 +20,7 @@ export function buildBrokerReports(
   after: ClusterObservation,
   messagesIn: MessagesInByBroker,
   monotonicMs: number,
-): ReadonlyMap<number, ClusterReport> {
+): ReadonlyMap<number, ObservedBrokerTelemetry> {
   const replicas = new Map<number, ObservedReplica[]>();
   const removed = new Map<number, string[]>();
   const [leading, reporting] = [new Set<number>(), new Set<number>()];
@@ -49,7 +49,7 @@ export function buildBrokerReports(
     inControlledShutdown: false,
   }));
   return new Map(
-    ids.map((id, index): [number, ClusterReport] => [
+    ids.map((id, index): [number, ObservedBrokerTelemetry] => [
       id,
       {
         monotonicMs,

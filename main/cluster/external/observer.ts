@@ -20,8 +20,8 @@ import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../wire/protoco
 import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
-import { MissingPollData } from './missing-poll-data.ts';
-import { HiddenTopicDetector } from './hidden-topics.ts';
+import { MissingDataReasons } from './missing-poll-data.ts';
+import { UnauthorizedTopicDetector } from './hidden-topics.ts';
 import { fetchMinInSyncReplicas } from './min-in-sync-replicas.ts';
 import { GroupObserver } from './observed-groups.ts';
 import { ReassignmentObserver } from './observed-moves.ts';
@@ -41,11 +41,11 @@ const timeoutMs = 30_000;
 /** Kafka does not report the partition epoch to clients. */
 const unknownEpoch = -1;
 
-export class ClusterObserver {
+export class ExternalClusterPoller {
   readonly #client: ClusterClient;
   readonly #controllerClient: ClusterClient;
   readonly #groups = new GroupObserver();
-  readonly #hidden: HiddenTopicDetector;
+  readonly #hidden: UnauthorizedTopicDetector;
   readonly #moves: ReassignmentObserver;
   #pollCount = 0;
   #topics: ReadonlySet<string> = new Set();
@@ -63,7 +63,7 @@ export class ClusterObserver {
   constructor(client: ClusterClient, controllerClient: ClusterClient) {
     this.#client = client;
     this.#controllerClient = controllerClient;
-    this.#hidden = new HiddenTopicDetector(client);
+    this.#hidden = new UnauthorizedTopicDetector(client);
     this.#moves = new ReassignmentObserver(controllerClient);
   }
 
@@ -78,7 +78,7 @@ export class ClusterObserver {
    */
   async poll(): Promise<ClusterObservation> {
     const metadata = await this.#client.metadata(timeoutMs);
-    const gaps = new MissingPollData();
+    const gaps = new MissingDataReasons();
     const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic)));
     const hasNewTopic = [...topics.keys()].some((name) => !this.#topics.has(name));
     this.#topics = new Set(topics.keys());
@@ -161,7 +161,7 @@ export class ClusterObserver {
   async #ends(
     topics: ClusterObservation['topics'],
     isFullPoll: boolean,
-    gaps: MissingPollData,
+    gaps: MissingDataReasons,
   ): Promise<ClusterObservation['ends']> {
     const all = [...topics.values()].flatMap(({ topic, partitions }) =>
       partitions.filter(({ leader }) => leader >= 0).map(({ partition, leader }) => ({ topic, partition, leader })),
@@ -184,7 +184,7 @@ export class ClusterObserver {
   async #offsets(
     partitions: readonly { readonly topic: string; readonly partition: number; readonly leader: number }[],
     timestamp: number,
-    gaps: MissingPollData,
+    gaps: MissingDataReasons,
   ): Promise<ReadonlyMap<string, number>> {
     const offsets = new Map<string, number>();
     const byLeader = groupBy(partitions, ({ leader }) => leader);
@@ -210,7 +210,7 @@ export class ClusterObserver {
     return offsets;
   }
 
-  async #fetchSizes(gaps: MissingPollData): Promise<void> {
+  async #fetchSizes(gaps: MissingDataReasons): Promise<void> {
     this.#sizesGap = null;
     this.#areSizesMissing = false;
     const sizes = await Promise.all(
@@ -240,7 +240,7 @@ export class ClusterObserver {
     this.#sizes = new Map(sizes);
   }
 
-  async #quorum(metadata: MetadataResponse, gaps: MissingPollData): Promise<ObservedQuorum> {
+  async #quorum(metadata: MetadataResponse, gaps: MissingDataReasons): Promise<ObservedQuorum> {
     const emptyQuorum = { epoch: 0, highWatermark: null, nodes: [], isControllerSilent: false };
     // If the cluster does not support DescribeQuorum, as with ZooKeeper, take the controller id from the Metadata
     // response.

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { describeActiveFault } from '../../core/fault-text.ts';
-import type { ErrorFault } from '../../core/faults.ts';
+import type { ErrorResponseFault } from '../../core/faults.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { FaultControl } from './fault-control.ts';
 import { findFaultValidationError } from './fault-plan.ts';
 
-const fault: ErrorFault = { kind: 'error', brokerId: 1, api: 'Produce', code: 'NOT_ENOUGH_REPLICAS' };
+const fault: ErrorResponseFault = { kind: 'error', brokerId: 1, api: 'Produce', code: 'NOT_ENOUGH_REPLICAS' };
 
-test.each<[Partial<ErrorFault>, string]>([
+test.each<[Partial<ErrorResponseFault>, string]>([
   [{ api: 'produce' }, 'did you mean Produce?'],
   [{ api: 'Vote' }, 'only brokers send Vote'],
   [{ code: 'NOT_ENOUGH_REPLICA' }, 'did you mean NOT_ENOUGH_REPLICAS?'],

@@ -1,8 +1,8 @@
 // Validates an `error` fault, which makes a broker fail requests with a chosen error code. Pure.
 
 import { findClosestName } from '../../core/closest-name.ts';
-import { errorFaultApis, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';
-import type { ErrorFault } from '../../core/faults.ts';
+import { apisWithInjectableErrors, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';
+import type { ErrorResponseFault } from '../../core/faults.ts';
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -15,7 +15,13 @@ export function findErrorCode(name: string): number | null {
 }
 
 /** Returns a message that explains why the fault is invalid, or null if it is valid. */
-export function findErrorFaultProblem({ api, code, topic, clientId = null, fail }: ErrorFault): string | null {
+export function explainInvalidErrorFault({
+  api,
+  code,
+  topic,
+  clientId = null,
+  fail,
+}: ErrorResponseFault): string | null {
   const problem = findApiProblem(api) ?? findCodeProblem(code);
   if (problem !== null) return problem;
   if (topic === '') return 'the topic must not be empty; leave it out to fail the whole request';
@@ -28,12 +34,12 @@ export function findErrorFaultProblem({ api, code, topic, clientId = null, fail 
 }
 
 function findApiProblem(api: string): string | null {
-  if (errorFaultApis.includes(api)) return null;
+  if (apisWithInjectableErrors.includes(api)) return null;
   if (api === 'SaslHandshake' || api === 'SaslAuthenticate')
     return `an error fault cannot fail ${api}; to test a failed login, use a wrong password`;
   if (apis.some(({ name }) => name === api))
     return `only brokers send ${api}, and an error fault applies to the requests of clients`;
-  const near = findClosestName(String(api), errorFaultApis);
+  const near = findClosestName(String(api), apisWithInjectableErrors);
   return `Kafka has no request ${api}; ${near === null ? 'use a name such as Produce or OffsetCommit' : `did you mean ${near}?`}`;
 }
 

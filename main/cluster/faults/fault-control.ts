@@ -1,7 +1,7 @@
 // The part of the supervisor that injects and clears faults on running brokers. Each update sends a broker its complete
 // set of faults rather than a delta, so a lost or late update cannot leave it with a partial set.
 
-import type { MessageTree } from '../../contract/request-views.ts';
+import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
 import type { BrokerCommand } from '../../broker/contract.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ActiveFault, Fault, HeldMessage, MessageHold } from '../../core/faults.ts';
@@ -9,7 +9,7 @@ import type { EventId, JournalEntry } from '../../core/journal.ts';
 import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ActiveFaults } from './active-faults.ts';
-import { decodeHeldMessage, summarizeHeldMessageTarget, type HeldMessageReport } from './held-message.ts';
+import { decodeHeldMessage, formatHeldMessageResources, type HeldMessageReport } from './held-message.ts';
 
 export type FaultControlOptions = {
   readonly clock: Clock;
@@ -121,7 +121,7 @@ export class FaultControl {
    * Decodes the message that a `hold` fault has paused. Returns null if the message may contain secrets. Throws
    * ClusterError if the fault holds no message.
    */
-  message(faultId: string): MessageTree | null {
+  message(faultId: string): DecodedProtocolMessage | null {
     const fault = this.#active.find(faultId)?.fault;
     const report = this.#messages.get(faultId);
     if (fault?.kind !== 'hold' || report === undefined) throw noHeldMessageError(faultId);
@@ -136,7 +136,7 @@ export class FaultControl {
     // that.
     if (fault?.kind !== 'hold') return;
     const { clock, topicNames } = this.#options;
-    const subject = summarizeHeldMessageTarget(decodeHeldMessage(fault, report, topicNames()));
+    const subject = formatHeldMessageResources(decodeHeldMessage(fault, report, topicNames()));
     const since = { sinceWallMs: clock.wallMs(), sinceMonotonicMs: clock.monotonicMs() };
     const held: HeldMessage = { ...since, from, clientId, apiVersion, bytes, subject, givenUpAfterMs: null };
     this.#messages.set(faultId, report);

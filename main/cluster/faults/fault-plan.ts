@@ -7,7 +7,7 @@ import {
   isNetworkFault,
   computeLinkCondition,
   type NetworkFault,
-  faultPeerIncludes,
+  matchesFaultPeer,
 } from '../../core/link-conditions.ts';
 import { findClosestName } from '../../core/closest-name.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
@@ -18,7 +18,7 @@ import {
   type DiskFaults,
   type LinkFaults,
 } from '../../runtime/faulty/broker-faults.ts';
-import { findErrorCode, findErrorFaultProblem } from './error-fault.ts';
+import { findErrorCode, explainInvalidErrorFault } from './error-fault.ts';
 
 /** Returns the faults that one broker must apply, given all active faults of the cluster. */
 export function faultsToApplyOnBroker(
@@ -34,12 +34,12 @@ export function faultsToApplyOnBroker(
 /** Returns the brokers that take part in enforcing the fault. */
 export function listBrokersAffectedByFault(fault: Fault, brokerIds: readonly number[]): number[] {
   if (!isNetworkFault(fault)) return [fault.brokerId];
-  return brokerIds.filter((id) => id === fault.brokerId || faultPeerIncludes(fault.peer, id));
+  return brokerIds.filter((id) => id === fault.brokerId || matchesFaultPeer(fault.peer, id));
 }
 
 /** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
 export function findFaultValidationError(fault: Fault): string | null {
-  if (fault.kind === 'error') return findErrorFaultProblem(fault) ?? findFaultParameterError(fault);
+  if (fault.kind === 'error') return explainInvalidErrorFault(fault) ?? findFaultParameterError(fault);
   if (fault.kind !== 'hold' || findApiByName(fault.api) !== null) return findFaultParameterError(fault);
   const names = apis.map(({ name }) => name);
   const near = findClosestName(fault.api, names);

@@ -1,6 +1,6 @@
 // Decodes a request or response that a `hold` fault has paused, from the bytes that the broker reported. Pure.
 
-import type { MessageTree } from '../../contract/request-views.ts';
+import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
 import type { BrokerReport } from '../../broker/contract.ts';
 import { summarizeRequestTarget } from '../requests/request-subject.ts';
 import type { MessageHold } from '../../core/faults.ts';
@@ -17,13 +17,13 @@ export function decodeHeldMessage(
   { api: name, message }: MessageHold,
   { apiVersion, frame }: HeldMessageReport,
   topicNames: ReadonlyMap<string, string>,
-): MessageTree | null {
+): DecodedProtocolMessage | null {
   const api = findApiByName(name);
   if (api === null || frame === null) return null;
   const read = message === 'request' ? decodeRequestTree : decodeResponseTree;
   return read(api, apiVersion, frame, (field, value) => (field === 'topicId' ? (topicNames.get(value) ?? null) : null));
 }
 
-export function summarizeHeldMessageTarget(tree: MessageTree | null): string {
+export function formatHeldMessageResources(tree: DecodedProtocolMessage | null): string {
   return tree === null ? '' : summarizeRequestTarget(tree.fields);
 }

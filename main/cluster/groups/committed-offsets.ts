@@ -2,7 +2,7 @@
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { OffsetFetchRequest, OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 
 /** First OffsetFetch version that takes several groups in one request. */
 export const firstMultiGroupOffsetFetchVersion = 8;
@@ -25,7 +25,7 @@ export function buildOffsetFetchRequest(
   groupId: string,
   requireStable: boolean,
   others: readonly string[] = [],
-): (version: number) => Writable<OffsetFetchRequest> {
+): (version: number) => Encodable<OffsetFetchRequest> {
   return (version) => ({
     ...(version < firstMultiGroupOffsetFetchVersion
       ? { groupId, topics: null }

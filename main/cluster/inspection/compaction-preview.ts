@@ -1,7 +1,7 @@
 // Previews what compaction would keep and remove in the closed segments of a replica, without changing the log.
 
 import { groupBy } from '../../core/group-by.ts';
-import type { SegmentOutputs } from '../../contract/endpoints/segments.ts';
+import type { SegmentEndpointOutputs } from '../../contract/endpoints/segments.ts';
 import { type RecordBatch, iterateBatches } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
@@ -11,9 +11,9 @@ import { readBytes, withOpenFile } from './read-file.ts';
 
 /** The maximum number of bytes that a preview scans. For a longer log, the result has `scannedAll: false`. */
 const scannedBytesMax = 64 * 1_048_576;
-export const compactionRecordsShownMax = 500;
+export const compactionPreviewRecordsMax = 500;
 
-type Preview = SegmentOutputs['partition.compaction'];
+type Preview = SegmentEndpointOutputs['partition.compaction'];
 type Latest = { readonly offset: number; readonly isTombstone: boolean };
 
 export function previewCompaction(
@@ -50,7 +50,7 @@ export function previewCompaction(
         counts.stayBytes += cursor.endPosition - cursor.position;
         if (one.fate === 'tombstone') counts.tombstones += 1;
       }
-      if (sample.length < compactionRecordsShownMax) sample.push(one);
+      if (sample.length < compactionPreviewRecordsMax) sample.push(one);
     });
   }
   return {

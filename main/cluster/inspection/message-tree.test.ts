@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CapturedFrame, MessageField } from '../../contract/request-views.ts';
 import { captureResponse, captureFrame } from '../../broker/requests/frame-capture.ts';
-import { findErrorsAndRecords } from '../../broker/requests/message-scan.ts';
+import { collectErrorCodesAndRecordSets } from '../../broker/requests/message-scan.ts';
 import { encodeRequest, encodeResponse } from '../../wire/protocol/headers.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -24,7 +24,7 @@ function captureRequest(api: Api, version: number, body: object): CapturedFrame 
   const frame = Buffer.concat(chunks).subarray(4);
   const reader = new WireReader(frame);
   readRequestHeader(reader);
-  return captureFrame(frame, findErrorsAndRecords(api.request.decode(reader, version) as object).records);
+  return captureFrame(frame, collectErrorCodesAndRecordSets(api.request.decode(reader, version) as object).records);
 }
 
 const at = (fields: readonly MessageField[], path: string): MessageField | undefined =>
@@ -80,7 +80,7 @@ test('a decoded Fetch response shows record counts and error names', () => {
     ],
   };
   const response = encodeResponse(fetchApi, 12, 5, body);
-  const frame = captureResponse(response, findErrorsAndRecords(body).records);
+  const frame = captureResponse(response, collectErrorCodesAndRecordSets(body).records);
   expect(Buffer.from(frame.bytes, 'base64').length).toBeLessThan(300);
   const { fields, endsEarly } = decodeResponseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
@@ -97,7 +97,7 @@ test('fields after a record set are decoded even if only the first 16 batch head
     { partitionIndex: 2, errorCode: 6 },
   ];
   const body = { responses: [{ topic: 'orders', partitions }] };
-  const frame = captureResponse(encodeResponse(fetchApi, 12, 5, body), findErrorsAndRecords(body).records);
+  const frame = captureResponse(encodeResponse(fetchApi, 12, 5, body), collectErrorCodesAndRecordSets(body).records);
   const { fields, endsEarly, recordCount } = decodeResponseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
   expect(recordCount).toBe(16);

@@ -1,7 +1,7 @@
 // Decodes a request or response into a tree of fields with their byte positions, for the request inspector. The
 // captured frame may be incomplete: its record data or its end may have been left out. Pure.
 
-import type { CapturedFrame, MessageField, MessageTree } from '../../contract/request-views.ts';
+import type { CapturedFrame, MessageField, DecodedProtocolMessage } from '../../contract/request-views.ts';
 import { errorName } from '../../wire/protocol/errors.ts';
 import type { Field, Fields, PrimitiveKind } from '../../wire/protocol/fields.ts';
 import { requestHeaderVersion, responseHeaderVersion } from '../../wire/protocol/headers.ts';
@@ -30,7 +30,7 @@ export function decodeRequestTree(
   apiVersion: number,
   frame: CapturedFrame,
   explain: FieldExplainer,
-): MessageTree {
+): DecodedProtocolMessage {
   const header = { message: requestHeaderMessage, version: requestHeaderVersion(api, apiVersion) };
   return decodeTree(header, { message: api.request, version: apiVersion }, frame, explain);
 }
@@ -40,14 +40,14 @@ export function decodeResponseTree(
   apiVersion: number,
   frame: CapturedFrame,
   explain: FieldExplainer,
-): MessageTree {
+): DecodedProtocolMessage {
   const header = { message: responseHeaderMessage, version: responseHeaderVersion(api, apiVersion) };
   return decodeTree(header, { message: api.response, version: apiVersion }, frame, explain);
 }
 
 type Part = { readonly message: Message<unknown>; readonly version: number };
 
-function decodeTree(header: Part, body: Part, frame: CapturedFrame, explain: FieldExplainer): MessageTree {
+function decodeTree(header: Part, body: Part, frame: CapturedFrame, explain: FieldExplainer): DecodedProtocolMessage {
   const fields: List = [];
   const reading = new TreeReader(frame, explain);
   let endsEarly = false;

@@ -3,7 +3,7 @@
 
 import type { BatchView } from '../../contract/endpoints/segments.ts';
 import {
-  batchHeaderThroughMagicBytes,
+  headerSizeUpToMagic,
   logOverheadBytes,
   RecordBatch,
   recordBatchOverheadBytes,
@@ -110,11 +110,11 @@ export function compressionNameOf(batch: RecordBatch): string {
  */
 function headerAt(file: File, position: number, fileBytes: number): RecordBatch | string {
   const remaining = fileBytes - position;
-  if (remaining < batchHeaderThroughMagicBytes) return `${remaining} bytes at ${position} are too few for a batch`;
+  if (remaining < headerSizeUpToMagic) return `${remaining} bytes at ${position} are too few for a batch`;
   const bytes = readBytes(file, position, Math.min(remaining, recordBatchOverheadBytes));
   const magic = bytes.readInt8(16);
   const size = bytes.readInt32BE(8) + logOverheadBytes;
-  if (magic < 0 || magic > 2 || size < batchHeaderThroughMagicBytes || size > batchBytesMax)
+  if (magic < 0 || magic > 2 || size < headerSizeUpToMagic || size > batchBytesMax)
     return `no batch begins at ${position}: size ${size}, magic ${magic}`;
   if (size > remaining) return `the batch at ${position} ends ${size - remaining} bytes past the end of the file`;
   if (magic === 2 && bytes.length < recordBatchOverheadBytes) return `the batch at ${position} is truncated`;

@@ -4,14 +4,14 @@
 import { errorMessage } from '../../core/error-message.ts';
 import {
   batchBytesShownMax,
-  batchRecordsShownMax,
-  type SegmentOutputs,
+  maxRecordsShownPerBatch,
+  type SegmentEndpointOutputs,
   type StoredRecordView,
 } from '../../contract/endpoints/segments.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { describeBatchFields, previewBytesAsText, describeRecordFields } from './batch-fields.ts';
 import { previewCompaction } from './compaction-preview.ts';
@@ -43,7 +43,11 @@ export class SegmentInspector {
     this.#logDirsOf = logDirsOf;
   }
 
-  replica({ topic, partition, brokerId }: ReplicaLocation): SegmentOutputs['partition.replicas']['replicas'][number] {
+  replica({
+    topic,
+    partition,
+    brokerId,
+  }: ReplicaLocation): SegmentEndpointOutputs['partition.replicas']['replicas'][number] {
     const files = this.#filesOf(brokerId, topic, partition);
     const emptyReplica = {
       brokerId,
@@ -63,23 +67,23 @@ export class SegmentInspector {
     }
   }
 
-  segments(location: ReplicaLocation): SegmentOutputs['partition.segments'] {
+  segments(location: ReplicaLocation): SegmentEndpointOutputs['partition.segments'] {
     const files = this.#files(location);
     return this.#translateDiskErrors(() => ({ directory: files.directory, segments: files.segments() }));
   }
 
-  async compaction(location: ReplicaLocation): Promise<SegmentOutputs['partition.compaction']> {
+  async compaction(location: ReplicaLocation): Promise<SegmentEndpointOutputs['partition.compaction']> {
     await prepareCompression();
     const files = this.#files(location);
     return this.#translateDiskErrors(() => previewCompaction(this.#disk, files, files.cleanedTo()));
   }
 
-  batches(location: SegmentLocation, position: number, limit: number): SegmentOutputs['segment.batches'] {
+  batches(location: SegmentLocation, position: number, limit: number): SegmentEndpointOutputs['segment.batches'] {
     const path = this.#files(location).path(location.baseOffset, 'log');
     return this.#translateDiskErrors(() => readBatches(this.#disk, path, position, limit));
   }
 
-  indexes(location: SegmentLocation): SegmentOutputs['segment.indexes'] {
+  indexes(location: SegmentLocation): SegmentEndpointOutputs['segment.indexes'] {
     const files = this.#files(location);
     return this.#translateDiskErrors(() => {
       const offsets = readOffsetIndex(this.#disk, files.path(location.baseOffset, 'index'), location.baseOffset);
@@ -93,7 +97,7 @@ export class SegmentInspector {
     });
   }
 
-  find(location: ReplicaLocation, offset: number): SegmentOutputs['segment.find'] {
+  find(location: ReplicaLocation, offset: number): SegmentEndpointOutputs['segment.find'] {
     const files = this.#files(location);
     return this.#translateDiskErrors(() => {
       const bases = files.baseOffsets();
@@ -107,7 +111,7 @@ export class SegmentInspector {
     });
   }
 
-  async batch(location: BatchLocation): Promise<SegmentOutputs['segment.batch']> {
+  async batch(location: BatchLocation): Promise<SegmentEndpointOutputs['segment.batch']> {
     const batch = await this.#batchAt(location);
     const size = batch.sizeInBytes;
     const listed = listRecords(batch);
@@ -123,7 +127,7 @@ export class SegmentInspector {
     };
   }
 
-  async record(location: BatchLocation, index: number): Promise<SegmentOutputs['segment.record']> {
+  async record(location: BatchLocation, index: number): Promise<SegmentEndpointOutputs['segment.record']> {
     const batch = await this.#batchAt(location);
     const { list, bytes } = listRecords(batch);
     const record = list[index];
@@ -149,7 +153,10 @@ export class SegmentInspector {
     const candidates = this.#logDirsOf(brokerId).map(
       (logDir) => new PartitionFiles(this.#disk, logDir, topic, partition),
     );
-    return present(candidates.find((files) => files.exists) ?? candidates[0], `log directory of broker ${brokerId}`);
+    return assertDefined(
+      candidates.find((files) => files.exists) ?? candidates[0],
+      `log directory of broker ${brokerId}`,
+    );
   }
 
   #files({ topic, partition, brokerId }: ReplicaLocation): PartitionFiles {
@@ -180,7 +187,7 @@ export class SegmentInspector {
 }
 
 /**
- * Lists up to `batchRecordsShownMax` records of a batch with their byte positions. The positions refer to the returned
+ * Lists up to `maxRecordsShownPerBatch` records of a batch with their byte positions. The positions refer to the returned
  * `bytes`, which are the decompressed records if the batch is compressed.
  */
 function listRecords(batch: RecordBatch): {
@@ -198,7 +205,7 @@ function listRecords(batch: RecordBatch): {
     const cursor = new RecordCursor(batch);
     bytes = cursor.recordBytes;
     while (cursor.next()) {
-      if (list.length >= batchRecordsShownMax) return { list, bytes, all: false, problem: null };
+      if (list.length >= maxRecordsShownPerBatch) return { list, bytes, all: false, problem: null };
       const key = cursor.key();
       const value = cursor.value();
       list.push({

@@ -1,7 +1,7 @@
 // Derives a consumer group's status, such as caught up or stalled, from successive observations of its offsets. Pure:
 // the caller passes the time.
 
-import { hasUnknownLag, groupReadOffset } from '../../contract/lag-views.ts';
+import { hasUnknownLag, getGroupPosition } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 
@@ -37,7 +37,7 @@ const observationGapMsMax = 5 * 60_000;
  * does not prove it, because transaction markers and aborted records count as lag, and many clients never commit past
  * them.
  */
-export type UnreadRecordCheck = (partition: GroupPartitionView) => boolean | null;
+export type HasUnreadRecordPredicate = (partition: GroupPartitionView) => boolean | null;
 
 type PartitionProgress = { readonly position: number; readonly waitingSinceMs: number | null };
 /**
@@ -96,7 +96,7 @@ export class GroupStatusTracker {
    * Adds an observation of the group and returns its status. Returns null if the status cannot be determined reliably,
    * for example after too few observations.
    */
-  observe(group: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): GroupStatus | null {
+  observe(group: GroupView, nowMs: number, hasUnreadRecord: HasUnreadRecordPredicate): GroupStatus | null {
     this.#observedAtMs = nowMs;
     // Consider only assigned partitions, if there are any. Old offsets for a topic that the members no longer subscribe
     // to would make a healthy group look stalled.
@@ -121,7 +121,7 @@ export class GroupStatusTracker {
     return status === 'caught-up' && (!isComplete || hasMissedRecords) ? null : status;
   }
 
-  #status(nowMs: number, hasUnreadRecord: UnreadRecordCheck): GroupStatus | null {
+  #status(nowMs: number, hasUnreadRecord: HasUnreadRecordPredicate): GroupStatus | null {
     if (this.#lagging.length === 0) return 'caught-up';
     if (nowMs - this.#rewoundAtMs < rewoundForMs) return 'rewound';
     const intervalMs = this.#intervalsMs.toSorted((a, b) => a - b)[(this.#intervalsMs.length - 1) >> 1] ?? 0;
@@ -159,11 +159,15 @@ export class GroupStatusTracker {
    * Updates each partition's committed position, and the time since which it has had lag without advancing. Returns
    * whether any position advanced.
    */
-  #trackPositions({ partitions, members }: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): boolean {
+  #trackPositions(
+    { partitions, members }: GroupView,
+    nowMs: number,
+    hasUnreadRecord: HasUnreadRecordPredicate,
+  ): boolean {
     const next = new Map<string, PartitionProgress>();
     let shortestWaitMs = Infinity;
     for (const partition of partitions) {
-      const position = groupReadOffset(partition);
+      const position = getGroupPosition(partition);
       if (position === null) continue;
       const before = this.#partitions.get(keyOf(partition));
       const waitedSinceMs = before?.waitingSinceMs ?? nowMs;
@@ -194,7 +198,7 @@ export class GroupStatusTracker {
     const next = new Map<string, UncommittedProgress>();
     for (const partition of assigned) {
       const { logEndOffset } = partition;
-      if (groupReadOffset(partition) !== null || logEndOffset === null) continue;
+      if (getGroupPosition(partition) !== null || logEndOffset === null) continue;
       const before = this.#uncommitted.get(keyOf(partition));
       const firstEndOffset = before?.firstEndOffset ?? logEndOffset;
       const waitingSinceMs = logEndOffset > firstEndOffset ? (before?.waitingSinceMs ?? nowMs) : null;
@@ -217,7 +221,7 @@ export class GroupStatusTracker {
     if (key !== this.#pointsKey) this.#points = [];
     this.#pointsKey = key;
     if (!isPoint) return;
-    const position = known.reduce((sum, partition) => sum + (groupReadOffset(partition) ?? 0), 0);
+    const position = known.reduce((sum, partition) => sum + (getGroupPosition(partition) ?? 0), 0);
     const lag = this.#lagging.reduce((sum, { partition }) => sum + (partition.lag ?? 0), 0);
     this.#points.push({ atMs: nowMs, position, lag });
     while (nowMs - (this.#points[1]?.atMs ?? nowMs) >= trendMs) this.#points.shift();

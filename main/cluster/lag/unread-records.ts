@@ -1,7 +1,7 @@
 // Finds a group's oldest unread record in a partition by fetching from the group's position. Estimating that record's
 // age from offsets and rates would be wrong for compacted, transactional or bursty topics.
 
-import { groupReadOffset } from '../../contract/lag-views.ts';
+import { getGroupPosition } from '../../contract/lag-views.ts';
 import type { GroupPartitionView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -127,7 +127,7 @@ export class OldestUnreadRecordCache {
 
   #searchFor(view: GroupPartitionView): Search {
     const { topic, partition } = view;
-    const offset = Math.max(groupReadOffset(view) ?? 0, view.logStartOffset ?? 0);
+    const offset = Math.max(getGroupPosition(view) ?? 0, view.logStartOffset ?? 0);
     return { key: `${this.#client.topic(topic)?.topicId} ${topic} ${partition} ${offset}`, topic, partition, offset };
   }
 

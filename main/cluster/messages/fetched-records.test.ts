@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
-import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
+import { type FetchedRecords, UnconsumedBatchCache } from './fetched-records.ts';
 import { trackTransactions } from './transactions.ts';
 
 /**
@@ -21,7 +21,7 @@ function twoTransactions(lastStableOffset: number): FetchedRecords {
 
 function setUp() {
   const world = new SimulatedWorld({ seed: 1 });
-  return { world, leftovers: new LeftoverBatchCache(world.runtimeFor(1).clock) };
+  return { world, leftovers: new UnconsumedBatchCache(world.runtimeFor(1).clock) };
 }
 
 test('a committed transaction is still reported as committed when the cached batches start after an abort marker', () => {

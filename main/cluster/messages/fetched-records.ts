@@ -75,7 +75,7 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
 }
 
 /** Caches fetched batches that a read did not consume, for the next read that starts at the offset where it stopped. */
-export class LeftoverBatchCache {
+export class UnconsumedBatchCache {
   readonly #clock: Clock;
   /** The cached batches, oldest first. */
   readonly #kept = new Map<string, { readonly fetched: FetchedRecords; readonly keptAtMs: number }>();

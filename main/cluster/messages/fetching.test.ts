@@ -4,13 +4,13 @@
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import type { MessageOutputs, MessageView, PartitionOffset } from '../../contract/endpoints/messages.ts';
+import type { MessageEndpointOutputs, MessageView, PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { pause } from '../../runtime/pause.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { RequestBody, SendOptions } from '../../wire/net/rpc-client.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { addReadWarnings, noReadWarnings } from '../../contract/read-obstacles.ts';
+import { accumulateTopicReadWarnings, noReadWarnings } from '../../contract/read-obstacles.ts';
 import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
@@ -75,7 +75,7 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
     settle(handlers['messages.read']({ ...page, positions: [...positions], ...more }));
   /** Reads until `count` messages have arrived or the topic ends. Fails the test if a response makes no progress. */
   const readMany = async (count: number, from: readonly PartitionOffset[] = start) => {
-    const responses: MessageOutputs['messages.read'][] = [];
+    const responses: MessageEndpointOutputs['messages.read'][] = [];
     const messages: MessageView[] = [];
     for (let positions = from; messages.length < count && responses.at(-1)?.atEnd !== true;) {
       const response = await read(positions, { limit: Math.min(page.limit, count - messages.length) });
@@ -287,7 +287,7 @@ test('a scan for the latest values reports throttles and deleted ranges', async 
   let warnings = noReadWarnings;
   for (let offset = 0; offset < 600;) {
     const step = await settle(handlers['messages.latest']({ ...input, positions: [{ partition: 0, offset }] }));
-    warnings = addReadWarnings(warnings, step);
+    warnings = accumulateTopicReadWarnings(warnings, step);
     offset = step.positions[0]?.offset ?? Infinity;
   }
   expect(warnings.gaps).toEqual([{ partition: 0, fromOffset: 0, toOffset: 100, cause: 'deleted' }]);

@@ -21,7 +21,7 @@ import {
   areValuesEqual,
   filterFunctions,
   isTextValue,
-  getFilterValueMember,
+  getFieldOrElement,
   textOf,
 } from './filter-values.ts';
 
@@ -269,11 +269,11 @@ class Parser {
         if (token.kind !== 'word') throw new FilterError('a name is missing after the dot', token.at);
         this.#next += 1;
         const [of, name] = [value, token.text];
-        value = (scope) => getFilterValueMember(of(scope), name);
+        value = (scope) => getFieldOrElement(of(scope), name);
       } else if (this.#take('[') !== null) {
         const [of, index] = [value, this.#or()];
         this.#expect(']');
-        value = (scope) => getFilterValueMember(of(scope), index(scope));
+        value = (scope) => getFieldOrElement(of(scope), index(scope));
       } else return value;
     }
   }

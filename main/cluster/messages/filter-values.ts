@@ -107,7 +107,7 @@ function isPresent(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
-export function getFilterValueMember(value: unknown, name: unknown): unknown {
+export function getFieldOrElement(value: unknown, name: unknown): unknown {
   const key = textOf(name);
   if (value instanceof DecodedProtoMessage && !value.has(key)) return value.defaults.get(key);
   if (value instanceof Map) return value.get(key);

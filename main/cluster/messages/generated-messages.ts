@@ -2,7 +2,7 @@
 // when the client stops sending requests, for example because its page was closed.
 
 import type { InputOf } from '../../contract/contract.ts';
-import type { MessageOutputs } from '../../contract/endpoints/messages.ts';
+import type { MessageEndpointOutputs } from '../../contract/endpoints/messages.ts';
 import { createMessageGenerator, type GeneratedMessage } from '../../serde/generator/message-generator.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 import { SchemaValueError } from '../../serde/schemas/value-problem.ts';
@@ -30,7 +30,10 @@ export class GeneratedMessageProducer {
     this.#clock = clock;
   }
 
-  async write(input: GenerateInput, partitions: readonly number[]): Promise<MessageOutputs['messages.generate']> {
+  async write(
+    input: GenerateInput,
+    partitions: readonly number[],
+  ): Promise<MessageEndpointOutputs['messages.generate']> {
     const { topic, from, count, atLeastMs } = input;
     const startedMs = this.#clock.monotonicMs();
     const make = this.#generator(input);

@@ -3,7 +3,7 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
-  type MessageOutputs,
+  type MessageEndpointOutputs,
   unknownOutcomeCodes,
   type RecordProduceResult,
   perRecordErrorCodes,
@@ -19,7 +19,7 @@ export async function importRecords(
   { topic, records, firstTold }: InputOf<'messages.import'>,
   producer: MessageProducer,
   partitions: readonly number[],
-): Promise<MessageOutputs['messages.import']> {
+): Promise<MessageEndpointOutputs['messages.import']> {
   const results = await producer.many(
     { topic, acks: -1, compression: 'auto' },
     unpackImportedRecords(records),
@@ -31,7 +31,7 @@ export async function importRecords(
 export function summarizeImport(
   results: readonly RecordProduceResult[],
   firstTold: number,
-): MessageOutputs['messages.import'] {
+): MessageEndpointOutputs['messages.import'] {
   const reportedResults: IndexedProduceResult[] = [];
   let [refused, unconfirmed] = [0, 0];
   for (const [index, result] of results.entries()) {
@@ -49,7 +49,7 @@ export function summarizeImport(
  * Returns the error with which all records failed, or null if there is none. Errors that a single bad record can cause
  * are ignored, because later chunks of the import may still succeed.
  */
-function commonError(results: readonly RecordProduceResult[]): MessageOutputs['messages.import']['refusal'] {
+function commonError(results: readonly RecordProduceResult[]): MessageEndpointOutputs['messages.import']['refusal'] {
   const [first] = results;
   if (first === undefined || 'offset' in first || perRecordErrorCodes.has(first.code)) return null;
   const isSame = results.every((result) => !('offset' in result) && result.code === first.code);

@@ -3,7 +3,7 @@
 // The end of the topic is therefore scanned, and the scanned range is widened until it contains enough records.
 
 import { ClusterError } from '../cluster-error.ts';
-import { messagesLimitMax } from '../../contract/endpoints/messages.ts';
+import { recordsPerReadMax } from '../../contract/endpoints/messages.ts';
 import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import {
   endPositionsOf,
@@ -11,12 +11,12 @@ import {
   offsetsByPartition,
   requireStartInRange,
   type ReadRange,
-  type ReadScope,
+  type TopicReadOptions,
   type EndpointRequester,
 } from './read-range.ts';
 
 type Found = { readonly partition: number; readonly offset: number; readonly timestamp: number };
-type Query = ReadScope & { readonly expression: string; readonly count: number };
+type Query = TopicReadOptions & { readonly expression: string; readonly count: number };
 
 const growthFactor = 4;
 const scanMax = 100_000;
@@ -71,7 +71,7 @@ async function scan(
   onScanned: (count: number) => void,
 ): Promise<{ readonly found: ReadonlyMap<number, readonly Found[]>; readonly hasFailures: boolean }> {
   const found = new Map(range.positions.map(({ partition }): [number, Found[]] => [partition, []]));
-  const fixed = { topic, isolation, expression, until: [...range.until], scanMax, limit: messagesLimitMax };
+  const fixed = { topic, isolation, expression, until: [...range.until], scanMax, limit: recordsPerReadMax };
   let hasFailures = false;
   for (let { positions } = range, scanned = 0; ;) {
     const read = await client.request('messages.read', {

@@ -9,10 +9,10 @@
 import { createHash } from 'node:crypto';
 import type { InputOf } from '../../contract/contract.ts';
 import {
-  type MessageOutputs,
-  messagesLimitMax,
+  type MessageEndpointOutputs,
+  recordsPerReadMax,
   type PartitionOffset,
-  type ReadGap,
+  type MissedOffsetRange,
 } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -30,7 +30,7 @@ export async function readLatestValues(
   input: Input,
   reader: MessageReader,
   search: MessageSearch,
-): Promise<MessageOutputs['messages.latest']> {
+): Promise<MessageEndpointOutputs['messages.latest']> {
   const { stretch: firstPass, lastRecords, scanned } = await findLastRecords(input, reader);
   const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
   const remainingKeys = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
@@ -53,7 +53,7 @@ export async function readLatestValues(
       positions: [...starts].map(([partition, offset]) => ({ partition, offset })),
       until: [...firstPass.positions],
       // Request one more record than the key limit allows, to detect whether the limit cuts off any results.
-      limit: Math.min(messagesLimitMax, remainingKeys + 1),
+      limit: Math.min(recordsPerReadMax, remainingKeys + 1),
     },
     (partition, offset) => candidates.get(partition)?.has(offset) ?? false,
   );
@@ -122,7 +122,7 @@ function keyIdOf(partition: number, key: Uint8Array): string {
  * Throws if the log was truncated during the scan. The scan discards older values as it proceeds, so it cannot restore
  * a key's previous value when the newest one is truncated away.
  */
-function rejectTruncation(topic: string, gaps: readonly ReadGap[]): void {
+function rejectTruncation(topic: string, gaps: readonly MissedOffsetRange[]): void {
   const gap = gaps.find(({ cause }) => cause === 'truncated');
   if (gap === undefined) return;
   throw new ClusterError('LOG_TRUNCATED', `${topic}-${gap.partition} was truncated during the scan`, 'scan it again');
@@ -132,8 +132,8 @@ function rejectTruncation(topic: string, gaps: readonly ReadGap[]): void {
  * Merges overlapping ranges of deleted offsets. A range is read twice, once to find each key's last record and once to
  * filter, so the same gap may be reported twice.
  */
-function mergeGaps(gaps: readonly ReadGap[]): readonly ReadGap[] {
-  const merged: ReadGap[] = [];
+function mergeGaps(gaps: readonly MissedOffsetRange[]): readonly MissedOffsetRange[] {
+  const merged: MissedOffsetRange[] = [];
   for (const gap of gaps.toSorted((a, b) => a.partition - b.partition || a.fromOffset - b.fromOffset)) {
     const last = merged.at(-1);
     if (last?.partition !== gap.partition || last.toOffset < gap.fromOffset) merged.push(gap);

@@ -2,7 +2,11 @@
 // many large records never have to fit in memory together.
 
 import type { InputOf } from '../../contract/contract.ts';
-import type { MessageOutputs, RecordProduceResult, RecordProduceFailure } from '../../contract/endpoints/messages.ts';
+import type {
+  MessageEndpointOutputs,
+  RecordProduceResult,
+  RecordProduceFailure,
+} from '../../contract/endpoints/messages.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import type { RecordHeader, StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -20,7 +24,7 @@ export async function copyMessages(
   reader: MessageReader,
   producer: MessageProducer,
   partitions: readonly number[],
-): Promise<MessageOutputs['messages.copy']> {
+): Promise<MessageEndpointOutputs['messages.copy']> {
   const results: RecordProduceResult[] = [];
   let waiting: { readonly index: number; readonly record: OutgoingRecord }[] = [];
   let bytes = 0;

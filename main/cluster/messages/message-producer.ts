@@ -10,7 +10,7 @@ import { encodeHeaderName } from '../../core/header-name.ts';
 import type { PackedRecord } from '../../serde/records/packed-records.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import {
-  type MessageOutputs,
+  type MessageEndpointOutputs,
   type RecordProduceResult,
   perRecordErrorCodes,
 } from '../../contract/endpoints/messages.ts';
@@ -19,14 +19,14 @@ import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wir
 import { mayHaveAppended, producerSequenceErrorCodes } from '../../wire/protocol/produce-errors.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import type { SendOptions } from '../../wire/net/rpc-client.ts';
-import type { Writable } from '../../wire/protocol/schema.ts';
+import type { Encodable } from '../../wire/protocol/schema.ts';
 import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { topicIdAndSendOptions } from '../client/topic-address.ts';
-import { TrackedRequestBody } from '../client/send-tracking-body.ts';
+import { resolveTopicAddressing } from '../client/topic-address.ts';
+import { SendTrackingRequestBody } from '../client/send-tracking-body.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ProducerIdentityPool, type ProducerIdentity } from './producer-identities.ts';
 
@@ -93,10 +93,10 @@ export class MessageProducer {
     this.#runtime = runtime;
   }
 
-  async one(input: ProduceInput, partitions: readonly number[]): Promise<MessageOutputs['messages.produce']> {
+  async one(input: ProduceInput, partitions: readonly number[]): Promise<MessageEndpointOutputs['messages.produce']> {
     await prepareCompression();
     const { clock, random } = this.#runtime;
-    const typed = decodeOutgoingRecord({ ...input, timestamp: null });
+    const typed = decodeBase64RecordFields({ ...input, timestamp: null });
     const partition = input.partition ?? choosePartition(typed.key, partitions, () => random.below(partitions.length));
     const record = newRecord(typed, clock.wallMs());
     const records = Array.from({ length: input.count }, () => record);
@@ -189,7 +189,7 @@ export class MessageProducer {
     let mayBeWritten = false;
     for (;;) {
       const leader = this.#client.leaderOf(topic, partition);
-      const { topicId, options } = topicIdAndSendOptions(this.#client, topic);
+      const { topicId, options } = resolveTopicAddressing(this.#client, topic);
       const topicData = [{ name: topic, topicId, partitionData: [{ index: partition, records }] }];
       const attempt = await this.#attemptProduce(leader, { acks, timeoutMs, topicData }, options);
       if (attempt.kind === 'completed' && attempt.response === null) return null;
@@ -237,11 +237,11 @@ export class MessageProducer {
 
   async #attemptProduce(
     leader: number,
-    request: Writable<ProduceRequest>,
+    request: Encodable<ProduceRequest>,
     options: SendOptions,
   ): Promise<ProduceAttempt> {
     if (leader < 0) return { kind: 'unsent', reason: 'it has no leader' };
-    const body = new TrackedRequestBody<ProduceRequest>(request);
+    const body = new SendTrackingRequestBody<ProduceRequest>(request);
     try {
       if (request.acks !== 0) {
         return { kind: 'completed', response: await this.#client.send(leader, produceApi, body.write, options) };
@@ -351,7 +351,7 @@ function choosePartition(
 }
 
 /** Decodes the Base64 fields of a record received from the page. */
-export function decodeOutgoingRecord(record: InputOf<'messages.produceMany'>['records'][number]): OutgoingRecord {
+export function decodeBase64RecordFields(record: InputOf<'messages.produceMany'>['records'][number]): OutgoingRecord {
   return {
     partition: record.partition,
     key: decoded(record.key),

@@ -4,11 +4,11 @@
 
 import {
   readResponseBytesMax,
-  type MessageOutputs,
+  type MessageEndpointOutputs,
   type PartitionBounds,
   type PartitionOffset,
   type RawMessageView,
-  type ReadGap,
+  type MissedOffsetRange,
 } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -42,11 +42,11 @@ export type MessageReadOptions = {
   readonly previewBytes: number;
 };
 
-type ReadResult = Omit<MessageOutputs['messages.read'], 'messages' | 'failed' | 'undecoded'> & {
+type ReadResult = Omit<MessageEndpointOutputs['messages.read'], 'messages' | 'failed' | 'undecoded'> & {
   readonly messages: readonly RawMessageView[];
 };
 
-export type CollectedRecord = {
+export type StoredRecordWithPartition = {
   readonly partition: number;
   readonly timestamp: number;
   readonly timestampType: string;
@@ -105,7 +105,7 @@ type ReadState = {
   readonly bounds: Map<number, PartitionBounds>;
   readonly problems: Map<number, string>;
   readonly run: FetchState;
-  readonly gaps: ReadGap[];
+  readonly gaps: MissedOffsetRange[];
   /** The longest throttle that a broker has imposed during this read. */
   throttledMs: number;
   readonly collect: Collect;
@@ -146,8 +146,8 @@ export class MessageReader {
   async readRecords(
     input: MessageReadOptions,
     selector: RecordSelector,
-  ): Promise<ScanResult & { readonly records: readonly CollectedRecord[] }> {
-    const records: CollectedRecord[] = [];
+  ): Promise<ScanResult & { readonly records: readonly StoredRecordWithPartition[] }> {
+    const records: StoredRecordWithPartition[] = [];
     const result = await this.#scan(input, selector, ({ partition }, { timestampType }, record) => {
       records.push({ partition, timestamp: record.timestamp, timestampType, record });
     });

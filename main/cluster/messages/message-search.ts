@@ -3,13 +3,13 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
-  type DecodedView,
-  type MessageOutputs,
+  type DecodedKeyOrValue,
+  type MessageEndpointOutputs,
   type MessageView,
   type RawMessageView,
-  untruncatedPreviewBytes,
+  unlimitedPreviewBytes,
 } from '../../contract/endpoints/messages.ts';
-import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../contract/undecoded.ts';
+import { mergeUndecodedCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
 import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -48,7 +48,7 @@ export class MessageSearch {
   async read(
     input: InputOf<'messages.read'>,
     isCandidate?: (partition: number, offset: number) => boolean,
-  ): Promise<MessageOutputs['messages.read']> {
+  ): Promise<MessageEndpointOutputs['messages.read']> {
     compileRecordMatcher(input);
     const search = new Search(input, this.#matcher, this.#schemas);
     const result = await this.#reader.read(
@@ -78,8 +78,8 @@ export class MessageSearch {
    * Reads matching records and formats them as lines of output. Throws FilterError, before anything is fetched, if the
    * expression is invalid.
    */
-  async lines(input: InputOf<'messages.lines'>): Promise<MessageOutputs['messages.lines']> {
-    const query = { ...input, text: '', previewBytes: untruncatedPreviewBytes };
+  async lines(input: InputOf<'messages.lines'>): Promise<MessageEndpointOutputs['messages.lines']> {
+    const query = { ...input, text: '', previewBytes: unlimitedPreviewBytes };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
     const countMax = input.countMax ?? Infinity;
@@ -116,7 +116,7 @@ export class MessageSearch {
   async committedRecords(
     input: Pick<MessageReadOptions, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
   ) {
-    const query = { ...input, text: '', previewBytes: untruncatedPreviewBytes };
+    const query = { ...input, text: '', previewBytes: unlimitedPreviewBytes };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
     // Limit the records scanned, not just the records returned. Otherwise a filter that rarely matches would read far
@@ -128,7 +128,7 @@ export class MessageSearch {
 
   /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */
   decoderFor(topic: string, records: readonly StoredRecord[]): Promise<RecordDecoder> {
-    const query = { topic, text: '', expression: '', previewBytes: untruncatedPreviewBytes };
+    const query = { topic, text: '', expression: '', previewBytes: unlimitedPreviewBytes };
     return new Search(query, this.#matcher, this.#schemas).decoderFor(records);
   }
 
@@ -158,7 +158,7 @@ class Search implements RecordSelector {
   failedReason: string | undefined;
   /** The number of records that were left out because the filter expression threw or they could not be decoded. */
   unfiltered = 0;
-  undecoded: readonly UndecodedCountByReason[] = [];
+  undecoded: readonly DecodeFailureCount[] = [];
   readonly #query: Query;
   readonly #matcher: RecordMatcher;
   readonly #cache: SchemaCache;
@@ -261,6 +261,6 @@ class Search implements RecordSelector {
   }
 }
 
-function unlessVerbatim(part: DecodedView | null): DecodedView | null {
+function unlessVerbatim(part: DecodedKeyOrValue | null): DecodedKeyOrValue | null {
   return part === null || part.isVerbatim || part.problem !== null ? null : part;
 }

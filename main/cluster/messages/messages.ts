@@ -1,6 +1,6 @@
 // Handlers of the `messages.*` endpoints: finding start positions, reading, producing, importing and copying.
 
-import type { MessageOutputs, PartitionBounds, PartitionOffset } from '../../contract/endpoints/messages.ts';
+import type { MessageEndpointOutputs, PartitionBounds, PartitionOffset } from '../../contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -19,7 +19,7 @@ import type { GeneratedMessageProducer } from './generated-messages.ts';
 import { importRecords } from './import-records.ts';
 import { readLatestValues } from './latest-values.ts';
 import { copyMessages } from './message-copy.ts';
-import { MessageProducer, decodeOutgoingRecord } from './message-producer.ts';
+import { MessageProducer, decodeBase64RecordFields } from './message-producer.ts';
 import { MessageReader } from './message-reader.ts';
 import { MessageSearch } from './message-search.ts';
 import { findNewestRecordPositions } from './newest-positions.ts';
@@ -41,7 +41,7 @@ export class MessageEndpointHandlers {
     this.search = new MessageSearch(this.reader, runtime.clock, registry);
   }
 
-  handlers(): Pick<EndpointHandlers, keyof MessageOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof MessageEndpointOutputs> {
     return {
       'messages.positions': (input) => this.#positions(input),
       'messages.read': (input) => this.search.read(input).catch(rethrowAsInvalidFilter),
@@ -54,7 +54,7 @@ export class MessageEndpointHandlers {
       'messages.produceMany': async (input) => ({
         results: await this.#producer.many(
           input,
-          input.records.map(decodeOutgoingRecord),
+          input.records.map(decodeBase64RecordFields),
           await fetchPartitionNumbers(this.#client, input.topic),
         ),
       }),
@@ -75,7 +75,7 @@ export class MessageEndpointHandlers {
     return this.#generated;
   }
 
-  async #positions(input: InputOf<'messages.positions'>): Promise<MessageOutputs['messages.positions']> {
+  async #positions(input: InputOf<'messages.positions'>): Promise<MessageEndpointOutputs['messages.positions']> {
     const { topic, from, isolation } = input;
     const all = await fetchPartitionNumbers(this.#client, topic);
     const partitions = input.partitions?.filter((partition) => partition < all.length) ?? all;
@@ -132,7 +132,7 @@ export class MessageEndpointHandlers {
     }
   }
 
-  async #one(input: InputOf<'messages.one'>): Promise<MessageOutputs['messages.one']> {
+  async #one(input: InputOf<'messages.one'>): Promise<MessageEndpointOutputs['messages.one']> {
     const { topic, partition, offset } = input;
     const message = await this.search.one(input);
     if (message !== null) return message;

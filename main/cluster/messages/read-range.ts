@@ -3,14 +3,14 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { ClusterError } from '../cluster-error.ts';
-import type { Bridge, InputOf, OutputOf } from '../../contract/contract.ts';
+import type { EngineTransport, InputOf, OutputOf } from '../../contract/contract.ts';
 import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 
-export type ReadScope = Omit<InputOf<'messages.positions'>, 'from'>;
+export type TopicReadOptions = Omit<InputOf<'messages.positions'>, 'from'>;
 /** The offsets to read in each partition, from `positions` (inclusive) to `until` (exclusive). */
 export type ReadRange = { readonly positions: readonly PartitionOffset[]; readonly until: readonly PartitionOffset[] };
 
-export type EndpointRequester = Pick<Bridge, 'request'>;
+export type EndpointRequester = Pick<EngineTransport, 'request'>;
 
 type Start = InputOf<'messages.positions'>['from'];
 type ResolvedPositions = OutputOf<'messages.positions'>;
@@ -34,7 +34,7 @@ export const endPositionsOf = ({ bounds }: ResolvedPositions): readonly Partitio
  */
 export async function resolveStartPositions(
   client: EndpointRequester,
-  scope: ReadScope,
+  scope: TopicReadOptions,
   from: Start,
 ): Promise<ResolvedPositions> {
   for (let attempt = 1; ; attempt++) {
@@ -77,7 +77,7 @@ export function requireStartInRange(
  */
 export async function resolveReadRange(
   client: EndpointRequester,
-  scope: ReadScope,
+  scope: TopicReadOptions,
   from: Start,
   until: Start | undefined,
 ): Promise<ReadRange & { readonly warning: string | null }> {

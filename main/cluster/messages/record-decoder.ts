@@ -1,7 +1,7 @@
 // Decodes the keys and values of one topic with the user's decoder choices and the registry schemas looked up so far.
 // Searching and displaying both use it, so a search finds the text that the message list shows. Pure.
 
-import type { DecodedView, DecoderChoices, MessageView } from '../../contract/endpoints/messages.ts';
+import type { DecodedKeyOrValue, DecoderChoices, MessageView } from '../../contract/endpoints/messages.ts';
 import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
@@ -10,10 +10,10 @@ import { decodeWithSchemaLookup, type SchemaLookupResult } from '../../serde/dec
 import {
   findSchemaHeader,
   type RecordPart,
-  type SchemaReference,
+  type SchemaIdOrGuid,
   schemaReferenceOf,
 } from '../../serde/decoders/schema-reference.ts';
-import { type Decoder, resolveDecoderChoice, isPlainDecoder } from '../../serde/decoders/schema-decoders.ts';
+import { type Decoder, resolveDecoderChoice, isBasicBuiltInDecoder } from '../../serde/decoders/schema-decoders.ts';
 import { printWithProtoDefaults } from '../../serde/schemas/value-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
@@ -23,7 +23,7 @@ import { decodeInternalRecord } from './internal-records.ts';
  * looked up. `others`, if set, is the fallback result for all other schemas.
  */
 export type SchemaLookupResults = {
-  readonly known: Map<SchemaReference, SchemaLookupResult>;
+  readonly known: Map<SchemaIdOrGuid, SchemaLookupResult>;
   others: SchemaLookupResult | null;
 };
 /**
@@ -31,7 +31,7 @@ export type SchemaLookupResults = {
  * thread.
  */
 export type SchemaLookupTable = Readonly<Record<RecordPart, SchemaLookupResults>>;
-export type MissingSchemas = Readonly<Record<RecordPart, Set<SchemaReference>>>;
+export type MissingSchemas = Readonly<Record<RecordPart, Set<SchemaIdOrGuid>>>;
 
 export const emptyDecodedKeyAndValue: MessageView['decoded'] = {
   key: null,
@@ -48,7 +48,7 @@ const noRegistry: SchemaLookupResult = {
   reason: 'it starts with a schema id, but no schema registry is known for this cluster',
 };
 
-export function noRegistrySchemaTable(): SchemaLookupTable {
+export function createLookupTableWithoutRegistry(): SchemaLookupTable {
   return { key: { known: new Map(), others: noRegistry }, value: { known: new Map(), others: noRegistry } };
 }
 
@@ -57,7 +57,7 @@ export class RecordDecoder {
   readonly #decoders: Readonly<Record<RecordPart, Decoder>>;
   readonly #schemas: SchemaLookupTable;
 
-  constructor(topic: string, choices?: DecoderChoices, schemas = noRegistrySchemaTable()) {
+  constructor(topic: string, choices?: DecoderChoices, schemas = createLookupTableWithoutRegistry()) {
     this.#topic = topic;
     this.#decoders = {
       key: resolveDecoderChoice(choices?.key ?? automatic),
@@ -123,12 +123,12 @@ export class RecordDecoder {
     return { key, value, failure, hasFailedLookup: failure !== null && recordParts.some(hasFailed) };
   }
 
-  #view(part: RecordPart, record: StoredRecord, previewBytes: number, withDefaults: boolean): DecodedView | null {
+  #view(part: RecordPart, record: StoredRecord, previewBytes: number, withDefaults: boolean): DecodedKeyOrValue | null {
     const bytes = record[part];
     if (bytes === null) return null;
     const decoder = this.#decoders[part];
     const internal = this.#internal(part, record);
-    const isBare = internal === null && isPlainDecoder(decoder) && this.#reference(part, record) === null;
+    const isBare = internal === null && isBasicBuiltInDecoder(decoder) && this.#reference(part, record) === null;
     const isCut = bytes.length > previewBytes;
     // Text can be truncated to the preview size before decoding, whereas a binary format needs all of its bytes.
     const start = isBare && isCut ? decoder.decode(bytes.subarray(0, previewBytes), true) : null;
@@ -153,7 +153,7 @@ export class RecordDecoder {
    * Returns why a key or value could not be decoded, or null if it was decoded. The reason omits record-specific
    * details, so that similar failures can be counted together.
    */
-  failureOf(part: RecordPart, { kind, problem }: Pick<DecodedView, 'kind' | 'problem'>): string | null {
+  failureOf(part: RecordPart, { kind, problem }: Pick<DecodedKeyOrValue, 'kind' | 'problem'>): string | null {
     const { id, label } = this.#decoders[part];
     const name = part === 'key' ? 'Key' : 'Value';
     if (problem === null) return id === 'auto' && kind === 'hex' ? `${name}: binary data in an unknown format` : null;
@@ -187,7 +187,7 @@ export class RecordDecoder {
    * Kafka's internal topics are excluded, because their keys start with a zero byte and would be mistaken for
    * Confluent's wire format.
    */
-  #reference(part: RecordPart, record: StoredRecord): SchemaReference | null {
+  #reference(part: RecordPart, record: StoredRecord): SchemaIdOrGuid | null {
     const bytes = record[part];
     if (bytes === null || this.#decoders[part].id !== 'auto' || isInternalTopic(this.#topic)) return null;
     return schemaReferenceOf(bytes, findSchemaHeader(part, record.headers));
@@ -197,12 +197,12 @@ export class RecordDecoder {
    * Returns the result of the registry lookup for a schema, or null if the schema still needs a lookup. A schema that
    * was never looked up may get a default result, such as "this cluster has no registry".
    */
-  lookup(part: RecordPart, reference: SchemaReference): SchemaLookupResult | null {
+  lookup(part: RecordPart, reference: SchemaIdOrGuid): SchemaLookupResult | null {
     const { known, others } = this.#schemas[part];
     return known.get(reference) ?? others;
   }
 
-  #missing(part: RecordPart, record: StoredRecord): SchemaReference | null {
+  #missing(part: RecordPart, record: StoredRecord): SchemaIdOrGuid | null {
     const reference = this.#reference(part, record);
     return reference !== null && this.lookup(part, reference) === null ? reference : null;
   }

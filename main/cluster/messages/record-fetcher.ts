@@ -6,7 +6,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { FetchSizePlanner } from './fetch-sizes.ts';
-import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
+import { type FetchedRecords, UnconsumedBatchCache } from './fetched-records.ts';
 import {
   type FetchOutcome,
   fetchWithTransactions,
@@ -54,12 +54,12 @@ export class RecordFetcher {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #sizes = new FetchSizePlanner();
-  readonly #leftovers: LeftoverBatchCache;
+  readonly #leftovers: UnconsumedBatchCache;
 
   constructor(client: ClusterClient, clock: Clock) {
     this.#client = client;
     this.#clock = clock;
-    this.#leftovers = new LeftoverBatchCache(clock);
+    this.#leftovers = new UnconsumedBatchCache(clock);
   }
 
   /**

@@ -4,17 +4,17 @@
 import { isUtf8 } from 'node:buffer';
 import { decodedKeyAndValueText } from '../../contract/decoded-parts.ts';
 import type { LineFormat } from '../../contract/endpoints/messages.ts';
-import { untruncatedPreviewBytes } from '../../contract/endpoints/messages.ts';
-import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../contract/undecoded.ts';
+import { unlimitedPreviewBytes } from '../../contract/endpoints/messages.ts';
+import { mergeUndecodedCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
 import { formatRecordAsJson } from '../../serde/records/record-text.ts';
-import type { CollectedRecord } from './message-reader.ts';
+import type { StoredRecordWithPartition } from './message-reader.ts';
 import type { RecordDecoder } from './record-decoder.ts';
 
 export type FormattedLines = {
   readonly lines: string;
   readonly tombstones: number;
   readonly failedLookups: number;
-  readonly undecoded: readonly UndecodedCountByReason[];
+  readonly undecoded: readonly DecodeFailureCount[];
 };
 
 const lineFeed = 0x0a;
@@ -27,11 +27,11 @@ const isText = (bytes: Buffer | null): boolean => bytes === null || (isUtf8(byte
  * schemas of all the records.
  */
 export function formatRecordLines(
-  records: readonly CollectedRecord[],
+  records: readonly StoredRecordWithPartition[],
   format: LineFormat,
   decoder: RecordDecoder,
 ): FormattedLines {
-  let undecoded: readonly UndecodedCountByReason[] = [];
+  let undecoded: readonly DecodeFailureCount[] = [];
   let [tombstones, failedLookups] = [0, 0];
   const lines = records.map(({ partition, timestampType, record: stored }): Buffer => {
     const { offset, exactTimestamp: timestamp, key, value, headers } = stored;
@@ -40,7 +40,7 @@ export function formatRecordLines(
     // Skip the decoders if the record is plain text. The `values` format does not print the key, so only the value is
     // checked.
     const isPlain = isText(value) && (format === 'values' || isText(key)) && !decoder.usesSchema(stored);
-    const decoded = isPlain ? null : decoder.view(stored, untruncatedPreviewBytes, false);
+    const decoded = isPlain ? null : decoder.view(stored, unlimitedPreviewBytes, false);
     const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);
     if (typeof failure === 'string') {
       undecoded = mergeUndecodedCounts(undecoded, [{ reason: failure, count: 1 }]);

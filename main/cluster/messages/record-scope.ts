@@ -13,7 +13,7 @@ import { RecordDecoder } from './record-decoder.ts';
  * Wraps a record so that a filter expression can be evaluated on it. Its key and value are decoded automatically,
  * without a schema registry.
  */
-export function createFilterScope(partition: number, record: StoredRecord): SearchableRecord {
+export function createSearchableRecord(partition: number, record: StoredRecord): SearchableRecord {
   return new SearchableRecord(partition, record, new RecordDecoder(''));
 }
 

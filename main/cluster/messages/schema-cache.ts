@@ -4,14 +4,14 @@
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { SchemaLookupResult } from '../../serde/decoders/registry-decoder.ts';
-import type { RecordPart, SchemaReference } from '../../serde/decoders/schema-reference.ts';
+import type { RecordPart, SchemaIdOrGuid } from '../../serde/decoders/schema-reference.ts';
 import { ClusterError } from '../cluster-error.ts';
 import {
   type MissingSchemas,
   type SchemaLookupResults,
   recordParts,
   type SchemaLookupTable,
-  noRegistrySchemaTable,
+  createLookupTableWithoutRegistry,
 } from './record-decoder.ts';
 
 /** Returns the cluster's registry, or null while it has none. */
@@ -19,7 +19,7 @@ export type SchemaRegistryProvider = () => Pick<EndpointHandlers, 'schemas.resol
 
 type Entry = {
   readonly subject: string;
-  readonly reference: SchemaReference;
+  readonly reference: SchemaIdOrGuid;
   readonly lookup: SchemaLookupResult;
   readonly expiresMs: number;
 };
@@ -64,7 +64,7 @@ export class SchemaCache {
    * does not affect a read in progress.
    */
   tableFor(topic: string): SchemaLookupTable {
-    if (this.#source() === null) return noRegistrySchemaTable();
+    if (this.#source() === null) return createLookupTableWithoutRegistry();
     const nowMs = this.#clock.monotonicMs();
     const schemasOf = (part: RecordPart): SchemaLookupResults => {
       const wanted = `${topic}-${part}`;
@@ -89,7 +89,7 @@ export class SchemaCache {
   async #resolvePart(
     subject: string,
     schemas: SchemaLookupResults,
-    references: readonly SchemaReference[],
+    references: readonly SchemaIdOrGuid[],
   ): Promise<void> {
     for (let from = 0; from < references.length && schemas.others === null; from += concurrentLookupsMax) {
       const batch = references.slice(from, from + concurrentLookupsMax);
@@ -111,7 +111,7 @@ export class SchemaCache {
     }
   }
 
-  async #request(subject: string, reference: SchemaReference): Promise<SchemaLookupResult> {
+  async #request(subject: string, reference: SchemaIdOrGuid): Promise<SchemaLookupResult> {
     const registry = this.#source();
     if (registry === null) return { status: 'failed', reason: 'the schema registry has stopped' };
     try {
@@ -124,7 +124,7 @@ export class SchemaCache {
     }
   }
 
-  #remember(subject: string, reference: SchemaReference, lookup: SchemaLookupResult): void {
+  #remember(subject: string, reference: SchemaIdOrGuid, lookup: SchemaLookupResult): void {
     const key = `${reference} ${subject}`;
     const expiresMs = this.#clock.monotonicMs() + (lookup.status === 'found' ? foundTtlMs : notFoundTtlMs);
     this.#evict(key);

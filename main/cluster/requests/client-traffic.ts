@@ -1,6 +1,6 @@
 // Aggregates the connections that brokers report into per-client statistics. Pure.
 
-import { clientsListedMax, type ClientView } from '../../contract/request-views.ts';
+import { maxListedClients, type ClientView } from '../../contract/request-views.ts';
 import type { ConnectionReport } from '../../broker/contract.ts';
 import { isHighwaterClientId } from '../../core/own-clients.ts';
 import { CounterRates } from '../view/counter-rates.ts';
@@ -30,7 +30,7 @@ type Client = {
  * Above this many clients, the oldest ones without an open connection are forgotten. This bounds memory use if a
  * program connects with a new client id each time.
  */
-const clientsKeptMax = 2 * clientsListedMax;
+const clientsKeptMax = 2 * maxListedClients;
 
 export class ClientTrafficTracker {
   readonly #clients = new Map<string, Client>();
@@ -70,11 +70,11 @@ export class ClientTrafficTracker {
       if (connectionKey.startsWith(`${brokerId} `)) this.#close(connectionKey);
   }
 
-  /** Returns up to `clientsListedMax` clients, sorted by request count, highest first. */
+  /** Returns up to `maxListedClients` clients, sorted by request count, highest first. */
   list(atMs: number, isListed: (kind: ClientView['kind']) => boolean): { clients: ClientView[]; count: number } {
     const listed = [...this.#clients.values()].filter(({ facts }) => isListed(facts.kind));
     listed.sort((a, b) => b.totals.requests - a.totals.requests);
-    const clients = listed.slice(0, clientsListedMax).map(({ facts, totals, rates, open }): ClientView => {
+    const clients = listed.slice(0, maxListedClients).map(({ facts, totals, rates, open }): ClientView => {
       rates.add(atMs, { ...totals });
       const counts = new Map<number, number>();
       for (const brokerId of open.values()) counts.set(brokerId, (counts.get(brokerId) ?? 0) + 1);

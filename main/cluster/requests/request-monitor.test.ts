@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { RequestsPush, RequestView } from '../../contract/request-views.ts';
-import type { ConnectionReport, RequestOutcome, RequestReport } from '../../broker/contract.ts';
+import type { RequestMonitorUpdate, RequestView } from '../../contract/request-views.ts';
+import type { ConnectionReport, RequestOutcome, ObservedRequestReport } from '../../broker/contract.ts';
 import { encodeRequest } from '../../wire/protocol/headers.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
@@ -8,7 +8,7 @@ import type { Api } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ClientTrafficTracker } from './client-traffic.ts';
-import { RequestMonitor, type RequestSubscriptions } from './request-monitor.ts';
+import { RequestMonitor, type RequestSubscriberFlags } from './request-monitor.ts';
 
 /** A manual clock whose timers fire only when the test advances it. */
 class ManualClock implements Clock {
@@ -39,8 +39,8 @@ function monitored() {
   const clock = new ManualClock();
   const watches: [number, boolean][] = [];
   const seen = new Map<number, RequestView>();
-  let last: RequestsPush | null = null;
-  let audience: RequestSubscriptions = { clients: true, brokers: false };
+  let last: RequestMonitorUpdate | null = null;
+  let audience: RequestSubscriberFlags = { clients: true, brokers: false };
   const monitor = new RequestMonitor({
     clock,
     audience: () => audience,
@@ -58,7 +58,7 @@ function monitored() {
     monitor,
     requests: () => [...seen.values()],
     clients: () => last?.clients ?? [],
-    audienceIs: (next: RequestSubscriptions) => {
+    audienceIs: (next: RequestSubscriberFlags) => {
       audience = next;
       monitor.audienceChanged();
     },
@@ -100,7 +100,7 @@ function request(
   version: number,
   body: object,
   outcome: RequestOutcome | null,
-): RequestReport {
+): ObservedRequestReport {
   const { chunks } = encodeRequest(api, version, { correlationId: number, clientId: 'shop' }, body);
   const frame = Buffer.concat(chunks).subarray(4);
   return {

@@ -1,10 +1,15 @@
 // Stores the Kafka requests that brokers report, pushes them to subscribers, and decodes a request on demand. Brokers
 // report requests only for a limited time (a lease), which the monitor keeps renewing while there are subscribers.
 
-import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
+import type { RequestCaptureEndpointOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
-import { requestsKeptMax, type ClientView, type RequestsPush, type RequestView } from '../../contract/request-views.ts';
-import type { BrokerReport, CapturedBytes, RequestOutcome, RequestReport } from '../../broker/contract.ts';
+import {
+  maxRetainedRequests,
+  type ClientView,
+  type RequestMonitorUpdate,
+  type RequestView,
+} from '../../contract/request-views.ts';
+import type { BrokerReport, CapturedBytes, RequestOutcome, ObservedRequestReport } from '../../broker/contract.ts';
 import { decodeResponseTree, decodeRequestTree, type FieldExplainer } from '../inspection/message-tree.ts';
 import { ApiKey, findApi } from '../../wire/protocol/api-keys.ts';
 import { errorName, invalidatesMetadata, isRetriable } from '../../wire/protocol/errors.ts';
@@ -12,9 +17,9 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClientTrafficTracker } from './client-traffic.ts';
 import { extractBatchFingerprints, summarizeRequestTarget } from './request-subject.ts';
-import { RequestRetryLinker } from './retry-links.ts';
+import { RetriedRequestDetector } from './retry-links.ts';
 
-export type RequestSubscriptions = {
+export type RequestSubscriberFlags = {
   /**
    * `clients` is true if there are subscribers to client requests, and `brokers` if there are subscribers to
    * inter-broker requests.
@@ -25,14 +30,14 @@ export type RequestSubscriptions = {
 
 export type RequestMonitorOptions = {
   readonly clock: Clock;
-  readonly audience: () => RequestSubscriptions;
+  readonly audience: () => RequestSubscriberFlags;
   /**
    * Turns on the brokers' request reporting for `forMs` milliseconds, or turns it off if `forMs` is 0. Set the
    * `brokers` flag to include inter-broker requests.
    */
   readonly watch: (forMs: number, brokers: boolean) => void;
   readonly topicNames: () => ReadonlyMap<string, string>;
-  readonly push: (to: keyof RequestSubscriptions, payload: RequestsPush) => void;
+  readonly push: (to: keyof RequestSubscriberFlags, payload: RequestMonitorUpdate) => void;
 };
 
 const pushIntervalMs = 200;
@@ -62,7 +67,7 @@ type Stored = {
 export class RequestMonitor {
   readonly #options: RequestMonitorOptions;
   readonly #traffic = new ClientTrafficTracker();
-  readonly #retries = new RequestRetryLinker();
+  readonly #retries = new RetriedRequestDetector();
   /** The stored requests by id, oldest first. */
   readonly #stored = new Map<number, Stored>();
   readonly #inFlight = new Map<string, Stored>();
@@ -71,14 +76,14 @@ export class RequestMonitor {
   #storedCharacters = 0;
   #lastId = 0;
   #pushes = 0;
-  #audience: RequestSubscriptions = { clients: false, brokers: false };
+  #audience: RequestSubscriberFlags = { clients: false, brokers: false };
   #timer: Timer | null = null;
 
   constructor(options: RequestMonitorOptions) {
     this.#options = options;
   }
 
-  handlers(): Pick<EndpointHandlers, keyof RequestOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof RequestCaptureEndpointOutputs> {
     return {
       'requests.recent': () => [...this.#stored.values()].slice(-recentMax).map(({ view }) => view),
       'requests.details': ({ id }) => this.details(id),
@@ -127,7 +132,7 @@ export class RequestMonitor {
     }
   }
 
-  #note(brokerId: number, report: RequestReport): void {
+  #note(brokerId: number, report: ObservedRequestReport): void {
     const key = `${brokerId} ${report.number}`;
     const known = this.#inFlight.get(key);
     const stored = known ?? this.#store(brokerId, report);
@@ -145,7 +150,7 @@ export class RequestMonitor {
     this.#ended(stored, { ...stored.view, ...outcomeOf(outcome) });
   }
 
-  #store(brokerId: number, report: RequestReport): Stored | null {
+  #store(brokerId: number, report: ObservedRequestReport): Stored | null {
     const client = this.#traffic.clientAt(brokerId, report.connection);
     const api = findApi(report.apiKey);
     if (client === null || api === null) return null;
@@ -218,7 +223,7 @@ export class RequestMonitor {
 
   #forgetOld(): void {
     for (const stored of this.#stored.values()) {
-      if (this.#stored.size <= requestsKeptMax && this.#storedCharacters <= storedCharactersMax) return;
+      if (this.#stored.size <= maxRetainedRequests && this.#storedCharacters <= storedCharactersMax) return;
       this.#forget(stored);
     }
   }
@@ -229,7 +234,7 @@ export class RequestMonitor {
   }
 
   /** Throws ClusterError if the request is no longer stored. */
-  details(id: number): RequestOutputs['requests.details'] {
+  details(id: number): RequestCaptureEndpointOutputs['requests.details'] {
     const stored = this.#stored.get(id);
     const api = stored === undefined ? null : findApi(stored.apiKey);
     if (stored === undefined || api === null) {
@@ -263,7 +268,7 @@ export class RequestMonitor {
     });
   }
 
-  #push(to: keyof RequestSubscriptions, changed: readonly RequestView[], withClients: boolean): void {
+  #push(to: keyof RequestSubscriberFlags, changed: readonly RequestView[], withClients: boolean): void {
     const isFor = (kind: ClientView['kind']): boolean => (kind === 'broker') === (to === 'brokers');
     const requests = changed.filter(({ kind }) => isFor(kind));
     if (requests.length === 0 && !withClients) return;

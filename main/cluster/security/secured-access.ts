@@ -39,7 +39,7 @@ export function securityProtocolOf({ users, tls }: SecuredAccess): SecuredListen
 }
 
 /** Merges requested options into the stored ones. New users are added, and other options persist unless overridden. */
-export function mergeSecuredAccess(
+export function mergeSecuredListenerSettings(
   known: SecuredAccess | undefined,
   requested: SecuredAccess | undefined,
 ): SecuredAccess | undefined {

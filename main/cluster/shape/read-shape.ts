@@ -13,7 +13,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { readBrokers, readLogDirs, readQuorum, type LogDirContents } from './read-brokers.ts';
 import { detectHiddenGroups, readGroups } from './read-groups.ts';
 import { readOffsets } from './read-offsets.ts';
-import { detectHiddenTopics, readIsElrEnabled, readTopics } from './read-topics.ts';
+import { detectHiddenTopics, checkElrEnabled, readTopics } from './read-topics.ts';
 import { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const metadataTimeoutMs = 30_000;
@@ -40,7 +40,7 @@ export async function readCluster(client: ClusterClient, clock: Clock): Promise<
   const brokers = await readBrokers(client, metadata, gaps);
   const [topics, isElrEnabled] = await Promise.all([
     readTopics(client, metadata, quorum.isQuorumUnreachable !== true, gaps),
-    readIsElrEnabled(client, gaps),
+    checkElrEnabled(client, gaps),
     detectHiddenGroups(client, gaps),
   ]);
   const structure = { clusterId: metadata.clusterId, brokers, ...quorum, isElrEnabled, topics };

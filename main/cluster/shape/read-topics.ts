@@ -184,7 +184,7 @@ export async function detectHiddenTopics(
  * Whether eligible leader replicas (KIP-966) are enabled, or null if the request fails. A cluster that reports no
  * features is too old to support them.
  */
-export async function readIsElrEnabled(
+export async function checkElrEnabled(
   client: ClusterClient,
   gaps: MissingClusterDataCollector,
 ): Promise<boolean | null> {

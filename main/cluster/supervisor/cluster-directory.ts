@@ -13,8 +13,8 @@ import { offsetChangesSchema, type OffsetChange } from '../groups/offset-changes
 import {
   readEphemeralMarker,
   removeEphemeralCluster,
-  removeEphemeralMarker,
-  planEphemeralMarker,
+  unmarkClusterAsEphemeral,
+  buildEphemeralClusterMarker,
   writeEphemeralMarker,
 } from './ephemeral-marker.ts';
 import { listBrokerApplicationLogs, listLogDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
@@ -144,12 +144,12 @@ export class ClusterDirectory {
    * as ephemeral if requested, unless it already holds a persistent cluster.
    */
   async take(processes: Processes, clock: Clock, { ephemeral }: { ephemeral: boolean }): Promise<void> {
-    const marker = ephemeral ? planEphemeralMarker(this.#disk, this.path) : null;
+    const marker = ephemeral ? buildEphemeralClusterMarker(this.#disk, this.path) : null;
     this.#prepare();
     this.#lock = this.#takeLock();
     await this.#endOrphanedBrokers(processes, clock);
     if (marker !== null) writeEphemeralMarker(this.#disk, this.path, marker);
-    else removeEphemeralMarker(this.#disk, this.path);
+    else unmarkClusterAsEphemeral(this.#disk, this.path);
   }
 
   /**

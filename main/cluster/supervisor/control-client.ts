@@ -1,8 +1,8 @@
 // Connects to the control port of a running cluster, the TCP port on which its supervisor accepts requests from CLI
 // commands.
 
-import { ContractClient } from '../../contract/client.ts';
-import type { Bridge, HostMessage } from '../../contract/contract.ts';
+import { EngineApiClient } from '../../contract/client.ts';
+import type { EngineTransport, HostMessage } from '../../contract/contract.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, errorResponseToClusterError } from '../cluster-error.ts';
@@ -18,7 +18,7 @@ import {
  * A connection to the control port. Its requests have no deadline, because a replica move may take minutes, but pending
  * requests fail when the connection closes.
  */
-export type ControlConnection = Bridge & {
+export type ControlConnection = EngineTransport & {
   /** Resolves when the connection has closed, which ends all subscriptions. */
   readonly closed: Promise<ClusterError>;
   close(): void;
@@ -45,7 +45,7 @@ export async function connectToControlServer(
     failure ??= error;
     connection.destroy();
   };
-  const client = new ContractClient((message) => {
+  const client = new EngineApiClient((message) => {
     if (failure === null) writeJsonLine(connection, message);
     else if (message.type === 'request') throw failure;
   }, errorResponseToClusterError);

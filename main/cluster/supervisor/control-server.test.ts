@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
-import type { ClusterSample } from '../../contract/sample-views.ts';
+import type { ClusterMetricsSample } from '../../contract/sample-views.ts';
 import type { Connection } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { connectToControlServer } from './control-client.ts';
@@ -61,7 +61,7 @@ test('subscribers receive pushes, and closing the server ends subscriptions and 
   const samples: unknown[] = [];
   subscribe('cluster.sample', (sample) => samples.push(sample));
   await world.runUntil(() => pushes.hasReceivers('cluster.sample'));
-  for (const wallMs of [1, 2]) pushes.push('cluster.sample', { wallMs } as ClusterSample);
+  for (const wallMs of [1, 2]) pushes.push('cluster.sample', { wallMs } as ClusterMetricsSample);
   await world.runUntil(() => samples.length === 2);
   expect(samples).toEqual([{ wallMs: 1 }, { wallMs: 2 }]);
   const pending = request('broker.stop', { brokerId: 1 }).catch((error: unknown) => error);

@@ -3,7 +3,7 @@
 
 import { timingSafeEqual } from 'node:crypto';
 import { clientMessageBytesMax, type ErrorResponse } from '../../contract/contract.ts';
-import { openSession, singleClusterAppApi, type EngineApi, type HostSession } from '../../contract/host.ts';
+import { openSession, wrapClusterAsAppApi, type ClusterEndpointApi, type HostSession } from '../../contract/host.ts';
 import type { Connection, Listener, Runtime } from '../../runtime/runtime.ts';
 import {
   controlProtocolVersion,
@@ -24,7 +24,7 @@ const unreadBytesMax = clientMessageBytesMax;
 export async function startControlServer(
   { network, clock }: Runtime,
   token: string,
-  api: EngineApi,
+  api: ClusterEndpointApi,
 ): Promise<Listener> {
   const connections = new Set<Connection>();
   const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
@@ -41,7 +41,7 @@ export async function startControlServer(
         writeJsonLine(connection, { protocol: controlProtocolVersion, ok: refusal === null, ...refusal });
         if (refusal !== null) return connection.end();
         deadline.cancel();
-        session = openSession(singleClusterAppApi(api), (message) =>
+        session = openSession(wrapClusterAsAppApi(api), (message) =>
           connection.bufferedBytes > unreadBytesMax ? connection.destroy() : writeJsonLine(connection, message),
         );
       },

@@ -32,10 +32,10 @@ const markerSchema = v.object({
    */
   files: v.optional(v.array(v.string())),
 });
-export type EphemeralMarker = Readonly<v.InferOutput<typeof markerSchema>>;
+export type EphemeralClusterMarker = Readonly<v.InferOutput<typeof markerSchema>>;
 
 const markerPath = (path: string) => `${path}/highwater/ephemeral.json`;
-const ownDirectory: EphemeralMarker = { formatVersion: 1, isDirectoryOwn: true, found: {} };
+const ownDirectory: EphemeralClusterMarker = { formatVersion: 1, isDirectoryOwn: true, found: {} };
 
 /** Creates a temporary directory that is already marked as ephemeral. */
 export function makeTemporaryDirectory(prefix: string): string {
@@ -48,7 +48,7 @@ export function makeTemporaryDirectory(prefix: string): string {
  * Reads `highwater/ephemeral.json`, the file that marks a cluster for deletion when it stops. Returns null if the file
  * is missing or invalid, in which case the cluster is kept.
  */
-export function readEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
+export function readEphemeralMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
   if (!disk.exists(markerPath(path))) return null;
   try {
     const parsed = v.safeParse(markerSchema, JSON.parse(Buffer.from(disk.readFile(markerPath(path))).toString('utf8')));
@@ -64,7 +64,7 @@ export function readEphemeralMarker(disk: Disk, path: string): EphemeralMarker |
  * marker is reused. A new one lists the files that are already in the directory, so that they are kept. Returns null if
  * the directory holds a persistent Highwater or Kafka cluster, which must not be deleted.
  */
-export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
+export function buildEphemeralClusterMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
   const marker = readEphemeralMarker(disk, path);
   if (marker !== null) return marker;
   if (!disk.isDirectory(path)) return ownDirectory;
@@ -75,13 +75,13 @@ export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker |
   return { formatVersion: 1, isDirectoryOwn: false, found, files: listHighwaterFiles(disk, path) };
 }
 
-export function writeEphemeralMarker(disk: Disk, path: string, marker: EphemeralMarker): void {
+export function writeEphemeralMarker(disk: Disk, path: string, marker: EphemeralClusterMarker): void {
   disk.makeDirectory(`${path}/highwater`);
   disk.writeFileAtomic(markerPath(path), Buffer.from(`${JSON.stringify(marker, null, 2)}\n`));
 }
 
 /** Removes the ephemeral marker, so that the cluster is kept when it stops. */
-export function removeEphemeralMarker(disk: Disk, path: string): void {
+export function unmarkClusterAsEphemeral(disk: Disk, path: string): void {
   disk.remove(markerPath(path));
 }
 
@@ -92,7 +92,7 @@ export function removeEphemeralMarker(disk: Disk, path: string): void {
 export function removeEphemeralCluster(
   disk: Disk,
   path: string,
-  { isDirectoryOwn, found, files }: EphemeralMarker,
+  { isDirectoryOwn, found, files }: EphemeralClusterMarker,
 ): void {
   for (const name of listLogDirectories(disk, path)) {
     const before = found[name];

@@ -1,17 +1,19 @@
 // Implements the fault endpoints with the supervisor's control operations.
 
-import type { FaultOutputs } from '../../contract/endpoints/faults.ts';
+import type { FaultEndpointOutputs } from '../../contract/endpoints/faults.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
-import type { MessageTree } from '../../contract/request-views.ts';
+import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
 import type { ClusterControl } from './cluster-control.ts';
 import type { Fault } from '../../core/faults.ts';
 
 type FaultOperations = Pick<ClusterControl, 'addFault' | 'clearFault' | 'clearFaults' | 'dropMessage' | 'powerLoss'> & {
   replaceFaults(faultIds: readonly string[], faults: readonly Fault[]): Promise<void>;
-  heldMessage(faultId: string): MessageTree | null;
+  heldMessage(faultId: string): DecodedProtocolMessage | null;
 };
 
-export function createFaultHandlers(control: FaultOperations): Pick<EndpointHandlers, keyof FaultOutputs> {
+export function createFaultEndpointHandlers(
+  control: FaultOperations,
+): Pick<EndpointHandlers, keyof FaultEndpointOutputs> {
   return {
     'fault.add': ({ fault }) => control.addFault(fault),
     'fault.clear': async ({ faultId }) => {

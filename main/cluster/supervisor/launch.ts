@@ -7,7 +7,11 @@ import type { Random, Runtime } from '../../runtime/runtime.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ProfileName } from './profiles.ts';
-import { mergeSecuredAccess, usesGeneratedCertificates, type SecuredAccess } from '../security/secured-access.ts';
+import {
+  mergeSecuredListenerSettings,
+  usesGeneratedCertificates,
+  type SecuredAccess,
+} from '../security/secured-access.ts';
 import { rejectManagedSettings } from './managed-settings.ts';
 import { removeAbandonedClusters } from './abandoned-clusters.ts';
 import { Supervisor, type UnexpectedBrokerExit } from './supervisor.ts';
@@ -182,7 +186,7 @@ function decideAccess(
   stored: Topology | null,
   requested: SecuredAccess | undefined,
 ): SecuredAccess | undefined {
-  const secured = mergeSecuredAccess(stored?.secured, requested);
+  const secured = mergeSecuredListenerSettings(stored?.secured, requested);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
   // `--plaintext open` needs no secured listener unless another security option is set too.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;

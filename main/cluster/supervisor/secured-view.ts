@@ -1,6 +1,6 @@
 import type { SecuredListenerView } from '../../contract/views.ts';
 import { securityProtocolOf, usesGeneratedCertificates } from '../security/secured-access.ts';
-import { defaultCertificateClient, type TlsDirectory } from '../security/tls-material.ts';
+import { defaultClientCertificateName, type TlsDirectory } from '../security/tls-material.ts';
 import { securedBootstrapServers, type Topology } from './topology.ts';
 
 /**
@@ -15,7 +15,10 @@ export function buildSecuredListenerView(
   const { secured, configs } = topology;
   const bootstrap = securedBootstrapServers(topology);
   if (secured === undefined || bootstrap === null) return null;
-  const files = { authority: tlsDirectory.authorityFile, client: tlsDirectory.clientFile(defaultCertificateClient) };
+  const files = {
+    authority: tlsDirectory.authorityFile,
+    client: tlsDirectory.clientFile(defaultClientCertificateName),
+  };
   const { users = {}, tls, betweenNodes } = secured;
   return {
     bootstrap,

@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
-import type { MessageTree } from '../../contract/request-views.ts';
+import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
 import type { BrokerProcessConfig, BrokerReport } from '../../broker/contract.ts';
 import type { ActiveFault, Fault, PowerLossOptions } from '../../core/faults.ts';
 import type { EventId, JournalEntry, JournalEvent } from '../../core/journal.ts';
@@ -62,7 +62,7 @@ export type SupervisorOptions = {
 export type UnexpectedBrokerExit = { readonly brokerId: number; readonly message: string; readonly advice: string };
 
 /** Receives the brokers' reports of the Kafka requests that they handle. */
-export type RequestListener = {
+export type BrokerRequestObserver = {
   report(brokerId: number, report: Extract<BrokerReport, { type: 'requests' }>): void;
   brokerGone(brokerId: number): void;
 };
@@ -75,7 +75,7 @@ export class Supervisor implements ClusterControl {
   readonly #options: SupervisorOptions;
   readonly #brokers: Map<number, SupervisedBroker>;
   readonly #faults: FaultControl;
-  requestListener: RequestListener | null = null;
+  requestListener: BrokerRequestObserver | null = null;
   #topology: Topology;
   #election: PreferredLeaderElection | null = null;
   #sequence = 0;
@@ -333,7 +333,7 @@ export class Supervisor implements ClusterControl {
   }
 
   /** Decodes the Kafka request or response that a `hold` fault is delaying. Returns null if it may contain secrets. */
-  heldMessage(faultId: string): MessageTree | null {
+  heldMessage(faultId: string): DecodedProtocolMessage | null {
     return this.#faults.message(faultId);
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import type { FirstTopic } from './first-topic.ts';
 import { createStartupTopics } from './first-topics.ts';
 
@@ -16,7 +16,7 @@ async function started() {
   const runtime = cluster.world.runtimeFor(200);
   return {
     cluster,
-    late: present(
+    late: assertDefined(
       cluster.ids.find((id) => id !== controllerId),
       'another broker',
     ),

@@ -1,7 +1,7 @@
 // Handles user-requested reassignments of one or more topics, with an optional throttle that is removed when they
 // finish.
 
-import type { MoveOutputs } from '../../contract/endpoints/moves.ts';
+import type { ReassignmentEndpointOutputs } from '../../contract/endpoints/moves.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -30,14 +30,14 @@ export class ReassignmentHandlers {
     this.#release.close();
   }
 
-  handlers(): Pick<EndpointHandlers, keyof MoveOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof ReassignmentEndpointOutputs> {
     return { 'partitions.move': ({ moves, bytesPerSecond }) => this.#move(moves, bytesPerSecond) };
   }
 
   async #move(
     moves: readonly ReassignmentTarget[],
     bytesPerSecond: number | null,
-  ): Promise<MoveOutputs['partitions.move']> {
+  ): Promise<ReassignmentEndpointOutputs['partitions.move']> {
     const topics = [...new Set(moves.map(({ topic }) => topic))];
     let limits: ReadonlyMap<number, number> = new Map();
     if (bytesPerSecond !== null) {

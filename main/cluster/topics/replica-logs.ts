@@ -2,7 +2,7 @@
 // producers are requested from the partition's leader.
 
 import { errorMessage } from '../../core/error-message.ts';
-import type { ProducerView, SegmentOutputs } from '../../contract/endpoints/segments.ts';
+import type { ProducerView, SegmentEndpointOutputs } from '../../contract/endpoints/segments.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { SegmentInspector } from '../inspection/segment-inspector.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -24,7 +24,7 @@ export class ReplicaLogHandlers {
     this.#replicasOf = replicasOf;
   }
 
-  handlers(): Pick<EndpointHandlers, keyof SegmentOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof SegmentEndpointOutputs> {
     const inspector = this.#inspector;
     return {
       'partition.replicas': ({ topic, partition }) => this.#replicas(topic, partition),
@@ -38,7 +38,7 @@ export class ReplicaLogHandlers {
     };
   }
 
-  async #replicas(topic: string, partition: number): Promise<SegmentOutputs['partition.replicas']> {
+  async #replicas(topic: string, partition: number): Promise<SegmentEndpointOutputs['partition.replicas']> {
     const replicas = this.#replicasOf(topic, partition).map((brokerId) =>
       this.#inspector.replica({ topic, partition, brokerId }),
     );

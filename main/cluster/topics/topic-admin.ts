@@ -2,8 +2,8 @@
 // Kafka's error messages are passed through unchanged.
 
 import type { InputOf } from '../../contract/contract.ts';
-import type { MoveOutputs } from '../../contract/endpoints/moves.ts';
-import type { PartitionResult, TopicOutputs } from '../../contract/endpoints/topics.ts';
+import type { ReassignmentEndpointOutputs } from '../../contract/endpoints/moves.ts';
+import type { PartitionOperationResult, TopicEndpointOutputs } from '../../contract/endpoints/topics.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { errorName } from '../../wire/protocol/errors.ts';
 import { createPartitionsApi } from '../../wire/protocol/messages/create-partitions.ts';
@@ -33,7 +33,7 @@ const unknownOffset = -1;
 /** A topic name used only in validate-only CreateTopics requests. */
 const probeTopic = 'highwater.defaults';
 
-type Deletion = TopicOutputs['topic.deleteRecords']['results'][number];
+type Deletion = TopicEndpointOutputs['topic.deleteRecords']['results'][number];
 
 function deletion(response: DeleteRecordsResponse['topics'][number]['partitions'][number]): Deletion {
   const { partitionIndex: partition, lowWatermark: logStartOffset, errorCode } = response;
@@ -68,7 +68,7 @@ export class TopicAdmin {
     this.#reassignment.close();
   }
 
-  handlers(): Pick<EndpointHandlers, keyof TopicOutputs | keyof MoveOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof TopicEndpointOutputs | keyof ReassignmentEndpointOutputs> {
     return {
       ...this.#reassignment.handlers(),
       'topic.validate': (input) => this.#validate(input),
@@ -97,7 +97,7 @@ export class TopicAdmin {
     return null;
   }
 
-  async #configs(topic: string): Promise<TopicOutputs['topic.configs']> {
+  async #configs(topic: string): Promise<TopicEndpointOutputs['topic.configs']> {
     const response = await this.#client.sendToAny(
       describeConfigsApi,
       buildDescribeAllConfigsRequest(configResourceType.topic, topic),
@@ -110,7 +110,7 @@ export class TopicAdmin {
    * Returns the default topic configs. They are obtained with a validate-only CreateTopics request, whose response
    * lists the configs that a new topic would get.
    */
-  async #configDefaults(): Promise<TopicOutputs['topic.configDefaults']> {
+  async #configDefaults(): Promise<TopicEndpointOutputs['topic.configDefaults']> {
     const topic = { name: probeTopic, numPartitions: 1, replicationFactor: -1 };
     const response = await this.#client.sendToController(
       createTopicsApi,
@@ -162,7 +162,7 @@ export class TopicAdmin {
     return null;
   }
 
-  async #electLeaders(input: InputOf<'topic.electLeaders'>): Promise<TopicOutputs['topic.electLeaders']> {
+  async #electLeaders(input: InputOf<'topic.electLeaders'>): Promise<TopicEndpointOutputs['topic.electLeaders']> {
     const partitions = input.partitions ?? (await fetchPartitionNumbers(this.#client, input.topic));
     const response = await this.#client.sendToController(
       electLeadersApi,
@@ -176,7 +176,7 @@ export class TopicAdmin {
     requireOk(response.errorCode);
     const results = response.replicaElectionResults.flatMap(({ partitionResult }) => partitionResult);
     return {
-      results: results.map((result): PartitionResult => ({
+      results: results.map((result): PartitionOperationResult => ({
         partition: result.partitionId,
         code: errorName(result.errorCode),
         message: result.errorMessage,
@@ -184,7 +184,7 @@ export class TopicAdmin {
     };
   }
 
-  async #offsetsAt(topic: string, wallMs: number): Promise<TopicOutputs['topic.offsetsAt']> {
+  async #offsetsAt(topic: string, wallMs: number): Promise<TopicEndpointOutputs['topic.offsetsAt']> {
     const partitions = await fetchPartitionNumbers(this.#client, topic);
     const requested = partitions.map((partition) => ({ topic, partition }));
     const listed = await listOffsets(this.#client, requested, { timestamp: wallMs });
@@ -196,7 +196,7 @@ export class TopicAdmin {
     };
   }
 
-  async #deleteRecords(input: InputOf<'topic.deleteRecords'>): Promise<TopicOutputs['topic.deleteRecords']> {
+  async #deleteRecords(input: InputOf<'topic.deleteRecords'>): Promise<TopicEndpointOutputs['topic.deleteRecords']> {
     const { topic, before } = input;
     await fetchPartitionNumbers(this.#client, topic);
     const wanted = new Map(before.map(({ partition, offset }) => [partition, offset]));

@@ -21,7 +21,10 @@ export type SharePartitionOffsets = {
 export type ObservedGroup = WithNullable<GroupReport, 'generation'> & {
   readonly shareOffsets?: readonly SharePartitionOffsets[];
 };
-export type ClusterReport = Omit<Telemetry, 'type' | 'counters' | 'replicas' | 'groups' | 'controllerBrokers'> & {
+export type ObservedBrokerTelemetry = Omit<
+  Telemetry,
+  'type' | 'counters' | 'replicas' | 'groups' | 'controllerBrokers'
+> & {
   readonly counters: Readonly<Partial<BrokerCounters>>;
   readonly replicas: readonly ObservedReplica[];
   readonly groups: readonly ObservedGroup[];

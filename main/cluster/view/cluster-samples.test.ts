@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { samplesMax } from '../../contract/sample-views.ts';
+import { maxRetainedMetricsSamples } from '../../contract/sample-views.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { ClusterSampler } from './cluster-samples.ts';
 
@@ -114,8 +114,8 @@ it('a reset while the group is empty does not inflate the rate after members rej
 
 it('a group’s sample history has a maximum length, and is deleted when the group disappears', () => {
   const samples = new ClusterSampler();
-  for (let second = 0; second < samplesMax + 5; second++) add(samples, second, group(second, second));
-  expect(samples.groupHistory('billing')).toHaveLength(samplesMax);
+  for (let second = 0; second < maxRetainedMetricsSamples + 5; second++) add(samples, second, group(second, second));
+  expect(samples.groupHistory('billing')).toHaveLength(maxRetainedMetricsSamples);
   expect(samples.groupHistory('billing')[0]?.wallMs).toBe(5000);
   samples.add({ brokers: [], groups: [] }, 0, 0);
   expect(samples.groupHistory('billing')).toEqual([]);

@@ -2,9 +2,14 @@
 // numbers of groups, partitions and samples are bounded.
 
 import type { ClusterView, GroupView } from '../../contract/views.ts';
-import { samplesMax, type BrokerSample, type ClusterSample, type GroupSample } from '../../contract/sample-views.ts';
-import { groupReadOffset } from '../../contract/lag-views.ts';
-import { StepwiseCounterRate } from './step-rate.ts';
+import {
+  maxRetainedMetricsSamples,
+  type BrokerSample,
+  type ClusterMetricsSample,
+  type GroupMetricsSample,
+} from '../../contract/sample-views.ts';
+import { getGroupPosition } from '../../contract/lag-views.ts';
+import { SteppedCounterRateEstimator } from './step-rate.ts';
 
 const groupsMax = 500;
 /**
@@ -18,7 +23,7 @@ const partitionsMax = 500;
  */
 const commitsWithoutMembers = 3;
 
-type GroupState = { readonly samples: (GroupSample & { wallMs: number })[]; readonly rates: GroupRateTracker };
+type GroupState = { readonly samples: (GroupMetricsSample & { wallMs: number })[]; readonly rates: GroupRateTracker };
 
 export class ClusterSampler {
   readonly #brokers = new Map<number, (BrokerSample & { wallMs: number })[]>();
@@ -29,12 +34,12 @@ export class ClusterSampler {
     return this.#brokers.get(brokerId) ?? [];
   }
 
-  groupHistory(groupId: string): readonly (GroupSample & { readonly wallMs: number })[] {
+  groupHistory(groupId: string): readonly (GroupMetricsSample & { readonly wallMs: number })[] {
     this.#openedGroups = [...this.#openedGroups.filter((id) => id !== groupId), groupId].slice(-openedGroupsMax);
     return this.#groups.get(groupId)?.samples ?? [];
   }
 
-  add(view: Pick<ClusterView, 'brokers' | 'groups'>, wallMs: number, monotonicMs: number): ClusterSample {
+  add(view: Pick<ClusterView, 'brokers' | 'groups'>, wallMs: number, monotonicMs: number): ClusterMetricsSample {
     const brokers: Record<string, BrokerSample> = {};
     for (const broker of view.brokers) {
       const { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes } = broker;
@@ -52,8 +57,8 @@ export class ClusterSampler {
     return { wallMs, brokers, groups: this.#addGroups(view.groups, wallMs, monotonicMs) };
   }
 
-  #addGroups(views: readonly GroupView[], wallMs: number, monotonicMs: number): Record<string, GroupSample> {
-    const groups: Record<string, GroupSample> = {};
+  #addGroups(views: readonly GroupView[], wallMs: number, monotonicMs: number): Record<string, GroupMetricsSample> {
+    const groups: Record<string, GroupMetricsSample> = {};
     const present = new Set<string>();
     const rank = ({ groupId, members }: GroupView): number =>
       this.#openedGroups.includes(groupId) ? 0 : members.length > 0 ? 1 : 2;
@@ -81,10 +86,10 @@ const zeroSample: BrokerSample = {
 
 function keep<T>(samples: T[], sample: T): void {
   samples.push(sample);
-  if (samples.length > samplesMax) samples.shift();
+  if (samples.length > maxRetainedMetricsSamples) samples.shift();
 }
 
-function groupSample(view: GroupView, rates: GroupRateTracker, monotonicMs: number): GroupSample {
+function groupSample(view: GroupView, rates: GroupRateTracker, monotonicMs: number): GroupMetricsSample {
   const partitionLags: Record<string, number | null> = {};
   for (const each of view.partitions.slice(0, partitionsMax)) {
     partitionLags[`${each.topic}-${each.partition}`] = each.lag;
@@ -97,8 +102,8 @@ function groupSample(view: GroupView, rates: GroupRateTracker, monotonicMs: numb
  * lag reaches zero).
  */
 class GroupRateTracker {
-  readonly #committed = new StepwiseCounterRate();
-  readonly #ends = new StepwiseCounterRate();
+  readonly #committed = new SteppedCounterRateEstimator();
+  readonly #ends = new SteppedCounterRateEstimator();
   /**
    * Encodes the number of partitions with offsets and whether the group has members. The rate calculation restarts when
    * this value changes.
@@ -107,10 +112,10 @@ class GroupRateTracker {
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
   #lagAtCommit: number | null = null;
 
-  add({ partitions, members, totalLag }: GroupView, nowMs: number): Pick<GroupSample, RateField> {
+  add({ partitions, members, totalLag }: GroupView, nowMs: number): Pick<GroupMetricsSample, RateField> {
     let [committed, ends, counted] = [0, 0, 0];
     for (const each of partitions) {
-      const position = groupReadOffset(each);
+      const position = getGroupPosition(each);
       if (position === null || each.logEndOffset === null) continue;
       counted += 1;
       committed += position;

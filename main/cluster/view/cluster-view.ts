@@ -21,17 +21,17 @@ import { packPartitionMetrics } from '../../contract/partition-metrics.ts';
 import { partitionName } from '../../core/ids.ts';
 import { buildGroupView, type PartitionLogRange } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
-import type { ClusterReport, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
+import type { ObservedBrokerTelemetry, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
-import { EventBuffer, type RetainedEventCategory } from './event-buffer.ts';
-import { updateKnownGroup, type KnownCommit, type KnownGroup } from './known-group.ts';
+import { EventBuffer, type EventHistoryCategory } from './event-buffer.ts';
+import { mergeGroupReport, type KnownCommit, type KnownGroup } from './known-group.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerProcessStatus } from './known-broker.ts';
 import {
-  advanceStalledLeaderOffsets,
+  inferLeaderOffsetsFromFollowers,
   lastKnownHighWatermark,
   buildPartitionView,
   leaderHighWatermark,
-  type KnownPartition,
+  type PartitionViewState,
 } from './partition-view.ts';
 import { activeControllerOf, buildQuorumView } from './quorum-view.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
@@ -74,7 +74,7 @@ export class ClusterViewState {
   #facts: ClusterFacts;
   readonly #brokers = new Map<number, KnownBroker>();
   readonly #topics = new Map<string, TopicReport>();
-  readonly #partitions = new Map<string, KnownPartition>();
+  readonly #partitions = new Map<string, PartitionViewState>();
   readonly #groups = new Map<string, KnownGroup>();
   /**
    * When each recently changed group was last reported. A group's lag may be computed from outdated log end offsets at
@@ -154,7 +154,7 @@ export class ClusterViewState {
   }
 
   /** Returns the retained quorum or group events, such as elections and rebalances, oldest first. */
-  rareEvents(family: RetainedEventCategory): readonly JournalEvent[] {
+  rareEvents(family: EventHistoryCategory): readonly JournalEvent[] {
     return this.#events.rare(family);
   }
 
@@ -175,7 +175,7 @@ export class ClusterViewState {
       broker.setProcess(facts, status);
       for (const key of broker.replicas.keys()) this.#changes.partitions.touch(key);
       for (const partition of known(this.#partitions, broker.replicas.keys()))
-        advanceStalledLeaderOffsets(partition, this.#brokers);
+        inferLeaderOffsetsFromFollowers(partition, this.#brokers);
     }
     this.#changes.brokers.put(id);
     this.#quorumChanged = true;
@@ -229,7 +229,7 @@ export class ClusterViewState {
     const group = this.#groups.get(groupId);
     if (group === undefined || JSON.stringify(group.report.shareOffsets) === JSON.stringify(shareOffsets)) return false;
     const report = { ...group.report, shareOffsets };
-    this.#groups.set(groupId, updateKnownGroup(group, report, group.coordinator, this.#monotonicMs));
+    this.#groups.set(groupId, mergeGroupReport(group, report, group.coordinator, this.#monotonicMs));
     this.#changes.groups.touch(groupId);
     return true;
   }
@@ -240,7 +240,7 @@ export class ClusterViewState {
   }
 
   /** Applies one broker's report to the view. `wallMs` is the wall-clock time at which the report arrived. */
-  applyTelemetry(brokerId: number, report: ClusterReport, wallMs: number): void {
+  applyTelemetry(brokerId: number, report: ObservedBrokerTelemetry, wallMs: number): void {
     const broker = this.#brokers.get(brokerId);
     if (broker === undefined) return;
     this.#monotonicMs = Math.max(this.#monotonicMs, report.monotonicMs);
@@ -259,7 +259,7 @@ export class ClusterViewState {
     }
     for (const group of report.groups) {
       const { groupId } = group;
-      this.#groups.set(groupId, updateKnownGroup(this.#groups.get(groupId), group, brokerId, this.#monotonicMs));
+      this.#groups.set(groupId, mergeGroupReport(this.#groups.get(groupId), group, brokerId, this.#monotonicMs));
       this.#changes.groups.put(groupId);
       if (this.#facts.external === null) this.#recentGroups.set(groupId, this.#monotonicMs);
     }
@@ -289,7 +289,7 @@ export class ClusterViewState {
     broker.replicas.set(key, replica);
     this.#partitionsWithNewMetrics.add(key);
     const partition = this.#partitions.get(key);
-    if (partition !== undefined) advanceStalledLeaderOffsets(partition, this.#brokers);
+    if (partition !== undefined) inferLeaderOffsetsFromFollowers(partition, this.#brokers);
     if (replica.role !== 'leader') return;
     partition?.rate.add(monotonicMs, { messages: replica.logEndOffset ?? undefined });
     if (partition !== undefined) partition.lastEnd = replica.highWatermark ?? partition.lastEnd;
@@ -301,7 +301,7 @@ export class ClusterViewState {
    * Lets the rates of idle partitions fall to zero. Brokers report only changes, so a partition that is missing from
    * its leader's report has not grown.
    */
-  #decayIdleRates(brokerId: number, broker: KnownBroker, report: ClusterReport): void {
+  #decayIdleRates(brokerId: number, broker: KnownBroker, report: ObservedBrokerTelemetry): void {
     const mentioned = new Set(report.replicas.map((each) => partitionName(each.topic, each.partition)));
     for (const key of this.#activePartitions) {
       const partition = this.#partitions.get(key);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { journalEventsKeptMax, type JournalEvent } from '../../contract/views.ts';
+import { maxRetainedJournalEvents, type JournalEvent } from '../../contract/views.ts';
 import { EventBuffer } from './event-buffer.ts';
 
 const ready = (sequence: number): JournalEvent => ({
@@ -19,8 +19,8 @@ test('an election event stays in the quorum history after it is evicted from the
     entry: { kind: 'quorum.leaderElected', epoch: 4, leader: 2 },
   };
   events.add([election]);
-  events.add(Array.from({ length: journalEventsKeptMax }, (_, index) => ready(2 + index)));
-  expect(events.newest).toHaveLength(journalEventsKeptMax);
+  events.add(Array.from({ length: maxRetainedJournalEvents }, (_, index) => ready(2 + index)));
+  expect(events.newest).toHaveLength(maxRetainedJournalEvents);
   expect(events.newest[0]?.sequence).toBe(2);
   expect(events.rare('quorum')).toEqual([election]);
   expect(events.rare('group')).toEqual([]);

@@ -1,17 +1,17 @@
 // Buffers journal events (the cluster's event log) for the screens: the most recent events, plus older quorum and group
 // events such as elections and rebalances.
 
-import { journalEventsKeptMax, type JournalEvent } from '../../contract/views.ts';
+import { maxRetainedJournalEvents, type JournalEvent } from '../../contract/views.ts';
 
 /** Quorum and group events have their own limits, so that a burst of replica events does not evict them. */
 const rareEventsMax = { quorum: 1000, group: 4000 } as const;
-export type RetainedEventCategory = keyof typeof rareEventsMax;
+export type EventHistoryCategory = keyof typeof rareEventsMax;
 /** The maximum number of events in one delta. If there are more, the oldest are dropped. */
 const pendingEventsMax = 500;
 
 export class EventBuffer {
   readonly #newest: JournalEvent[] = [];
-  readonly #rare: Record<RetainedEventCategory, JournalEvent[]> = { quorum: [], group: [] };
+  readonly #rare: Record<EventHistoryCategory, JournalEvent[]> = { quorum: [], group: [] };
   #pending: JournalEvent[] = [];
 
   /** The most recent events, oldest first. */
@@ -19,7 +19,7 @@ export class EventBuffer {
     return this.#newest;
   }
 
-  rare(category: RetainedEventCategory): readonly JournalEvent[] {
+  rare(category: EventHistoryCategory): readonly JournalEvent[] {
     return this.#rare[category];
   }
 
@@ -30,7 +30,7 @@ export class EventBuffer {
       if (event.entry.kind.startsWith('quorum.')) this.#rare.quorum.push(event);
       else if (event.entry.kind.startsWith('group.')) this.#rare.group.push(event);
     }
-    keepLast(this.#newest, journalEventsKeptMax);
+    keepLast(this.#newest, maxRetainedJournalEvents);
     keepLast(this.#pending, pendingEventsMax);
     keepLast(this.#rare.quorum, rareEventsMax.quorum);
     keepLast(this.#rare.group, rareEventsMax.group);

@@ -2,7 +2,7 @@
 
 import type { QuorumReport } from '../../broker/contract.ts';
 import type { BrokerView } from '../../contract/views.ts';
-import type { ClusterReport, ObservedReplica } from './cluster-report.ts';
+import type { ObservedBrokerTelemetry, ObservedReplica } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import type { ReplicaCounts } from './replica-counts.ts';
 
@@ -12,7 +12,7 @@ export type BrokerIdentity = Pick<
 >;
 /** The state of a broker's process. It comes from the supervisor, or from polling if the cluster is external. */
 export type BrokerProcessStatus = Pick<BrokerView, 'process' | 'pid' | 'startedWallMs' | 'problem'>;
-type Registration = NonNullable<ClusterReport['controllerBrokers']>[number];
+type Registration = NonNullable<ObservedBrokerTelemetry['controllerBrokers']>[number];
 
 export class KnownBroker {
   /** The last reported state of each replica, keyed by `topic-partition`. */
@@ -92,7 +92,7 @@ export class KnownBroker {
     return true;
   }
 
-  count(monotonicMs: number, counters: ClusterReport['counters']): void {
+  count(monotonicMs: number, counters: ObservedBrokerTelemetry['counters']): void {
     const { residentBytes = null, longestTurnMs = null, bytesIn, bytesOut, messagesIn, cpuMs } = counters;
     this.#residentBytes = residentBytes;
     this.#longestPauseMs = longestTurnMs;

@@ -30,7 +30,7 @@ export type KnownGroup = {
  * Returns a group's state after a report from its coordinator. Values that the report lacks, such as the status and the
  * time at which each commit was first seen, are carried over from `before`.
  */
-export function updateKnownGroup(
+export function mergeGroupReport(
   before: KnownGroup | undefined,
   report: ObservedGroup,
   coordinator: number,

@@ -27,7 +27,7 @@ const secondStepMs = 15_000;
 
 type Step = { readonly atMs: number; readonly value: number };
 
-export class StepwiseCounterRate {
+export class SteppedCounterRateEstimator {
   #begin: Step | null = null;
   #last = 0;
   #steps: Step[] = [];

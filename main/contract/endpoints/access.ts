@@ -69,7 +69,7 @@ const quotaEntity = v.object({
   ip: v.optional(v.nullable(nonEmptyString)),
 });
 
-export const accessInputs = {
+export const accessEndpointInputs = {
   'access.acls': v.object({}),
   'access.createAcls': v.object({ acls: v.pipe(v.array(acl), v.minLength(1), v.maxLength(100)) }),
   'access.deleteAcl': acl,
@@ -111,7 +111,7 @@ export type QuotaView = {
   readonly values: Readonly<Partial<Record<QuotaKey, number>>>;
 };
 
-export type AccessOutputs = {
+export type AccessEndpointOutputs = {
   'access.acls': AclList;
   'access.createAcls': null;
   'access.deleteAcl': null;

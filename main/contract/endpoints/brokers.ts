@@ -6,7 +6,7 @@ import type { ConfigView } from './topics.ts';
 
 const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-export const brokerInputs = {
+export const brokerEndpointInputs = {
   'broker.configs': v.object({ brokerId }),
   /** A null `brokerId` changes the cluster-wide default. A null `value` removes the override. */
   'broker.alterConfig': v.object({
@@ -37,7 +37,7 @@ export type LogDirView = {
   readonly totalBytes: number | null;
   readonly usableBytes: number | null;
   readonly usedBytes: number;
-  /** The largest replicas in the directory, in descending order of size. At most `logDirReplicasMax` are listed. */
+  /** The largest replicas in the directory, in descending order of size. At most `listedLogDirReplicasMax` are listed. */
   readonly replicas: readonly {
     readonly topic: string;
     readonly partition: number;
@@ -47,7 +47,7 @@ export type LogDirView = {
   readonly replicaCount: number;
 };
 
-export const logDirReplicasMax = 200;
+export const listedLogDirReplicasMax = 200;
 
 export type LoggerView = { readonly name: string; readonly level: string };
 
@@ -63,7 +63,7 @@ export type LogTail = {
   readonly restarted: boolean;
 };
 
-export type BrokerOutputs = {
+export type BrokerEndpointOutputs = {
   'broker.configs': { readonly configs: readonly ConfigView[] };
   'broker.alterConfig': null;
   'broker.logDirs': readonly LogDirView[];

@@ -18,7 +18,7 @@ const records = v.object({
   masking: maskingSchema,
 });
 
-export const cloneInputs = {
+export const cloneEndpointInputs = {
   'clone.preview': v.object({ ...selection, withRecords: v.boolean() }),
   /** Creates a stopped workspace, and builds the clone in it in the background. */
   'clone.start': v.object({ ...selection, name, records: v.nullable(records) }),
@@ -29,7 +29,7 @@ export const cloneInputs = {
   'clone.compare': v.object({ first: id, second: id, topics }),
 } as const;
 
-export type CloneOutputs = {
+export type CloneEndpointOutputs = {
   'clone.preview': CloneSummary;
   'clone.start': { readonly id: string };
   'clone.progress': CloneJobView;

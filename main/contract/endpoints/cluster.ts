@@ -11,9 +11,9 @@ const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minVa
 const waitsForMoves = v.optional(v.boolean());
 const nothing = v.object({});
 /** Maximum number of topics in one delete request. */
-export const topicsPerDeleteMax = 1000;
+export const topicsPerDeleteRequestMax = 1000;
 
-export const clusterInputs = {
+export const clusterEndpointInputs = {
   'cluster.snapshot': nothing,
   'broker.start': brokerInput,
   /** Performs a controlled shutdown. */
@@ -51,7 +51,7 @@ export const clusterInputs = {
     configs: v.optional(v.record(v.string(), v.string())),
   }),
   'topics.delete': v.object({
-    topics: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(topicsPerDeleteMax)),
+    topics: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(topicsPerDeleteRequestMax)),
   }),
   'partition.electPreferred': v.object({
     topic: v.string(),
@@ -65,7 +65,7 @@ export const clusterInputs = {
   'assistant.record': v.object({ tool: v.string(), subject: v.pipe(v.string(), v.maxLength(65_536)) }),
 } as const;
 
-export type ClusterOutputs = {
+export type ClusterEndpointOutputs = {
   'cluster.snapshot': { readonly number: number; readonly view: ClusterView };
   'broker.start': null;
   'broker.stop': null;

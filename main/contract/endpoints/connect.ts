@@ -13,7 +13,7 @@ const name = v.pipe(v.string(), v.minLength(1), v.maxLength(1024));
 const config = v.record(v.string(), v.string());
 const named = v.object({ name });
 
-export const connectInputs = {
+export const connectEndpointInputs = {
   'connect.list': v.object({}),
   'connect.describe': named,
   'connect.plugins': v.object({}),
@@ -45,7 +45,7 @@ export const connectInputs = {
   'connect.resetOffsets': named,
 } as const;
 
-export type ConnectOutputs = {
+export type ConnectEndpointOutputs = {
   'connect.list': ConnectOverview;
   'connect.describe': ConnectorDetails;
   'connect.plugins': readonly ConnectorPlugin[];

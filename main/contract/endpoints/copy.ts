@@ -3,8 +3,8 @@
 
 import * as v from 'valibot';
 import { maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
-import type { FieldSuggestion } from '../../serde/masking/personal-fields.ts';
-import { copiedRecordsMax, type MessageOutputs, type PartitionOffset } from './messages.ts';
+import type { MaskFieldSuggestion } from '../../serde/masking/personal-fields.ts';
+import { copiedRecordsMax, type MessageEndpointOutputs, type PartitionOffset } from './messages.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -19,16 +19,16 @@ export const maskingSchema = v.nullable(
   v.object({ rules: maskRulesSchema, secret: v.pipe(v.string(), v.minLength(maskSecretLengthMin)) }),
 );
 
-export const copyReadRecordsMax = 10_000;
+export const recordsPerCopyRequestMax = 10_000;
 
-export const copyInputs = {
+export const copyEndpointInputs = {
   /** Reads the next committed records of a range. The caller passes the returned positions back to continue. */
   'copy.read': v.object({
     topic,
     positions,
     until: positions,
     expression: v.string(),
-    limit: v.pipe(count, v.minValue(1), v.maxValue(copyReadRecordsMax)),
+    limit: v.pipe(count, v.minValue(1), v.maxValue(recordsPerCopyRequestMax)),
     masking: maskingSchema,
   }),
   /** Reads the records at the given offsets. */
@@ -72,12 +72,15 @@ export type MaskPreview = {
   /** The field paths of the masking rules that apply to this topic but match no field in the sample. */
   readonly unmatchedPaths: readonly string[];
   /** The unmasked fields that appear to contain personal data. */
-  readonly suggestions: readonly FieldSuggestion[];
+  readonly suggestions: readonly MaskFieldSuggestion[];
 };
 
-export type CopyOutputs = {
+export type CopyEndpointOutputs = {
   'copy.read': CopyReadResponse &
-    Pick<MessageOutputs['messages.read'], 'positions' | 'atEnd' | 'problems' | 'gaps' | 'scanned' | 'scannedBytes'> & {
+    Pick<
+      MessageEndpointOutputs['messages.read'],
+      'positions' | 'atEnd' | 'problems' | 'gaps' | 'scanned' | 'scannedBytes'
+    > & {
       /** The number of records that were left out because the filter could not be evaluated for them. */
       readonly unfiltered: number;
     };

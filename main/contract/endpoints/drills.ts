@@ -8,7 +8,7 @@ const source = v.pipe(v.string(), v.maxLength(262_144));
 const runId = v.pipe(v.string(), v.regex(/^[a-z0-9.-]+$/));
 const nothing = v.object({});
 
-export const drillInputs = {
+export const drillEndpointInputs = {
   'drill.list': nothing,
   /** Validates a drill file and returns its problems with line numbers. */
   'drill.check': v.object({ source }),
@@ -30,7 +30,7 @@ export const drillInputs = {
   'drill.report': v.object({ runId, form: v.picklist(['html', 'json', 'junit']) }),
 } as const;
 
-export type DrillOutputs = {
+export type DrillEndpointOutputs = {
   'drill.list': readonly DrillSummary[];
   'drill.check': { readonly problems: readonly string[]; readonly summary: DrillSummary | null };
   'drill.run': { readonly runId: string };

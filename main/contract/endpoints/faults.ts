@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { type FaultParameter, faultKindNames, faultKindDefinition } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
-import type { MessageTree } from '../request-views.ts';
+import type { DecodedProtocolMessage } from '../request-views.ts';
 
 const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
 const peer = v.union([brokerId, v.picklist(['brokers', 'clients', 'everyone'])]);
@@ -47,7 +47,7 @@ function valueSchema(amount: FaultParameter): v.GenericSchema {
   }
 }
 
-export const faultInputs = {
+export const faultEndpointInputs = {
   'fault.add': v.object({ fault: faultSchema }),
   'fault.clear': v.object({ faultId: v.string() }),
   /**
@@ -63,12 +63,12 @@ export const faultInputs = {
   'broker.powerLoss': v.object({ brokerId, torn: v.boolean() }),
 } as const;
 
-export type FaultOutputs = {
+export type FaultEndpointOutputs = {
   'fault.add': ActiveFault;
   'fault.clear': null;
   'fault.drop': null;
   /** Null if the message may contain secrets. */
-  'fault.message': MessageTree | null;
+  'fault.message': DecodedProtocolMessage | null;
   'fault.replace': null;
   'fault.clearAll': { readonly cleared: number };
   'broker.powerLoss': null;

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import type { GroupDetail, OffsetChangeView, OffsetResetPlan, OffsetResetResult } from '../group-views.ts';
-import { lagTimesGroupsMax, type GroupLagTimes, type LagHistoryView } from '../lag-views.ts';
+import { maxGroupsPerLagRequest, type GroupLagTimes, type LagHistoryView } from '../lag-views.ts';
 import type { JournalEvent } from '../views.ts';
 
 const groupId = v.string();
@@ -27,7 +27,7 @@ const reset = v.object({
   partitions: v.nullable(v.pipe(v.array(v.pipe(position, v.minValue(0))), v.maxLength(10_000))),
 });
 
-export const groupInputs = {
+export const groupEndpointInputs = {
   'groups.describe': v.object({ groupId }),
   /** Returns the group's rebalance events, which are retained longer than other journal events. */
   'groups.events': v.object({ groupId }),
@@ -35,7 +35,7 @@ export const groupInputs = {
    * Returns each group's lag in time, which is the age of its oldest unread record. Groups that are not in the cluster
    * view are omitted.
    */
-  'groups.lagTimes': v.object({ groupIds: v.pipe(v.array(groupId), v.maxLength(lagTimesGroupsMax)) }),
+  'groups.lagTimes': v.object({ groupIds: v.pipe(v.array(groupId), v.maxLength(maxGroupsPerLagRequest)) }),
   'groups.lagHistory': v.object({ groupId }),
   /**
    * Turns on or off the alert that Highwater raises when this group stalls or stops. Nothing changes in the cluster.
@@ -54,7 +54,7 @@ export const groupInputs = {
 export type OffsetTarget = v.InferOutput<typeof target>;
 export type OffsetResetInput = v.InferOutput<typeof reset>;
 
-export type GroupOutputs = {
+export type GroupEndpointOutputs = {
   'groups.describe': GroupDetail;
   'groups.events': readonly JournalEvent[];
   'groups.lagTimes': readonly GroupLagTimes[];

@@ -4,16 +4,16 @@ import * as v from 'valibot';
 import type { ClusterShape } from '../cluster-shape.ts';
 import type { HealthCheckReport } from '../findings.ts';
 
-export const observeMsMax = 15 * 60_000;
+export const healthSampleIntervalMsMax = 15 * 60_000;
 
-export const healthInputs = {
+export const healthEndpointInputs = {
   'health.shape': v.object({}),
   /**
    * Runs every health check. To see whether groups advance and how fast disks fill, the cluster is usually sampled
    * twice, `observeMs` apart.
    */
   'health.check': v.object({
-    observeMs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(observeMsMax))),
+    observeMs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(healthSampleIntervalMsMax))),
   }),
   /**
    * Renders the latest health check as HTML, running a check first if there is none. If `without` lists brokers or
@@ -30,7 +30,7 @@ export const healthInputs = {
   }),
 } as const;
 
-export type HealthOutputs = {
+export type HealthEndpointOutputs = {
   'health.shape': ClusterShape;
   'health.check': HealthCheckReport;
   'health.report': { readonly html: string };

@@ -2,12 +2,12 @@
 // on `drill.progress`. The verdict at the end shows whether the diagnosis was right.
 
 import * as v from 'valibot';
-import { causeKinds, repairKinds } from '../incident-views.ts';
+import { incidentCauseKinds, repairKinds } from '../incident-views.ts';
 
 const nothing = v.object({});
 const place = v.pipe(v.string(), v.maxLength(249));
 
-export const incidentInputs = {
+export const incidentEndpointInputs = {
   /**
    * Starts one of the built-in failure scenarios for the user to diagnose, without revealing which one. The same seed
    * and difficulty (`level`) select the same scenario.
@@ -17,12 +17,12 @@ export const incidentInputs = {
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
   }),
   'incident.notice': nothing,
-  'incident.diagnose': v.object({ cause: v.picklist(causeKinds), place }),
+  'incident.diagnose': v.object({ cause: v.picklist(incidentCauseKinds), place }),
   'incident.repair': v.object({ repair: v.picklist(repairKinds), place }),
   'incident.close': nothing,
 } as const;
 
-export type IncidentOutputs = {
+export type IncidentEndpointOutputs = {
   'incident.start': { readonly runId: string };
   'incident.notice': null;
   'incident.diagnose': null;

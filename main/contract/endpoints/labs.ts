@@ -1,7 +1,7 @@
 // Endpoints of the Labs screen: running the key-skew lab, and triggering a retention check for the retention lab.
 
 import * as v from 'valibot';
-import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../lab-views.ts';
+import type { KeySkewLabRunView, KeySkewLabSetup, KeySkewLabTuning } from '../lab-views.ts';
 
 const integerBetween = (least: number, most: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
@@ -40,7 +40,7 @@ const layout = v.object({
     v.object({ kind: v.literal('composite'), suffixes: integerBetween(1, 100) }),
     v.object({ kind: v.literal('none') }),
   ]),
-}) satisfies v.GenericSchema<KeyLabLayout>;
+}) satisfies v.GenericSchema<KeySkewLabTuning>;
 
 const setup = v.object({
   stream,
@@ -54,9 +54,9 @@ const setup = v.object({
       bytesPerSecond: integerBetween(100_000, 100_000_000),
     }),
   ),
-}) satisfies v.GenericSchema<KeyLabSetup>;
+}) satisfies v.GenericSchema<KeySkewLabSetup>;
 
-export const labInputs = {
+export const labEndpointInputs = {
   /** Starts the key-skew lab. It uses its own topic and group, which are deleted when the lab ends. */
   'labs.runKeys': setup,
   /** Changes the partition count, the number of consumers or the key strategy while the lab is running. */
@@ -67,11 +67,11 @@ export const labInputs = {
   'labs.checkRetention': v.object({ topic: v.string() }),
 } as const;
 
-export type LabOutputs = {
+export type LabEndpointOutputs = {
   'labs.runKeys': null;
   'labs.changeKeys': null;
   'labs.endKeys': null;
   /** The current or most recent run, with all of its samples. */
-  'labs.keys': KeyLabRunView | null;
+  'labs.keys': KeySkewLabRunView | null;
   'labs.checkRetention': null;
 };

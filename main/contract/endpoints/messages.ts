@@ -8,7 +8,7 @@ import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
-import type { UndecodedCountByReason } from '../undecoded.ts';
+import type { DecodeFailureCount } from '../undecoded.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const partition = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -95,19 +95,19 @@ const messagePlan = v.object({
 const lineFormats = ['json', 'values', 'raw'] as const;
 export type LineFormat = (typeof lineFormats)[number];
 
-export const messagesLimitMax = 1000;
+export const recordsPerReadMax = 1000;
 const latestKeysMax = 10_000;
 export const produceRecordsMax = 1000;
 export const copiedRecordsMax = 1000;
 /** Pass this as `previewBytes` to get untruncated records. No Kafka record can be larger. */
-export const untruncatedPreviewBytes = 0x7fff_ffff;
+export const unlimitedPreviewBytes = 0x7fff_ffff;
 /**
  * A read stops collecting records once its response has reached this size. The record that crosses the limit is
  * included.
  */
 export const readResponseBytesMax = 8 * 1024 * 1024;
 
-export const messageInputs = {
+export const messageEndpointInputs = {
   /** Resolves a starting point to an offset in each partition. */
   'messages.positions': v.object({
     topic,
@@ -131,7 +131,7 @@ export const messageInputs = {
     /** Exclusive end offsets. A partition that is not listed is read to its end. */
     until: positions,
     isolation,
-    limit: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(messagesLimitMax)),
+    limit: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(recordsPerReadMax)),
     /** Maximum number of records to scan before responding, whether or not they match. */
     scanMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
     /** How long to wait for a new record when all partitions are at their end. */
@@ -153,7 +153,7 @@ export const messageInputs = {
      */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
-    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(untruncatedPreviewBytes)),
+    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(unlimitedPreviewBytes)),
   }),
   /**
    * Like `messages.read`, but returns each record untruncated as one formatted line. A response can hold far more
@@ -186,7 +186,7 @@ export const messageInputs = {
     expression: v.string(),
     timeZone: v.optional(timeZone),
     decoders: v.optional(decoderChoices),
-    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(untruncatedPreviewBytes)),
+    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(unlimitedPreviewBytes)),
   }),
   /** Returns one untruncated record. */
   'messages.one': v.object({ topic, partition, offset, decoders: v.optional(decoderChoices) }),
@@ -270,7 +270,7 @@ export type PartitionBounds = {
 };
 
 /** A range of offsets that was deleted or truncated from the log while a read was in progress. */
-export type ReadGap = {
+export type MissedOffsetRange = {
   readonly partition: number;
   readonly fromOffset: number;
   /** The first offset after the gap. */
@@ -283,7 +283,7 @@ export type ReadGap = {
 };
 
 /** A record's key or value after the engine has decoded it. */
-export type DecodedView = {
+export type DecodedKeyOrValue = {
   /** The decoded text, or hex if decoding failed. It is truncated if the bytes exceed the preview size. */
   readonly text: string;
   /**
@@ -319,8 +319,8 @@ export type MessageView = RawMessageView & {
      * The decoded key and value. Each is null if it is null in the record, or if this is a control record. If the
      * request sets `omitVerbatim`, a key or value that would only repeat its raw bytes is null too.
      */
-    readonly key: DecodedView | null;
-    readonly value: DecodedView | null;
+    readonly key: DecodedKeyOrValue | null;
+    readonly value: DecodedKeyOrValue | null;
     /**
      * Why the key or value could not be decoded, or null. A binary key in an unknown format is common and does not
      * count as a failure.
@@ -398,7 +398,7 @@ export type IndexedProduceResult = {
   readonly result: RecordProduceResult;
 };
 
-export type MessageOutputs = {
+export type MessageEndpointOutputs = {
   'messages.positions': {
     readonly positions: readonly PartitionOffset[];
     readonly bounds: readonly PartitionBounds[];
@@ -422,16 +422,16 @@ export type MessageOutputs = {
     /**
      * The number of records whose key or value could not be decoded, by reason. Filters see such a key or value as hex.
      */
-    readonly undecoded: readonly UndecodedCountByReason[];
+    readonly undecoded: readonly DecodeFailureCount[];
     /** True if every partition was read to its end. */
     readonly atEnd: boolean;
     /** Partitions that could not be read now, with Kafka's reason. */
     readonly problems: readonly { readonly partition: number; readonly message: string }[];
-    readonly gaps: readonly ReadGap[];
+    readonly gaps: readonly MissedOffsetRange[];
     /** The longest time for which a broker withheld records because of a quota, or 0 if none did. */
     readonly throttledMs: number;
   };
-  'messages.lines': Omit<MessageOutputs['messages.read'], 'messages'> & {
+  'messages.lines': Omit<MessageEndpointOutputs['messages.read'], 'messages'> & {
     /**
      * The formatted records, one per line, as a string with one character per byte. Each line ends with a line feed.
      * Records of one partition are in offset order, and partitions are interleaved by timestamp.
@@ -444,7 +444,7 @@ export type MessageOutputs = {
     readonly failedLookups: number;
   };
   'messages.latest': Pick<
-    MessageOutputs['messages.read'],
+    MessageEndpointOutputs['messages.read'],
     'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'failedReason' | 'undecoded' | 'gaps' | 'throttledMs'
   > & {
     /**

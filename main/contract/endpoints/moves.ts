@@ -11,7 +11,7 @@ const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
  */
 export const reassignmentsPerRequestMax = 10_000;
 
-export const moveInputs = {
+export const reassignmentEndpointInputs = {
   /** Sends AlterPartitionReassignments. Null `replicas` cancels that partition's reassignment. */
   'partitions.move': v.object({
     moves: v.pipe(
@@ -30,7 +30,7 @@ export const moveInputs = {
   }),
 } as const;
 
-export type MoveOutputs = {
+export type ReassignmentEndpointOutputs = {
   'partitions.move': {
     /** Partitions whose reassignment Kafka rejected. The others are in progress. */
     readonly refused: readonly {

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { accessInputs, type AclView } from './access.ts';
-import { schemaInputs } from './schemas.ts';
+import { accessEndpointInputs, type AclView } from './access.ts';
+import { schemaEndpointInputs } from './schemas.ts';
 
 test('user, resource and subject names keep their surrounding spaces', () => {
-  expect(v.parse(accessInputs['access.deleteUser'], { user: ' alice' })).toEqual({ user: ' alice' });
+  expect(v.parse(accessEndpointInputs['access.deleteUser'], { user: ' alice' })).toEqual({ user: ' alice' });
   const quota = { entity: { user: 'alice ', clientId: null }, values: { request_percentage: null } };
-  expect(v.parse(accessInputs['access.setQuota'], quota)).toEqual(quota);
+  expect(v.parse(accessEndpointInputs['access.setQuota'], quota)).toEqual(quota);
   const acl: AclView = {
     resourceType: 'group',
     resourceName: 'reports ',
@@ -16,6 +16,8 @@ test('user, resource and subject names keep their surrounding spaces', () => {
     operation: 'Read',
     permission: 'allow',
   };
-  expect(v.parse(accessInputs['access.deleteAcl'], acl)).toEqual(acl);
-  expect(v.parse(schemaInputs['schemas.delete'], { subject: 'orders-value ' })).toEqual({ subject: 'orders-value ' });
+  expect(v.parse(accessEndpointInputs['access.deleteAcl'], acl)).toEqual(acl);
+  expect(v.parse(schemaEndpointInputs['schemas.delete'], { subject: 'orders-value ' })).toEqual({
+    subject: 'orders-value ',
+  });
 });

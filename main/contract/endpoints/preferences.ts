@@ -16,7 +16,7 @@ export const preferenceLimits = { entriesMax: 2_000, bytesMax: 8 * 1024 * 1024, 
 const scope = v.union([v.literal('app'), v.object({ workspace: v.nullable(v.string()) })]);
 export type PreferenceScope = v.InferOutput<typeof scope>;
 
-export const preferenceInputs = {
+export const preferenceEndpointInputs = {
   'preferences.read': v.object({ scope }),
   /**
    * Changes one preference and leaves the others unchanged, so that two open pages do not overwrite each other's
@@ -30,7 +30,7 @@ export const preferenceInputs = {
   }),
 } as const;
 
-export type PreferenceOutputs = {
+export type PreferenceEndpointOutputs = {
   'preferences.read': {
     readonly entries: readonly (readonly [name: string, value: string])[];
     /** False in an ephemeral run, which keeps preferences only in memory. */

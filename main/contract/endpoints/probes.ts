@@ -15,7 +15,7 @@ const helperCommand = v.optional(v.pipe(v.array(v.string()), v.minLength(1)));
 const probeId = v.pipe(v.string(), v.regex(/^[a-z0-9]+$/));
 const nothing = v.object({});
 
-export const probeInputs = {
+export const probeEndpointInputs = {
   'probe.start': v.object({
     /** The program and its arguments. `{bootstrap}` is replaced with the cluster's address. */
     command: v.pipe(v.array(v.pipe(v.string(), v.maxLength(4096))), v.minLength(1), v.maxLength(256)),
@@ -59,7 +59,7 @@ export const probeInputs = {
   }),
 } as const;
 
-export type ProbeOutputs = {
+export type ProbeEndpointOutputs = {
   'probe.start': { readonly probeId: string };
   'probe.stop': null;
   'probe.list': { readonly current: ProbeView | null; readonly probes: readonly ProbeSummary[] };

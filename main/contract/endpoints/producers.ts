@@ -1,9 +1,9 @@
 // Endpoints of the Producers screen: producer presets and their measurements on this cluster.
 
 import * as v from 'valibot';
-import type { PresetBenchmarkView, ProducerPresetView } from '../producer-views.ts';
+import type { ProducerBenchmarkView, ProducerPresetView } from '../producer-views.ts';
 
-export const producerInputs = {
+export const producerEndpointInputs = {
   'producers.presets': v.object({}),
   'producers.measurements': v.object({}),
   'producers.measure': v.object({
@@ -16,9 +16,9 @@ export const producerInputs = {
   'producers.cancel': v.object({}),
 } as const;
 
-export type ProducerOutputs = {
+export type ProducerEndpointOutputs = {
   'producers.presets': readonly ProducerPresetView[];
-  'producers.measurements': PresetBenchmarkView;
+  'producers.measurements': ProducerBenchmarkView;
   'producers.measure': null;
   'producers.cancel': null;
 };

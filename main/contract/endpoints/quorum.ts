@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { MetadataLogPage, QuorumDescription } from '../quorum-views.ts';
 import type { JournalEvent } from '../views.ts';
 
-export const quorumInputs = {
+export const quorumEndpointInputs = {
   'quorum.describe': v.object({}),
   /** Returns election events, which are retained longer than other journal events. */
   'quorum.events': v.object({}),
@@ -15,7 +15,7 @@ export const quorumInputs = {
   'quorum.upgrade': v.object({}),
 } as const;
 
-export type QuorumOutputs = {
+export type QuorumEndpointOutputs = {
   'quorum.describe': QuorumDescription;
   'quorum.events': readonly JournalEvent[];
   'quorum.log': MetadataLogPage;

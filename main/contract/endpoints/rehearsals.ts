@@ -2,11 +2,11 @@
 // runs at a time, and only the results for the latest outage are kept, in memory.
 
 import * as v from 'valibot';
-import type { RehearsalView } from '../rehearsal-views.ts';
+import type { OutageRehearsalView } from '../rehearsal-views.ts';
 
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(1024));
 
-export const rehearsalInputs = {
+export const rehearsalEndpointInputs = {
   /**
    * Starts testing an outage on a temporary clone of the cluster, and responds immediately. Progress is pushed on the
    * `rehearsal.progress` channel.
@@ -24,10 +24,10 @@ export const rehearsalInputs = {
   'rehearsal.report': v.object({ run: v.picklist(['original', 'fixed']) }),
 } as const;
 
-export type RehearsalOutputs = {
+export type RehearsalEndpointOutputs = {
   'rehearsal.start': null;
   'rehearsal.cancel': null;
   /** The state of the latest outage test on a clone of the cluster, or null if none has been started. */
-  'rehearsal.get': RehearsalView | null;
+  'rehearsal.get': OutageRehearsalView | null;
   'rehearsal.report': { readonly fileName: string; readonly text: string };
 };

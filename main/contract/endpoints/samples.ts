@@ -1,15 +1,15 @@
 // Endpoints for the last few minutes of a broker's or group's metrics. Later samples are pushed on `cluster.sample`.
 
 import * as v from 'valibot';
-import type { BrokerSample, GroupSample } from '../sample-views.ts';
+import type { BrokerSample, GroupMetricsSample } from '../sample-views.ts';
 
-export const sampleInputs = {
+export const metricsHistoryEndpointInputs = {
   'samples.broker': v.object({ brokerId: v.number() }),
   'samples.group': v.object({ groupId: v.string() }),
 } as const;
 
-export type SampleOutputs = {
+export type MetricsHistoryEndpointOutputs = {
   /** Oldest first. */
   'samples.broker': readonly (BrokerSample & { readonly wallMs: number })[];
-  'samples.group': readonly (GroupSample & { readonly wallMs: number })[];
+  'samples.group': readonly (GroupMetricsSample & { readonly wallMs: number })[];
 };

@@ -26,7 +26,7 @@ const sentSchema = v.object({
   references: v.array(reference),
 });
 
-export const schemaInputs = {
+export const schemaEndpointInputs = {
   'schemas.list': v.object({}),
   /**
    * Fetches the subject details that `schemas.list` omits. The page requests them only for visible rows, because some
@@ -153,7 +153,7 @@ export type ExportedSubject = Pick<SubjectView, 'subject' | 'level'> & {
   readonly versions: readonly ExportedSchema[];
 };
 
-export type SchemaOutputs = {
+export type SchemaEndpointOutputs = {
   /** `level` is the global compatibility level, or null if the registry does not report it. */
   'schemas.list': { readonly level: string | null; readonly subjects: readonly SubjectView[] };
   /** Subjects that no longer exist are omitted. */

@@ -7,7 +7,7 @@ const nonNegativeInteger = v.pipe(v.number(), v.integer(), v.minValue(0));
 const replica = { topic: v.string(), partition: nonNegativeInteger, brokerId: nonNegativeInteger };
 const segment = { ...replica, baseOffset: nonNegativeInteger };
 
-export const segmentInputs = {
+export const segmentEndpointInputs = {
   /** Returns each replica's files, leader epochs and checkpoints, and the leader's active producers. */
   'partition.replicas': v.object({ topic: v.string(), partition: nonNegativeInteger }),
   'partition.segments': v.object(replica),
@@ -136,7 +136,7 @@ export type CompactionPreviewRecord = {
   readonly by: number | null;
 };
 
-export type SegmentOutputs = {
+export type SegmentEndpointOutputs = {
   'partition.replicas': {
     readonly replicas: readonly ReplicaLogView[];
     readonly producers: readonly ProducerView[];
@@ -221,4 +221,4 @@ export type SegmentOutputs = {
 
 export const indexEntriesShownMax = 2000;
 export const batchBytesShownMax = 262_144;
-export const batchRecordsShownMax = 1000;
+export const maxRecordsShownPerBatch = 1000;

@@ -6,7 +6,7 @@ const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const partition = v.pipe(v.number(), v.integer(), v.minValue(0));
 const configs = v.record(v.string(), v.string());
 
-export const topicInputs = {
+export const topicEndpointInputs = {
   /** Checks with the cluster whether the topic could be created, without creating it. */
   'topic.validate': v.object({
     topic: v.string(),
@@ -68,26 +68,26 @@ export type UncleanElectionPrediction = {
   readonly lastEndOffset: number | null;
 };
 
-export type PartitionResult = {
+export type PartitionOperationResult = {
   readonly partition: number;
   /** Kafka's error name, or NONE on success. */
   readonly code: string;
   readonly message: string | null;
 };
 
-export type TopicOutputs = {
+export type TopicEndpointOutputs = {
   'topic.validate': null;
   'topic.configs': { readonly configs: readonly ConfigView[] };
   'topic.configDefaults': { readonly configs: readonly ConfigView[] };
   'topic.alterConfigs': null;
   'topic.addPartitions': null;
-  'topic.electLeaders': { readonly results: readonly PartitionResult[] };
+  'topic.electLeaders': { readonly results: readonly PartitionOperationResult[] };
   'topic.electionLosses': { readonly losses: readonly UncleanElectionPrediction[] };
   'topic.offsetsAt': {
     /** A partition's offset is −1 if all its records are older than the requested time. */
     readonly offsets: readonly { readonly partition: number; readonly offset: number; readonly timestamp: number }[];
   };
   'topic.deleteRecords': {
-    readonly results: readonly (PartitionResult & { readonly logStartOffset: number })[];
+    readonly results: readonly (PartitionOperationResult & { readonly logStartOffset: number })[];
   };
 };

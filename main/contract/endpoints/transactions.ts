@@ -5,7 +5,7 @@ import * as v from 'valibot';
 const nonNegativeInteger = v.pipe(v.number(), v.integer(), v.minValue(0));
 const transactionalId = v.pipe(v.string(), v.minLength(1));
 
-export const transactionInputs = {
+export const transactionEndpointInputs = {
   'transactions.list': v.object({}),
   /**
    * Returns the transaction's first offset, the last stable offset and the high watermark for each partition in the
@@ -92,7 +92,7 @@ export type HangingTransactionSearchResult = {
   readonly unseen: readonly { readonly reason: string; readonly partitions: number }[];
 };
 
-export type TransactionOutputs = {
+export type TransactionEndpointOutputs = {
   'transactions.list': TransactionList;
   'transactions.partitions': readonly TransactionPartition[];
   'transactions.fence': null;

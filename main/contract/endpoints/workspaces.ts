@@ -4,17 +4,17 @@
 import * as v from 'valibot';
 import type { ConnectWorkerTestResult } from '../connect-views.ts';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
-import { projectTextSchemaFields, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
+import { projectFileInputFields, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
 import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
-import { rackCharactersMax, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
+import { maxRackNameLength, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
 
 const id = v.pipe(v.string(), v.regex(/^[\w.-]{1,64}$/, 'is not a valid workspace id'));
 const name = v.pipe(v.string(), v.trim(), v.minLength(1, 'a workspace needs a name'), v.maxLength(60));
 export { id as workspaceIdSchema, name as workspaceNameSchema };
 const integerBetween = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const configs = v.record(v.string(), v.string());
-const rack = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(rackCharactersMax));
+const rack = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(maxRackNameLength));
 
 const localSchema = v.object({
   kind: v.literal('local'),
@@ -103,7 +103,7 @@ const connectSettings = v.pick(registrySchema, ['url', 'login', 'user', 'readOnl
 const connectSecrets = v.pick(secretsSchema, ['password', 'privateKey']);
 export const connectAccessSchema = v.object({ settings: connectSettings, secrets: connectSecrets });
 
-export const workspaceInputs = {
+export const workspaceEndpointInputs = {
   'workspaces.list': v.object({}),
   'workspaces.create': v.object({ name, settings: workspaceSettingsSchema, secrets: changedSecrets }),
   /** Changes a stopped workspace's name and settings. The broker count cannot change once the cluster has data. */
@@ -125,7 +125,7 @@ export const workspaceInputs = {
   'workspaces.export': v.object({ id, withSecrets: v.optional(v.boolean()) }),
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
   /** Checks the text of a project file (highwater.yaml), and lists the other files that it needs. */
-  'workspaces.checkProject': v.object(projectTextSchemaFields),
+  'workspaces.checkProject': v.object(projectFileInputFields),
   /** Creates a stopped cluster from a project file. Its first start adds the topics, schemas, seed records and ACLs. */
   'workspaces.createFromProject': v.object({ name, upload: projectUploadSchema }),
   /** Returns the disk space that a reset or deletion would free. */
@@ -159,7 +159,7 @@ export const workspaceInputs = {
   'workspaces.testProgress': v.object({ testId: v.string(), seen: integerBetween(0, 10_000) }),
 } as const;
 
-export type WorkspaceOutputs = {
+export type WorkspaceEndpointOutputs = {
   'workspaces.list': WorkspaceList;
   'workspaces.create': { readonly id: string };
   'workspaces.update': null;

@@ -31,9 +31,12 @@ export type StoppedGroup = {
  * The predicted state of a group during an outage. A `starved` group keeps running, but receives no new records from at
  * least one of its partitions.
  */
-export type GroupOutcome = StoppedGroup | 'running' | 'starved' | 'unknown';
+export type GroupOutageOutcome = StoppedGroup | 'running' | 'starved' | 'unknown';
 
-export function predictGroup(group: GroupBeforeOutage, topics: ReadonlyMap<string, TopicOutcome>): GroupOutcome {
+export function predictGroupOutcome(
+  group: GroupBeforeOutage,
+  topics: ReadonlyMap<string, TopicOutcome>,
+): GroupOutageOutcome {
   const { groupId } = group;
   const coordinator = findCoordinator(topics.get(offsetsTopic), groupId);
   if (coordinator?.isWritable === false) return { groupId, cause: 'coordinator', partitions: [coordinator.name] };

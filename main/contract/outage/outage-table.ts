@@ -4,7 +4,12 @@
 import type { ClusterBeforeOutage } from './outage-cluster.ts';
 import { listOutageTargets, type OutageTarget } from './outage-targets.ts';
 import { acceptsWrites } from './partition-outcome.ts';
-import { isOffsetsTopicHidden, predictEffects, resolveOutage, type OutageEffects } from './predict-outage.ts';
+import {
+  isOffsetsTopicUnlisted,
+  predictEffects,
+  determineOutageConditions,
+  type OutageEffects,
+} from './predict-outage.ts';
 
 /**
  * The predicted effect of stopping one broker or rack. `offline`, `writesRefused`, `uncleanElections` and
@@ -36,7 +41,7 @@ export type OutageTableRow = {
 
 export function predictEachOutage(cluster: ClusterBeforeOutage): OutageTableRow[] {
   const failing = new Set<object>();
-  const before = predictEffects(cluster, resolveOutage(cluster, []).conditions, (partition, outcome) => {
+  const before = predictEffects(cluster, determineOutageConditions(cluster, []).conditions, (partition, outcome) => {
     if (acceptsWrites(outcome) === false) failing.add(partition);
   });
   const countAdded = (
@@ -46,10 +51,10 @@ export function predictEachOutage(cluster: ClusterBeforeOutage): OutageTableRow[
     const known = new Set(before[list]);
     return after[list].filter((name) => !known.has(name)).length;
   };
-  const areTopicsHidden = isOffsetsTopicHidden(cluster) || cluster.incomplete?.includes('topics') === true;
-  const areGroupsHidden = isOffsetsTopicHidden(cluster) || cluster.incomplete?.includes('groups') === true;
+  const areTopicsHidden = isOffsetsTopicUnlisted(cluster) || cluster.incomplete?.includes('topics') === true;
+  const areGroupsHidden = isOffsetsTopicUnlisted(cluster) || cluster.incomplete?.includes('groups') === true;
   return listOutageTargets(cluster.brokers).map((target) => {
-    const { stoppedBrokers, unreachableBrokers, quorum, conditions } = resolveOutage(cluster, [target]);
+    const { stoppedBrokers, unreachableBrokers, quorum, conditions } = determineOutageConditions(cluster, [target]);
     let recoveriesDelayed = 0;
     let unknownPartitions = 0;
     const after = predictEffects(cluster, conditions, (partition, outcome) => {

@@ -46,7 +46,7 @@ type Leadership = {
 
 type TopicSettings = Pick<TopicBeforeOutage, 'minInSyncReplicas' | 'allowsUncleanElection'>;
 
-export function predictPartition(
+export function predictPartitionOutcome(
   topic: TopicSettings,
   partition: PartitionBeforeOutage,
   conditions: OutageConditions,

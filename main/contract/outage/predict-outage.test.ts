@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { coordinatorPartition, shareCoordinatorKey } from '../../wire/protocol/partitioning.ts';
-import { clusterShape, groupShape, topicShape } from '../cluster-shape.test-kit.ts';
+import { clusterShape, buildTestGroup, buildTestTopic } from '../cluster-shape.test-kit.ts';
 import { toClusterBeforeOutage } from './from-shape.ts';
 import type { ClusterBeforeOutage, PartitionBeforeOutage, TopicBeforeOutage } from './outage-cluster.ts';
 import { predictEachOutage } from './outage-table.ts';
@@ -156,11 +156,11 @@ describe('groups and transactions', () => {
   });
 
   it('ignores the old offsets of a topic that the members no longer subscribe to', () => {
-    const [old, current] = [topicShape('old', [[1]]), topicShape('current')];
+    const [old, current] = [buildTestTopic('old', [[1]]), buildTestTopic('current')];
     const groups = [
-      groupShape('idle', [old], { memberCount: 0, subscribedTopics: [], assignment: [] }),
-      groupShape('moved-on', [old, current], { subscribedTopics: ['current'] }),
-      groupShape('unread', [], { memberCount: null, offsets: null }),
+      buildTestGroup('idle', [old], { memberCount: 0, subscribedTopics: [], assignment: [] }),
+      buildTestGroup('moved-on', [old, current], { subscribedTopics: ['current'] }),
+      buildTestGroup('unread', [], { memberCount: null, offsets: null }),
     ];
     expect(
       predictOutage(toClusterBeforeOutage(clusterShape({ topics: [current, old], groups })), brokers(1)),

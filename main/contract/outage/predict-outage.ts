@@ -2,12 +2,12 @@
 // local faults all use this calculation, and tests/simulation/outage-prediction.test.ts compares it with real brokers.
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
-import { predictGroup, type StoppedGroup, type TopicOutcome } from './group-outcome.ts';
+import { predictGroupOutcome, type StoppedGroup, type TopicOutcome } from './group-outcome.ts';
 import type { ClusterBeforeOutage, PartitionBeforeOutage } from './outage-cluster.ts';
 import { brokersOfTarget, type OutageTarget } from './outage-targets.ts';
 import {
   acceptsWrites,
-  predictPartition,
+  predictPartitionOutcome,
   type MissingPredictionInput,
   type OutageConditions,
   type PartitionOutcome,
@@ -60,9 +60,10 @@ export type OutagePrediction = OutageEffects & {
 };
 
 export function predictOutage(cluster: ClusterBeforeOutage, targets: readonly OutageTarget[]): OutagePrediction {
-  const { stoppedBrokers, unreachableBrokers, quorum, conditions } = resolveOutage(cluster, targets);
+  const { stoppedBrokers, unreachableBrokers, quorum, conditions } = determineOutageConditions(cluster, targets);
   const effects = predictEffects(cluster, conditions);
-  const before = targets.length === 0 ? effects : predictEffects(cluster, resolveOutage(cluster, []).conditions);
+  const before =
+    targets.length === 0 ? effects : predictEffects(cluster, determineOutageConditions(cluster, []).conditions);
   return {
     stoppedBrokers,
     quorumLost: quorum.isLost,
@@ -84,7 +85,7 @@ export function predictOutage(cluster: ClusterBeforeOutage, targets: readonly Ou
 type QuorumOutcome = { readonly isLost: boolean } | { readonly isLost: null; readonly reason: string };
 
 /** Determines which brokers an outage stops and whether a controller remains. */
-export function resolveOutage(
+export function determineOutageConditions(
   cluster: ClusterBeforeOutage,
   targets: readonly OutageTarget[],
 ): {
@@ -159,7 +160,7 @@ export function predictEffects(
     const impaired = new Map<number, PartitionOutcome>();
     topics.set(topic.name, { topic, impaired });
     for (const partition of topic.partitions) {
-      const outcome = predictPartition(topic, partition, conditions);
+      const outcome = predictPartitionOutcome(topic, partition, conditions);
       onPartition?.(partition, outcome);
       if ('leader' in outcome) {
         if (outcome.leader !== partition.leader) leaderChanges += 1;
@@ -205,7 +206,7 @@ function predictGroups(cluster: ClusterBeforeOutage, topics: ReadonlyMap<string,
   const starved: string[] = [];
   const unknown: string[] = [];
   for (const group of cluster.groups) {
-    const outcome = predictGroup(group, topics);
+    const outcome = predictGroupOutcome(group, topics);
     if (outcome === 'starved') starved.push(group.groupId);
     else if (outcome === 'unknown') unknown.push(group.groupId);
     else if (outcome !== 'running') stopped.push(outcome);
@@ -213,7 +214,7 @@ function predictGroups(cluster: ClusterBeforeOutage, topics: ReadonlyMap<string,
   const reasons: string[] = [];
   if (cluster.incomplete?.includes('topics')) reasons.push('Some topics could not be read and are not included.');
   if (cluster.incomplete?.includes('groups')) reasons.push('Some groups could not be read and are not included.');
-  if (isOffsetsTopicHidden(cluster))
+  if (isOffsetsTopicUnlisted(cluster))
     reasons.push(`${offsetsTopic} is not visible, so the groups’ coordinators are unknown.`);
   else if (unknown.length > 0) reasons.push('Some groups depend on partitions that could not be read or predicted.');
   return { stopped, starved, unknown, reasons };
@@ -223,6 +224,6 @@ function predictGroups(cluster: ClusterBeforeOutage, topics: ReadonlyMap<string,
  * Whether the cluster has groups but does not list `__consumer_offsets`. This usually means that the user is not
  * authorized to describe that topic.
  */
-export function isOffsetsTopicHidden({ groups, topics }: ClusterBeforeOutage): boolean {
+export function isOffsetsTopicUnlisted({ groups, topics }: ClusterBeforeOutage): boolean {
   return groups.length > 0 && !topics.some(({ name }) => name === offsetsTopic);
 }

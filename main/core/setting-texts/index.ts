@@ -9,7 +9,7 @@ import {
   topicSettingDescriptions,
 } from './topics-and-groups.ts';
 
-export const texts = {
+export const settingDescriptions = {
   topic: topicSettingDescriptions,
   group: groupSettingDescriptions,
   clientMetrics: clientMetricsSettingDescriptions,
@@ -17,4 +17,4 @@ export const texts = {
   unused: ignoredSettingsPattern,
 };
 
-export type SettingDescriptions = typeof texts;
+export type SettingDescriptions = typeof settingDescriptions;

@@ -1,4 +1,4 @@
-// Builds a clone from its plan. `cloneLaunchOptions` returns the options with which to start the cluster, and
+// Builds a clone from its plan. `buildCloneLaunchOptions` returns the options with which to start the cluster, and
 // `createCloneTopics` and `createCloneGroups` then populate it. Each step can be repeated after an interruption.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -7,7 +7,7 @@ import { GroupCoordinatorClient, requireGroupOk } from '../../cluster/groups/gro
 import type { LaunchOptions } from '../../cluster/supervisor/launch.ts';
 import { createStartupTopics, waitUntilAvailable } from '../../cluster/topics/first-topics.ts';
 import { alterReassignments } from '../../cluster/topics/reassignments.ts';
-import type { CloneGroup, ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
+import type { PlannedCloneGroup, ClonePlan, PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 
@@ -25,7 +25,7 @@ const batchPartitions = 200;
 const groupsAtOnce = 16;
 const metadataTimeoutMs = 10_000;
 
-export function cloneLaunchOptions({ brokers, settings }: ClonePlan) {
+export function buildCloneLaunchOptions({ brokers, settings }: ClonePlan) {
   return {
     brokers: brokers.length,
     brokerIds: brokers.map(({ id }) => id),
@@ -39,8 +39,8 @@ export function cloneLaunchOptions({ brokers, settings }: ClonePlan) {
  * Creates the clone's topics, including the internal ones. Call this before any client joins a group. Otherwise the
  * brokers would create the internal topics themselves, with a different replica assignment.
  */
-export async function createCloneTopics(target: CloneTarget, topics: readonly CloneTopic[]): Promise<void> {
-  let batch: CloneTopic[] = [];
+export async function createCloneTopics(target: CloneTarget, topics: readonly PlannedCloneTopic[]): Promise<void> {
+  let batch: PlannedCloneTopic[] = [];
   let partitions = 0;
   for (const [index, topic] of topics.entries()) {
     batch.push({ ...topic, replicaAssignment: trimToEqualReplicaCounts(topic) });
@@ -58,12 +58,15 @@ export async function createCloneTopics(target: CloneTarget, topics: readonly Cl
  * Returns the topic's replica assignment with every partition trimmed to the same, smallest replica count. Kafka
  * rejects a new topic whose partitions have different replica counts.
  */
-export function trimToEqualReplicaCounts({ replicaAssignment }: CloneTopic): number[][] {
+export function trimToEqualReplicaCounts({ replicaAssignment }: PlannedCloneTopic): number[][] {
   const fewest = replicaAssignment.reduce((least, replicas) => Math.min(least, replicas.length), Infinity);
   return replicaAssignment.map((replicas) => replicas.slice(0, fewest));
 }
 
-async function addRemainingReplicas({ client, runtime }: CloneTarget, topics: readonly CloneTopic[]): Promise<void> {
+async function addRemainingReplicas(
+  { client, runtime }: CloneTarget,
+  topics: readonly PlannedCloneTopic[],
+): Promise<void> {
   const moves = topics.flatMap((topic) => {
     const created = trimToEqualReplicaCounts(topic)[0]?.length ?? 0;
     return topic.replicaAssignment.flatMap((replicas, partition) =>
@@ -88,10 +91,10 @@ async function addRemainingReplicas({ client, runtime }: CloneTarget, topics: re
  * Creates groups by committing their offsets. The offsets must already be translated to the clone's logs. Throws
  * ClusterError.
  */
-export async function createCloneGroups(target: CloneTarget, groups: readonly CloneGroup[]): Promise<void> {
+export async function createCloneGroups(target: CloneTarget, groups: readonly PlannedCloneGroup[]): Promise<void> {
   const coordinator = new GroupCoordinatorClient(target.client, target.runtime.clock);
   await target.client.refresh(null);
-  const commit = async ({ groupId, offsets }: CloneGroup): Promise<void> => {
+  const commit = async ({ groupId, offsets }: PlannedCloneGroup): Promise<void> => {
     const committed = offsets.map(({ topic, partition, offset }) => {
       return { topic, partition, committedOffset: offset, committedLeaderEpoch: -1, metadata: '' };
     });

@@ -12,15 +12,21 @@ import {
   schemaRegistryUrlOf,
   type Topology,
 } from '../../cluster/supervisor/topology.ts';
-import type { CloneGroup, CloneNote, ClonePlan, CloneProgress, CloneReport } from '../../contract/clone-views.ts';
-import { present } from '../../core/assert.ts';
+import type {
+  PlannedCloneGroup,
+  CloneDeviation,
+  ClonePlan,
+  CloneProgress,
+  CloneReport,
+} from '../../contract/clone-views.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { importSchemas } from '../../registry/server/import-schemas.ts';
 import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { Engine } from '../engine.ts';
 import { buildTopologyBrokers } from '../workspaces/topology-brokers.ts';
-import { cloneLaunchOptions, createCloneGroups, createCloneTopics, type CloneTarget } from './apply-plan.ts';
+import { buildCloneLaunchOptions, createCloneGroups, createCloneTopics, type CloneTarget } from './apply-plan.ts';
 import { CloneNotes } from './clone-notes.ts';
 import {
   createInProcessRequester,
@@ -31,7 +37,7 @@ import {
 } from './read-source.ts';
 import { checkpointStoreOf, clearUnfinishedClone } from './unfinished-clone.ts';
 
-export type CloneRecordOptions = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
+export type CloneRecordCopyOptions = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
   /**
    * True if Highwater generated the masking secret. A generated secret is not saved, so it is not available for
    * resuming the build.
@@ -43,7 +49,7 @@ export type CloneBuildOptions = {
   readonly runtime: Runtime;
   readonly source: EndpointRequestFunction;
   readonly prepared: PreparedClone;
-  readonly records: CloneRecordOptions | null;
+  readonly records: CloneRecordCopyOptions | null;
   /** The clone's data directory. The caller must have checked that it is empty or contains only an unfinished clone. */
   readonly dataDir: string;
   /**
@@ -69,7 +75,7 @@ export async function buildClone(options: CloneBuildOptions): Promise<CloneRepor
   options.onProgress({ text: `Starting ${plural(prepared.plan.brokers.length, 'broker')}`, done: 0, total: 1 });
   // Run the brokers on arbitrary free ports until the clone is complete, so that the user's clients do not connect to
   // an unfinished clone.
-  const launch = { ...cloneLaunchOptions(prepared.plan), port: 0, schemaRegistry: false, buildsClone: true };
+  const launch = { ...buildCloneLaunchOptions(prepared.plan), port: 0, schemaRegistry: false, buildsClone: true };
   const engine = await Engine.prepare({ ...launch, dataDir, brokerScript });
   let copy: CopyResult | null;
   try {
@@ -78,7 +84,10 @@ export async function buildClone(options: CloneBuildOptions): Promise<CloneRepor
   } finally {
     await engine.stop();
   }
-  const topology = await assignFinalPorts(options, present(directory.readTopology(), 'the topology of the clone'));
+  const topology = await assignFinalPorts(
+    options,
+    assertDefined(directory.readTopology(), 'the topology of the clone'),
+  );
   directory.writeTopology(topology);
   directory.removeDocument('unfinished-clone.json');
   directory.removeDocument('clone-checkpoint.json');
@@ -166,7 +175,7 @@ function describeCopy({ phase, topic, copied, skipped }: CopyProgress): string {
  * Returns the groups with their offsets translated to the clone. The offset is 0 for a partition into which no records
  * were copied.
  */
-function translateGroups({ groups }: ClonePlan, copy: CopyResult | null): CloneGroup[] {
+function translateGroups({ groups }: ClonePlan, copy: CopyResult | null): PlannedCloneGroup[] {
   const translated = groupBy(copy?.groupOffsets ?? [], ({ groupId }) => groupId);
   return groups.map(({ groupId, offsets }) => {
     const known = new Map(translated.get(groupId)?.map((each) => [`${each.topic} ${each.partition}`, each.offset]));
@@ -178,7 +187,7 @@ function translateGroups({ groups }: ClonePlan, copy: CopyResult | null): CloneG
   });
 }
 
-function notesOfCopy({ topics }: CopyResult): CloneNote[] {
+function notesOfCopy({ topics }: CopyResult): CloneDeviation[] {
   const notes = new CloneNotes();
   for (const { topic, skipped, changedSettings } of topics) {
     for (const { reason, count } of skipped) {

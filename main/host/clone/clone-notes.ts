@@ -1,22 +1,22 @@
 // Collects the ways in which a clone differs from its source. Notes with the same text are merged.
 
-import type { CloneNote } from '../../contract/clone-views.ts';
+import type { CloneDeviation } from '../../contract/clone-views.ts';
 
 export class CloneNotes {
-  readonly #notes = new Map<string, { kind: CloneNote['kind']; subjects: Set<string> }>();
+  readonly #notes = new Map<string, { kind: CloneDeviation['kind']; subjects: Set<string> }>();
 
-  add(kind: CloneNote['kind'], text: string, subjects: readonly string[] = []): void {
+  add(kind: CloneDeviation['kind'], text: string, subjects: readonly string[] = []): void {
     const note = this.#notes.get(text) ?? { kind, subjects: new Set() };
     this.#notes.set(text, note);
     for (const subject of subjects) note.subjects.add(subject);
   }
 
   /** Adds a note about the given subjects (such as topic names), unless the list is empty. */
-  addFor(kind: CloneNote['kind'], text: string, subjects: readonly string[]): void {
+  addFor(kind: CloneDeviation['kind'], text: string, subjects: readonly string[]): void {
     if (subjects.length > 0) this.add(kind, text, subjects);
   }
 
-  list(): CloneNote[] {
+  list(): CloneDeviation[] {
     return [...this.#notes].map(([text, { kind, subjects }]) => ({ kind, text, subjects: [...subjects] }));
   }
 }

@@ -2,7 +2,7 @@
 // lists what was left out. Pure.
 
 import { describeCloneNote } from '../../contract/clone-text.ts';
-import type { ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
+import type { ClonePlan, PlannedCloneTopic } from '../../contract/clone-views.ts';
 import { isInternalOrSchemasTopic, isInternalTopic } from '../../core/internal-topics.ts';
 import { parseConfigValues } from '../project/convert/conversion.ts';
 import type { ProjectConversionResult } from '../project/convert/project-text.ts';
@@ -43,7 +43,7 @@ export function convertCloneToProject({
  * replication factor. They are derived from the topic itself, because the source's broker settings may have changed
  * since it was created.
  */
-function internalTopicSettings(topic: CloneTopic): [string, string][] {
+function internalTopicSettings(topic: PlannedCloneTopic): [string, string][] {
   if (!isInternalTopic(topic.name)) return [];
   const prefix = settingPrefixes[topic.name] ?? '';
   const minimum = topic.name === '__consumer_offsets' ? undefined : topic.configs['min.insync.replicas'];
@@ -54,11 +54,15 @@ function internalTopicSettings(topic: CloneTopic): [string, string][] {
   return minimum === undefined ? settings : [...settings, [`${prefix}.min.isr`, minimum]];
 }
 
-function listSkipped(plan: ClonePlan, topics: readonly CloneTopic[], schemas: PreparedClone['schemas']): string[] {
+function listSkipped(
+  plan: ClonePlan,
+  topics: readonly PlannedCloneTopic[],
+  schemas: PreparedClone['schemas'],
+): string[] {
   const notes = new CloneNotes();
   const add = (text: string, subjects: readonly string[]) => notes.addFor('left-out', text, subjects);
-  const names = (some: readonly CloneTopic[]) => some.map(({ name }) => name);
-  const isUneven = ({ replicaAssignment }: CloneTopic) =>
+  const names = (some: readonly PlannedCloneTopic[]) => some.map(({ name }) => name);
+  const isUneven = ({ replicaAssignment }: PlannedCloneTopic) =>
     new Set(replicaAssignment.map(({ length }) => length)).size > 1;
   const observers = plan.brokers.filter(({ isVoter }) => !isVoter).map(({ id }) => `broker ${id}`);
   add(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import { clusterShape, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
 import type { MissingClusterData, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import type { ExportedSubject } from '../../contract/endpoints/schemas.ts';
 import { compareClusters, type ComparedCluster } from './compare-clusters.ts';
@@ -27,8 +27,8 @@ const differences = (first: ComparedCluster, second: ComparedCluster): string[] 
   compareClusters([first, second], null).differences.map((each) => Object.values(each).slice(1).join('|'));
 
 test('reports missing topics and differences in partition count, replication factor and explicit settings', () => {
-  const first = withTopics([topicShape('a', [[1]], { 'retention.ms': '5' }), topicShape('b')]);
-  expect(differences(first, withTopics([topicShape('a'), topicShape('c')]))).toEqual([
+  const first = withTopics([buildTestTopic('a', [[1]], { 'retention.ms': '5' }), buildTestTopic('b')]);
+  expect(differences(first, withTopics([buildTestTopic('a'), buildTestTopic('c')]))).toEqual([
     'a|partitions|1|3',
     'a|replication factor|1|3',
     'a|retention.ms|5|604800000 (default)',
@@ -38,19 +38,19 @@ test('reports missing topics and differences in partition count, replication fac
 });
 
 test('ignores inherited defaults, list order, replica placement, and whether a default value is set explicitly', () => {
-  const first = topicShape('a', [[1, 2]], { 'retention.ms': '604800000', 'cleanup.policy': 'compact,delete' });
-  const second = topicShape('a', [[3, 1]], { 'cleanup.policy': 'delete, compact' });
+  const first = buildTestTopic('a', [[1, 2]], { 'retention.ms': '604800000', 'cleanup.policy': 'compact,delete' });
+  const second = buildTestTopic('a', [[3, 1]], { 'cleanup.policy': 'delete, compact' });
   const otherDefaults = { ...second, effectiveSettings: { ...second.effectiveSettings, 'min.insync.replicas': '1' } };
   expect(differences(withTopics([first]), withTopics([otherDefaults]))).toEqual([]);
 });
 
 test('topics, settings and registries that could not be read are reported as not compared', () => {
-  const first = { ...withSubjects(), ...withTopics([topicShape('a', undefined, { x: '1' }), topicShape('b')]) };
+  const first = { ...withSubjects(), ...withTopics([buildTestTopic('a', undefined, { x: '1' }), buildTestTopic('b')]) };
   const gaps = [
     { part: 'topics', reason: 'denied', subjects: ['b'] },
     { part: 'topic-settings', reason: 'denied', subjects: ['a'] },
   ] as const;
-  const second = withTopics([{ ...topicShape('a'), explicitSettings: null, effectiveSettings: null }], gaps);
+  const second = withTopics([{ ...buildTestTopic('a'), explicitSettings: null, effectiveSettings: null }], gaps);
   const result = compareClusters([{ ...first, schemas: 'it is down' }, second], null);
   expect(result.differences).toEqual([]);
   expect(result.notCompared.map(({ cluster, text }) => `${cluster} ${text}`)).toEqual([

@@ -5,7 +5,7 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterShape, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
-import type { ClusterComparison, ClusterDifference, ComparisonGap } from '../../contract/comparison-views.ts';
+import type { ClusterComparison, ClusterDifference, SkippedComparison } from '../../contract/comparison-views.ts';
 import type { ExportedSchema, ExportedSubject } from '../../contract/endpoints/schemas.ts';
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { parseSchema } from '../../registry/formats/parse-schema.ts';
@@ -26,7 +26,7 @@ type Change = readonly [property: string, first: string, second: string];
 const sides = ['first', 'second'] as const;
 
 /** Reads both clusters. With a topic pattern, only the matching topics and their subjects are compared. */
-export async function readAndCompare(
+export async function readAndCompareClusters(
   sources: Pair<EndpointRequestFunction>,
   topicPattern: string,
 ): Promise<ClusterComparison> {
@@ -193,7 +193,7 @@ function contentOf({ kind, text, references }: ExportedSchema): string {
   }
 }
 
-type Gap = Omit<ComparisonGap, 'cluster'>;
+type Gap = Omit<SkippedComparison, 'cluster'>;
 
 function topicGaps({ gaps }: ClusterShape, isCompared: (name: string) => boolean): Gap[] {
   return gaps.flatMap(({ part, reason, subjects: all }) => {

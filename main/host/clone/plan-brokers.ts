@@ -2,19 +2,19 @@
 // move to the others. Replicas stay in their rack where possible, so that losing a rack has the same effect as in the
 // source. Pure.
 
-import type { CloneBroker } from '../../contract/clone-views.ts';
+import type { PlannedCloneBroker } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { CloneNotes } from './clone-notes.ts';
 
-export type CloneBrokerOptions = {
+export type ClonedBrokerSelectionOptions = {
   readonly brokersMax: number;
   readonly keptBrokerIds: readonly number[];
   readonly addsControllers: boolean;
 };
 
 export type PlannedBrokers = {
-  readonly brokers: readonly CloneBroker[];
+  readonly brokers: readonly PlannedCloneBroker[];
   readonly isReduced: boolean;
   /** Maps a partition's replicas in the source to broker ids of the clone. */
   readonly mapReplicas: (topic: string, replicas: readonly number[]) => readonly number[];
@@ -25,7 +25,7 @@ const defaultVoterCount = 3;
 export function planBrokers(
   shape: ClusterShape,
   placements: readonly (readonly number[])[],
-  choices: CloneBrokerOptions,
+  choices: ClonedBrokerSelectionOptions,
   notes: CloneNotes,
 ): PlannedBrokers {
   const kept = chooseBrokers(shape, placements, choices);
@@ -53,7 +53,7 @@ function acrossRacks(brokers: readonly ClusterShapeBroker[]): ClusterShapeBroker
 function chooseBrokers(
   { brokers, quorum }: ClusterShape,
   placements: readonly (readonly number[])[],
-  { brokersMax, keptBrokerIds }: CloneBrokerOptions,
+  { brokersMax, keptBrokerIds }: ClonedBrokerSelectionOptions,
 ): readonly ClusterShapeBroker[] {
   if (brokers.length <= brokersMax) return brokers;
   const required = new Set([...keptBrokerIds, ...(quorum?.voters.map(({ id }) => id) ?? [])]);
@@ -97,10 +97,10 @@ function withVoters(
   kept: readonly ClusterShapeBroker[],
   addsControllers: boolean,
   notes: CloneNotes,
-): CloneBroker[] {
+): PlannedCloneBroker[] {
   const voters = quorum?.voters ?? [];
   const controllers = voters.filter(({ id }) => !kept.some((broker) => broker.id === id));
-  const brokersWith = (chosen: readonly { readonly id: number }[]): CloneBroker[] =>
+  const brokersWith = (chosen: readonly { readonly id: number }[]): PlannedCloneBroker[] =>
     kept.map(({ id, rack }) => ({ id, rack, isVoter: chosen.some((voter) => voter.id === id) }));
   if (voters.length > 0 && (controllers.length === 0 || addsControllers)) {
     const text = 'Dedicated controllers become brokers without replicas or racks';

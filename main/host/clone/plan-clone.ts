@@ -1,12 +1,12 @@
 // Plans a local clone of a cluster from its ClusterShape (its brokers, topics and groups). Pure.
 
-import type { CloneGroup, ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
+import type { PlannedCloneGroup, ClonePlan, PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
 import { CloneNotes } from './clone-notes.ts';
 import { planBrokers } from './plan-brokers.ts';
-import { chooseCloneDefaultConfigs, planTopicSettings } from './plan-settings.ts';
-import { countReplicas, reduceTopics, type TopicWithAssignment } from './reduce-topics.ts';
+import { chooseDefaultConfigsForClone, planTopicSettings } from './plan-settings.ts';
+import { countReplicas, selectRepresentativeTopics, type TopicWithAssignment } from './reduce-topics.ts';
 
 export type ClonePlanOptions = {
   /** Selects the topics to clone. Internal topics are cloned regardless of this filter. */
@@ -18,7 +18,7 @@ export type ClonePlanOptions = {
   readonly brokersMax?: number | undefined;
   /**
    * A soft limit on the number of replicas, not counting internal topics. If the source has more, only representative
-   * topics are cloned. See `reduceTopics`.
+   * topics are cloned. See `selectRepresentativeTopics`.
    */
   readonly replicasMax?: number | undefined;
   /** The brokers that the clone must include, each with exactly the replicas that it has in the source. */
@@ -48,10 +48,11 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
   const internal = placed.filter(({ source }) => isInternalOrSchemasTopic(source.name));
   const wanted = placed.filter(({ source }) => !isInternalOrSchemasTopic(source.name));
   const racks = new Map(plannedBrokers.brokers.map(({ id, rack }) => [id, rack]));
-  const fitting = countReplicas(wanted) > replicasMax ? reduceTopics(wanted, racks, replicasMax, notes) : wanted;
+  const fitting =
+    countReplicas(wanted) > replicasMax ? selectRepresentativeTopics(wanted, racks, replicasMax, notes) : wanted;
   const kept = [...internal, ...fitting];
-  const defaults = chooseCloneDefaultConfigs(shape, plannedBrokers.brokers.length, notes);
-  const topics = kept.map(({ source, replicaAssignment }): CloneTopic => ({
+  const defaults = chooseDefaultConfigsForClone(shape, plannedBrokers.brokers.length, notes);
+  const topics = kept.map(({ source, replicaAssignment }): PlannedCloneTopic => ({
     name: source.name,
     replicaAssignment,
     configs: planTopicSettings(source, defaults, notes),
@@ -97,7 +98,11 @@ function selectTopics(
  * Plans the clone's groups. The clone has no consumers, so a group exists there only through its committed offsets.
  * Share groups, and groups without offsets in the cloned topics, are left out.
  */
-function planGroups({ groups }: ClusterShape, topics: readonly CloneTopic[], notes: CloneNotes): CloneGroup[] {
+function planGroups(
+  { groups }: ClusterShape,
+  topics: readonly PlannedCloneTopic[],
+  notes: CloneNotes,
+): PlannedCloneGroup[] {
   const partitionCounts = new Map(topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));
   return groups.flatMap(({ groupId, type, offsets: all }) => {
     const offsets = (all ?? []).filter(({ topic, partition }) => partition < (partitionCounts.get(topic) ?? 0));

@@ -2,7 +2,11 @@
 // source. Pure.
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
-import { brokerConfigs, brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
+import {
+  brokerConfigs,
+  findInheritedBrokerConfigName,
+  topicConfigs,
+} from '../../broker/metadata/configs/config-schema.ts';
 import type { ClusterShape, ConfigValues, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { checkBrokerConfigs } from '../check-broker-configs.ts';
@@ -51,7 +55,7 @@ export type CloneDefaultConfigs = {
  * Chooses broker configs so that the clone's topics inherit the same defaults as the source's topics. The defaults are
  * inferred from the topics' configs, because users are often not authorized to describe brokers.
  */
-export function chooseCloneDefaultConfigs(
+export function chooseDefaultConfigsForClone(
   shape: ClusterShape,
   brokerCount: number,
   notes: CloneNotes,
@@ -61,7 +65,7 @@ export function chooseCloneDefaultConfigs(
   for (const [name, entries] of groupBy(shape.topics.flatMap(inheritedSettings), ([setting]) => setting)) {
     const definition = topicConfigs.get(name);
     const value = mostCommon(entries.map(([, each]) => each)) ?? '';
-    const fallback = definition === undefined ? null : brokerFallbackSettingName(definition);
+    const fallback = definition === undefined ? null : findInheritedBrokerConfigName(definition);
     if (fallback === null || exclusionReason(name, value) !== null) continue;
     if (checkBrokerConfigs({ [fallback]: value }).length > 0) continue;
     topicDefaults.set(name, value);

@@ -1,9 +1,9 @@
 // Reads the source cluster and plans its clone. It sends only read-only requests.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { endpointEffect } from '../../contract/changes.ts';
+import { classifyRequestImpact } from '../../contract/changes.ts';
 import type { ClonePlan, CloneSummary } from '../../contract/clone-views.ts';
-import type { Bridge, OutputOf } from '../../contract/contract.ts';
+import type { EngineTransport, OutputOf } from '../../contract/contract.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { assert } from '../../core/assert.ts';
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
@@ -11,10 +11,10 @@ import { CloneNotes } from './clone-notes.ts';
 import { planClone, type ClonePlanOptions } from './plan-clone.ts';
 import { parseTopicPattern, unmatchedPatternEntries } from './topic-pattern.ts';
 
-export type EndpointRequestFunction = Bridge['request'];
+export type EndpointRequestFunction = EngineTransport['request'];
 export type ExportedSchemas = OutputOf<'schemas.export'>;
 
-export type CloneSourceSelection = Pick<ClonePlanOptions, 'brokersMax' | 'replicasMax'> & {
+export type CloneContentSelection = Pick<ClonePlanOptions, 'brokersMax' | 'replicasMax'> & {
   /** The pattern that selects the topics. See `parseTopicPattern`. */
   readonly topics: string;
   readonly withSchemas: boolean;
@@ -38,7 +38,10 @@ export function createInProcessRequester(
   access: 'read' | 'write',
 ): EndpointRequestFunction {
   const request = async (endpoint: string, input: unknown): Promise<unknown> => {
-    assert(access === 'write' || endpointEffect(endpoint, input) === 'none', `${endpoint} would change the source`);
+    assert(
+      access === 'write' || classifyRequestImpact(endpoint, input) === 'none',
+      `${endpoint} would change the source`,
+    );
     const handlers = handlersOf() as Readonly<Record<string, ((input: unknown) => unknown) | undefined>>;
     return (await handlers[endpoint]?.(input)) ?? null;
   };
@@ -60,7 +63,7 @@ export const subjectsOfTopic = (topic: string): string[] => [`${topic}-key`, `${
 
 export async function prepareClone(
   source: EndpointRequestFunction,
-  selection: CloneSourceSelection,
+  selection: CloneContentSelection,
 ): Promise<PreparedClone> {
   const { topics: topicPattern, withSchemas, withRecords, brokersMax, replicasMax } = selection;
   const includesTopic = parseTopicPattern(topicPattern);

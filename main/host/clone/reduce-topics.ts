@@ -3,19 +3,19 @@
 // A "risk" here is one way for a partition to fail, such as "a partition with these durability settings goes offline
 // when broker 2 stops". At least one partition is kept for every distinct risk.
 
-import type { CloneTopic } from '../../contract/clone-views.ts';
+import type { PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { CloneNotes } from './clone-notes.ts';
 
 export type TopicWithAssignment = {
   readonly source: ClusterShapeTopic;
-  readonly replicaAssignment: CloneTopic['replicaAssignment'];
+  readonly replicaAssignment: PlannedCloneTopic['replicaAssignment'];
 };
 
 type Racks = ReadonlyMap<number, string | null>;
 
-export function countReplicas(topics: readonly Pick<CloneTopic, 'replicaAssignment'>[]): number {
+export function countReplicas(topics: readonly Pick<PlannedCloneTopic, 'replicaAssignment'>[]): number {
   return topics.reduce((sum, { replicaAssignment }) => sum + replicaAssignment.flat().length, 0);
 }
 
@@ -38,7 +38,7 @@ function risksOf(topic: ClusterShapeTopic, replicas: readonly number[], racks: R
  *
  * A kept topic that does not fit in full loses only its last partitions, so partition numbers stay the same.
  */
-export function reduceTopics(
+export function selectRepresentativeTopics(
   topics: readonly TopicWithAssignment[],
   racks: Racks,
   replicasMax: number,

@@ -9,8 +9,8 @@ import type { LocalWorkspace } from '../../contract/workspace-views.ts';
 import { decodeBase64 } from '../../core/bytes.ts';
 import { loadProject, listReferencedFiles } from './load-project.ts';
 import { parseProjectFile } from './project-file.ts';
-import { securedAccessOf, type ProjectStartOptions } from './project-launch.ts';
-import type { Project, ProjectSchema } from './project.ts';
+import { getProjectSecuritySettings, type ProjectStartOptions } from './project-launch.ts';
+import type { Project, ProjectRecordSchema } from './project.ts';
 import { openSeedRecords } from './seed-records.ts';
 
 const fileName = 'project.json';
@@ -31,7 +31,7 @@ export function summarizeProject(where: string, text: string): ProjectSummary {
   };
 }
 
-export type ProjectWorkspaces = {
+export type ProjectWorkspaceFactory = {
   create(settings: LocalWorkspace): Promise<string>;
   directoryOf(id: string): ClusterDirectory;
 };
@@ -42,12 +42,12 @@ export type ProjectWorkspaces = {
  */
 export async function createProjectWorkspace(
   upload: ProjectUpload,
-  workspaces: ProjectWorkspaces,
+  workspaces: ProjectWorkspaceFactory,
 ): Promise<{ id: string; warnings: readonly string[] }> {
   const project = loadUpload(upload);
   // Validate the seed files now, because the user cannot edit them once the upload is saved. Validation needs a schema
   // id, and no schema is registered yet, so a dummy id is used.
-  const unregistered = (schema: ProjectSchema | null) => schema && { ...schema, id: 1 };
+  const unregistered = (schema: ProjectRecordSchema | null) => schema && { ...schema, id: 1 };
   for (const topic of project.topics) {
     await openSeedRecords(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
   }
@@ -83,7 +83,7 @@ export async function createProjectWorkspace(
     ...topology,
     brokers: topology.brokers.map((broker, index) => ({ ...broker, id: brokerIds[index] ?? broker.id })),
     logDirs: cluster.logDirs,
-    secured: securedAccessOf(project),
+    secured: getProjectSecuritySettings(project),
     schemaRegistryPort: registryPort ?? topology.schemaRegistryPort,
   });
   directory.writeDocument(fileName, upload);
@@ -91,7 +91,7 @@ export async function createProjectWorkspace(
 }
 
 /** Returns the uploaded project that the cluster still has to apply, or null. Throws ClusterError. */
-export function readPendingProject(directory: ClusterDirectory): ProjectStartOptions | null {
+export function readUnappliedProject(directory: ClusterDirectory): ProjectStartOptions | null {
   const upload = directory.readDocument(fileName, projectUploadSchema);
   return upload && { project: loadUpload(upload), onComplete: () => directory.removeDocument(fileName) };
 }

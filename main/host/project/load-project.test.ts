@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { decodeTextFile } from '../../serde/file-text.ts';
 import { loadProject } from './load-project.ts';
 import { openSeedRecords } from './seed-records.ts';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 
 const orderSchema = JSON.stringify({
   type: 'record',
@@ -14,7 +14,7 @@ const orderSchema = JSON.stringify({
 });
 
 function load(text: string, files: Readonly<Record<string, string | Buffer>> = {}) {
-  const read = (path: string) => Buffer.from(present({ 'order.avsc': orderSchema, ...files }[path], 'the file'));
+  const read = (path: string) => Buffer.from(assertDefined({ 'order.avsc': orderSchema, ...files }[path], 'the file'));
   return loadProject({ where: 'highwater.yaml', text, read });
 }
 
@@ -78,7 +78,7 @@ test.each([
 
 async function seedOf(settings: string, file: string, content: string | Buffer): Promise<string[]> {
   const loaded = load(`topics:\n  orders: { ${settings} }`, { [file]: content });
-  const topic = present(loaded.topics[0], 'the topic');
+  const topic = assertDefined(loaded.topics[0], 'the topic');
   const records = await openSeedRecords(loaded, topic, {
     key: null,
     value: topic.schema && { ...topic.schema, id: 9 },

@@ -7,7 +7,7 @@ import type { InputSchema, InputSchemas } from '../../rehearsal/drill-environmen
 import { mentionsRegistry } from '../../rehearsal/program/placeholders.ts';
 import type { ProgramPlan } from '../../rehearsal/program/program-plan.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import type { Project, ProjectSchema } from './project.ts';
+import type { Project, ProjectRecordSchema } from './project.ts';
 import { readProject, readSchemaFile, resolvePath } from './read-project.ts';
 
 export type ProgramSetupContext = {
@@ -18,7 +18,7 @@ export type ProgramSetupContext = {
   readonly applyProject: (project: Project) => Promise<void>;
 };
 
-type ProgramFiles = { readonly project: Project | null; readonly schema: ProjectSchema | null };
+type ProgramFiles = { readonly project: Project | null; readonly schema: ProjectRecordSchema | null };
 
 /**
  * Reads and validates the project file and the schema file that are configured for the program under test. Throws
@@ -35,7 +35,7 @@ export function readProgramFiles(disk: Disk, { file, schema, message, directory 
  * Sets up the registry, topics and schemas that the program needs, and resolves with the schemas of each input topic.
  * Throws ClusterError or ProjectFileError.
  */
-export async function prepareProgram(
+export async function prepareClusterForProgram(
   { disk, handlers, enableRegistry, applyProject }: ProgramSetupContext,
   plan: ProgramPlan,
 ): Promise<ReadonlyMap<string, InputSchemas>> {
@@ -43,7 +43,10 @@ export async function prepareProgram(
   const needsRegistry = schema !== null || plan.registryPort !== null || project?.cluster.schemaRegistry === true;
   if (needsRegistry || mentionsRegistry(plan)) await enableRegistry(plan.registryPort);
   if (project !== null) await applyProject(adaptProject(project, plan));
-  const register = async (found: ProjectSchema | null | undefined, subject: string): Promise<InputSchema | null> => {
+  const register = async (
+    found: ProjectRecordSchema | null | undefined,
+    subject: string,
+  ): Promise<InputSchema | null> => {
     if (!found) return null;
     try {
       const { id } = await handlers['schemas.register']({

@@ -3,14 +3,14 @@
 
 import * as v from 'valibot';
 import { aclOperations } from '../../contract/endpoints/access.ts';
-import { projectCharactersMax } from '../../contract/project-source.ts';
-import { rackCharactersMax } from '../../contract/workspace-views.ts';
+import { maxProjectFileLength } from '../../contract/project-source.ts';
+import { maxRackNameLength } from '../../contract/workspace-views.ts';
 import { brokersMax, logDirsMax } from '../../cluster/supervisor/topology.ts';
 import {
   configsSchema,
   drillIdentifierSchema,
   positiveIntegerSchema,
-  valueOrSettingsSchema,
+  scalarOrObjectSchema,
 } from '../../rehearsal/drills/drill-values.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../../serde/yaml/yaml-file.ts';
@@ -29,7 +29,7 @@ const topicName = v.pipe(
   v.regex(topicNamePattern, 'a topic name has letters, digits, ".", "_" and "-", at most 249'),
 );
 /** A rack name. A number is accepted too, because racks are often numbered. */
-const rack = v.nullable(v.union([v.pipe(text, v.maxLength(rackCharactersMax)), v.number()]));
+const rack = v.nullable(v.union([v.pipe(text, v.maxLength(maxRackNameLength)), v.number()]));
 
 const cluster = v.strictObject({
   brokers: setting(integer(1, brokersMax), 'The number of brokers. Default: 3, or the length of brokerIds.'),
@@ -47,12 +47,12 @@ const cluster = v.strictObject({
   configs: setting(configsSchema, 'Kafka broker settings.'),
 });
 
-const schemaFile = valueOrSettingsSchema(
+const schemaFile = scalarOrObjectSchema(
   text,
   v.strictObject({ file: text, message: setting(text, 'The Protobuf message type. Default: the first.') }),
 );
 
-const seed = valueOrSettingsSchema(
+const seed = scalarOrObjectSchema(
   text,
   v.strictObject({
     file: text,
@@ -114,7 +114,7 @@ export const projectSchema = v.pipe(
 );
 
 export type ProjectFile = v.InferOutput<typeof projectSchema>;
-export type ProjectFileCluster = v.InferOutput<typeof cluster>;
+export type ProjectClusterSection = v.InferOutput<typeof cluster>;
 export type ProjectFileTopic = v.InferOutput<typeof topic>;
 export type ProjectFileAcl = v.InferOutput<typeof acl>;
 
@@ -132,7 +132,7 @@ export function parseProjectFile(source: string, where: string): ParsedYamlFile<
   return parseYamlFile(source, {
     schema: projectSchema,
     subject: 'a project',
-    charactersMax: projectCharactersMax,
+    charactersMax: maxProjectFileLength,
     toError: (problems) => new ProjectFileError(where, problems),
     checkShape: checkProjectShape,
   });

@@ -3,7 +3,7 @@
 // warning.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { mergeSecuredAccess, type SecuredAccess } from '../../cluster/security/secured-access.ts';
+import { mergeSecuredListenerSettings, type SecuredAccess } from '../../cluster/security/secured-access.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { LaunchOptions } from '../../cluster/supervisor/launch.ts';
 import type { Topology } from '../../cluster/supervisor/topology.ts';
@@ -46,7 +46,7 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
   const brokerIds = cluster.brokerIds?.length === brokers ? cluster.brokerIds : undefined;
   const logDirs = Math.max(cluster.logDirs ?? 1, stored?.logDirs ?? 1);
   const { racks, port, profile, schemaRegistry, schemaRegistryPort } = cluster;
-  const secured = mergeSecuredAccess(securedAccessOf(project), given.secured);
+  const secured = mergeSecuredListenerSettings(getProjectSecuritySettings(project), given.secured);
   const options = {
     ...(brokers === undefined ? {} : { brokers }),
     ...(brokerIds === undefined ? {} : { brokerIds }),
@@ -69,7 +69,7 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
   return { ...options, project: { project, launch } };
 }
 
-export function securedAccessOf({ users, cluster }: Project): SecuredAccess | undefined {
+export function getProjectSecuritySettings({ users, cluster }: Project): SecuredAccess | undefined {
   const secured = { ...(Object.keys(users).length > 0 ? { users } : {}), ...(cluster.tls === true ? { tls: {} } : {}) };
   return Object.keys(secured).length > 0 ? secured : undefined;
 }

@@ -15,11 +15,11 @@ import type { ProjectStartOptions } from './project-launch.ts';
 import { seedTopic, type BackgroundSeedTask } from './project-seeding.ts';
 import { applyTopics } from './project-topics.ts';
 import type { ProjectReport } from './project-report.ts';
-import type { ProjectSchema, ProjectTopic, MutableProjectReport } from './project.ts';
-import { openSeedProgress } from './seed-progress.ts';
-import type { RegisteredSchema, SeedSchemas } from './seed-records.ts';
+import type { ProjectRecordSchema, ProjectTopic, MutableProjectReport } from './project.ts';
+import { openSeedingProgressStore } from './seed-progress.ts';
+import type { RegisteredSchema, SeedRecordSchemas } from './seed-records.ts';
 
-export type ProjectRunOptions = ProjectStartOptions & {
+export type ProjectApplierOptions = ProjectStartOptions & {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly directory: ClusterDirectory;
@@ -28,13 +28,13 @@ export type ProjectRunOptions = ProjectStartOptions & {
   readonly onProblem: (message: string) => void;
 };
 
-export class ProjectRun {
-  readonly #options: ProjectRunOptions;
+export class ProjectApplier {
+  readonly #options: ProjectApplierOptions;
   readonly #client: ClusterClient;
   readonly #report: MutableProjectReport;
   #isStopped = false;
 
-  constructor(options: ProjectRunOptions) {
+  constructor(options: ProjectApplierOptions) {
     const { runtime, bootstrap, launch } = options;
     this.#options = options;
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });
@@ -47,7 +47,7 @@ export class ProjectRun {
    */
   async apply(): Promise<ProjectReport> {
     const { runtime, project, directory, onComplete } = this.#options;
-    const store = openSeedProgress(directory);
+    const store = openSeedingProgressStore(directory);
     const context = {
       ...this.#options,
       client: this.#client,
@@ -108,13 +108,13 @@ export class ProjectRun {
   }
 
   /** Registers a topic's key and value schemas. Returns null if the registry rejects one of them as incompatible. */
-  async #registerSchemas({ name, keySchema, schema }: ProjectTopic): Promise<SeedSchemas | null> {
+  async #registerSchemas({ name, keySchema, schema }: ProjectTopic): Promise<SeedRecordSchemas | null> {
     const key = keySchema && (await this.#register(keySchema, ['topics', name, 'keySchema']));
     const value = schema && (await this.#register(schema, ['topics', name, 'schema']));
     return key === 'incompatible' || value === 'incompatible' ? null : { key, value };
   }
 
-  async #register(schema: ProjectSchema, path: YamlPath): Promise<RegisteredSchema | 'incompatible'> {
+  async #register(schema: ProjectRecordSchema, path: YamlPath): Promise<RegisteredSchema | 'incompatible'> {
     const { project, handlers } = this.#options;
     const { subject, kind, text } = schema;
     const sent = { subject, kind, text, references: [] };

@@ -8,12 +8,12 @@ import { pause } from '../../runtime/pause.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
 import type { Project, ProjectTopic, MutableProjectReport } from './project.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
-import { openSeedRecords, createSeedError, type SeedSchemas } from './seed-records.ts';
+import { openSeedRecords, buildTopicSeedingError, type SeedRecordSchemas } from './seed-records.ts';
 import { findSeedRetentionWarning } from './seed-retention.ts';
-import { openSeedTarget, type SeedConnection } from './seed-target.ts';
-import { writeSeed, type SeedOutcome, type WriteSeedOptions } from './write-seed.ts';
+import { openTopicForSeeding, type TopicSeedingDependencies } from './seed-target.ts';
+import { writeSeed, type TopicSeedingOutcome, type WriteSeedRecordsOptions } from './write-seed.ts';
 
-export type SeedingContext = SeedConnection & {
+export type SeedingContext = TopicSeedingDependencies & {
   readonly handlers: Pick<EndpointHandlers, 'topic.configs'>;
   readonly project: Project;
   readonly store: SeedProgressStore;
@@ -39,7 +39,7 @@ const pacedBatchesPerSecond = 2;
 export async function seedTopic(
   context: SeedingContext,
   topic: ProjectTopic,
-  { schemas, isNew }: { readonly schemas: SeedSchemas | null; readonly isNew: boolean },
+  { schemas, isNew }: { readonly schemas: SeedRecordSchemas | null; readonly isNew: boolean },
 ): Promise<BackgroundSeedTask | null> {
   const { project, store, report, clock } = context;
   const { name, seed } = topic;
@@ -50,7 +50,7 @@ export async function seedTopic(
     report.warnings.push(locate(message));
     return null;
   };
-  const target = await openSeedTarget(context, name);
+  const target = await openTopicForSeeding(context, name);
   const progress = store.get(target.topicId);
   const source = seed.kind === 'file' ? String(crc32c(seed.read())) : JSON.stringify({ ...seed, rate: undefined });
   const reseedAdvice = 'delete the topic to seed it again';
@@ -74,8 +74,8 @@ export async function seedTopic(
       batchRecordsMax,
       beforeBatch: () => Promise.resolve(!context.isStopped()),
     });
-    if (outcome.kind === 'rejected') throw createSeedError(project, topic, outcome.reason);
-    if (outcome.kind === 'stopped') throw createSeedError(project, topic, 'the cluster was stopped');
+    if (outcome.kind === 'rejected') throw buildTopicSeedingError(project, topic, outcome.reason);
+    if (outcome.kind === 'stopped') throw buildTopicSeedingError(project, topic, 'the cluster was stopped');
     if (outcome.kind === 'abandoned') return skip(incomplete(outcome.reason));
     const verb = outcome.wasResumed ? 'finished seeding' : 'seeded';
     report.changes.push(`${verb} ${name} with ${plural(outcome.total, 'record')}`);
@@ -87,7 +87,7 @@ export async function seedTopic(
   report.changes.push(`generating ${plural(rate, 'record')} per second into ${name}`);
   return async () => {
     const outcome = await writeSeed({ ...write, ...pacing(rate, context, clock.monotonicMs()) }).catch(
-      (error: unknown): SeedOutcome => ({ kind: 'rejected', reason: errorMessage(error) }),
+      (error: unknown): TopicSeedingOutcome => ({ kind: 'rejected', reason: errorMessage(error) }),
     );
     if (outcome.kind === 'abandoned') context.onProblem(locate(incomplete(outcome.reason)));
     if (outcome.kind === 'rejected' && !context.isStopped()) {
@@ -102,7 +102,7 @@ function pacing(
   perSecond: number,
   { clock, isStopped }: SeedingContext,
   startMs: number,
-): Pick<WriteSeedOptions, 'batchRecordsMax' | 'beforeBatch'> {
+): Pick<WriteSeedRecordsOptions, 'batchRecordsMax' | 'beforeBatch'> {
   let nextMs = startMs;
   return {
     batchRecordsMax: Math.min(batchRecordsMax, Math.ceil(perSecond / pacedBatchesPerSecond)),

@@ -5,9 +5,9 @@ import type { SchemaKind } from '../../contract/endpoints/schemas.ts';
 import type { FirstTopic } from '../../cluster/topics/first-topic.ts';
 import type { FileImportChoices } from '../../serde/import/read-file.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
-import type { ProjectFileCluster, ProjectFileTopic } from './project-file.ts';
+import type { ProjectClusterSection, ProjectFileTopic } from './project-file.ts';
 
-export type ProjectSchema = {
+export type ProjectRecordSchema = {
   readonly subject: string;
   readonly kind: SchemaKind;
   readonly text: string;
@@ -15,25 +15,25 @@ export type ProjectSchema = {
   readonly message: string | null;
 };
 
-export type FileSeed = {
+export type FileSeedData = {
   readonly kind: 'file';
   readonly path: string;
   readonly choices: FileImportChoices;
   read(): Uint8Array;
 };
 
-export type GeneratedSeed = { readonly kind: 'generate' } & NonNullable<ProjectFileTopic['generate']>;
+export type GeneratedSeedData = { readonly kind: 'generate' } & NonNullable<ProjectFileTopic['generate']>;
 
 export type ProjectTopic = FirstTopic & {
   readonly configs: Readonly<Record<string, string>>;
-  readonly schema: ProjectSchema | null;
-  readonly keySchema: ProjectSchema | null;
-  readonly seed: FileSeed | GeneratedSeed | null;
+  readonly schema: ProjectRecordSchema | null;
+  readonly keySchema: ProjectRecordSchema | null;
+  readonly seed: FileSeedData | GeneratedSeedData | null;
 };
 
 export type Project = {
   readonly name: string | null;
-  readonly cluster: Omit<ProjectFileCluster, 'racks' | 'configs'> & {
+  readonly cluster: Omit<ProjectClusterSection, 'racks' | 'configs'> & {
     readonly racks?: readonly (string | null)[] | undefined;
     readonly configs: Readonly<Record<string, string>>;
   };

@@ -31,19 +31,19 @@ const progressSchema = v.variant('state', [
   v.object({ state: v.literal('complete'), source: v.string() }),
 ]);
 
-export type SeedProgress = v.InferOutput<typeof progressSchema>;
+export type TopicSeedingProgress = v.InferOutput<typeof progressSchema>;
 
 export type SeedProgressStore = {
-  get(topicId: string): SeedProgress | null;
+  get(topicId: string): TopicSeedingProgress | null;
   /** Saves a topic's seeding progress, and returns once it is durable on disk. */
-  set(topicId: string, progress: SeedProgress): void;
+  set(topicId: string, progress: TopicSeedingProgress): void;
 };
 
 /**
  * Opens the file that tracks how much initial data has been written to each topic. Throws ClusterError if the file is
  * damaged.
  */
-export function openSeedProgress(directory: ClusterDirectory): SeedProgressStore {
+export function openSeedingProgressStore(directory: ClusterDirectory): SeedProgressStore {
   const entries = directory.readDocument('seeds.json', v.record(v.string(), progressSchema)) ?? {};
   return {
     get: (topicId) => entries[topicId] ?? null,

@@ -10,17 +10,17 @@ import { scanFile } from '../../serde/import/import-job.ts';
 import { rowToRecord } from '../../serde/import/import-records.ts';
 import { readRows, type ImportSource, type InspectedFile } from '../../serde/import/read-file.ts';
 import { UnreadableFile } from '../../serde/import/unreadable-file.ts';
-import { isObject, JsonNumber, JsonProblem, parseJson, type Json } from '../../serde/json/json-tree.ts';
+import { isObject, JsonNumber, JsonParseError, parseJson, type Json } from '../../serde/json/json-tree.ts';
 import type { PackedRecord } from '../../serde/records/packed-records.ts';
 import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
 import { addConfluentFraming } from '../../serde/schemas/framing.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 import { createMessageWriter, type ValueWriter } from '../../serde/schemas/message-writer.ts';
 import { SchemaValueError } from '../../serde/schemas/value-problem.ts';
-import type { FileSeed, GeneratedSeed, Project, ProjectSchema, ProjectTopic } from './project.ts';
+import type { FileSeedData, GeneratedSeedData, Project, ProjectRecordSchema, ProjectTopic } from './project.ts';
 
-export type RegisteredSchema = ProjectSchema & { readonly id: number };
-export type SeedSchemas = { readonly key: RegisteredSchema | null; readonly value: RegisteredSchema | null };
+export type RegisteredSchema = ProjectRecordSchema & { readonly id: number };
+export type SeedRecordSchemas = { readonly key: RegisteredSchema | null; readonly value: RegisteredSchema | null };
 
 export type SeedRecord = PackedRecord & {
   /** Names the record in errors, such as "line 7 of orders.jsonl". */
@@ -33,7 +33,11 @@ export type SeedRecordSource = () => AsyncIterable<SeedRecord> | Iterable<SeedRe
 /**
  * Builds the error for a topic that cannot be seeded. The message includes the line of the seed in the project file.
  */
-export function createSeedError({ locate }: Project, { name, seed }: ProjectTopic, message: string): ClusterError {
+export function buildTopicSeedingError(
+  { locate }: Project,
+  { name, seed }: ProjectTopic,
+  message: string,
+): ClusterError {
   const path = ['topics', name, seed?.kind === 'generate' ? 'generate' : 'seed'];
   return new ClusterError('BAD_SEED', locate(path, `topic ${name} can't be seeded: ${message}`));
 }
@@ -45,7 +49,7 @@ export function createSeedError({ locate }: Project, { name, seed }: ProjectTopi
 export async function openSeedRecords(
   project: Project,
   topic: ProjectTopic,
-  schemas: SeedSchemas,
+  schemas: SeedRecordSchemas,
 ): Promise<SeedRecordSource> {
   const { seed } = topic;
   if (seed === null) return () => [];
@@ -63,11 +67,14 @@ export async function openSeedRecords(
     return records;
   } catch (error) {
     const isExpected = [UnreadableFile, InvalidSchema, SchemaValueError].some((type) => error instanceof type);
-    throw isExpected && error instanceof Error ? createSeedError(project, topic, error.message) : error;
+    throw isExpected && error instanceof Error ? buildTopicSeedingError(project, topic, error.message) : error;
   }
 }
 
-function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: GeneratedSeed, schemas: SeedSchemas) {
+function generatedRecords(
+  { count, keys = 1000, keyField, skew = 'even' }: GeneratedSeedData,
+  schemas: SeedRecordSchemas,
+) {
   if (keyField !== undefined && schemas.key !== null)
     throw new InvalidSchema('keyField and keySchema are mutually exclusive');
   const planOf = (schema: RegisteredSchema | null): KeyOrValueGenerationPlan | null =>
@@ -95,7 +102,7 @@ function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: Gener
  * Detects a seed file's format. If the header line or the date order is ambiguous, this throws an error that asks the
  * user to specify it in the project file.
  */
-async function inspect({ path, choices }: FileSeed, source: ImportSource): Promise<InspectedFile> {
+async function inspect({ path, choices }: FileSeedData, source: ImportSource): Promise<InspectedFile> {
   let view: InspectedFile | null = null;
   for await (const scanned of scanFile(source, choices)) view = scanned.view;
   if (view?.hasRows !== true) throw new UnreadableFile(`${path} has no records`);
@@ -110,7 +117,7 @@ async function inspect({ path, choices }: FileSeed, source: ImportSource): Promi
   return view;
 }
 
-async function* fileRecords(source: ImportSource, view: InspectedFile, schemas: SeedSchemas) {
+async function* fileRecords(source: ImportSource, view: InspectedFile, schemas: SeedRecordSchemas) {
   const isTable = view.form.kind === 'table';
   const [encodeKey, encodeValue] = [createEncoder(schemas.key, false), createEncoder(schemas.value, isTable)];
   const keyColumn = view.mapping.key;
@@ -164,7 +171,7 @@ function writeText(writer: ValueWriter, text: string | null, fieldNames: readonl
     const value = parseJson(text);
     return fieldNames === null ? writer.write(value) : writeRow(writer, withFieldNames(value, fieldNames), new Set());
   } catch (error) {
-    if (error instanceof JsonProblem) return writer.write(text);
+    if (error instanceof JsonParseError) return writer.write(text);
     if (!(error instanceof SchemaValueError) || /^\s*[{[]/.test(text)) throw error;
     return writer.write(text);
   }
@@ -208,7 +215,7 @@ function reinterpretCell(cell: Json | undefined): Json | undefined {
   try {
     return parseJson(/^(true|false)$/i.test(cell) ? cell.toLowerCase() : cell);
   } catch (error) {
-    if (error instanceof JsonProblem) return undefined;
+    if (error instanceof JsonParseError) return undefined;
     throw error;
   }
 }

@@ -2,7 +2,7 @@
 // the topic would not be seeded again.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
-import { exceededRetentionMs } from '../../contract/retention-configs.ts';
+import { getRetentionMsIfExpired } from '../../contract/retention-configs.ts';
 import { formatPeriod } from '../../rehearsal/timeline/format.ts';
 import type { SeedRecordSource } from './seed-records.ts';
 
@@ -19,7 +19,7 @@ export async function findSeedRetentionWarning(
   }
   if (oldest === Infinity) return null;
   const { configs } = await handlers['topic.configs']({ topic });
-  const retentionMs = exceededRetentionMs(configs, oldest, nowMs);
+  const retentionMs = getRetentionMsIfExpired(configs, oldest, nowMs);
   if (retentionMs === null) return null;
   return (
     `the seed of ${topic} has timestamps older than the topic's retention (${formatPeriod(retentionMs)}), so ` +

@@ -6,7 +6,7 @@ import { listOffsets } from '../../cluster/client/partition-leaders.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { waitUntilAvailable } from '../../cluster/topics/first-topics.ts';
-import { messagesLimitMax, untruncatedPreviewBytes, type RawMessageView } from '../../contract/endpoints/messages.ts';
+import { recordsPerReadMax, unlimitedPreviewBytes, type RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
@@ -34,7 +34,7 @@ export type SeedTarget = {
   write(records: readonly PackedRecord[]): Promise<{ readonly index: number; readonly reason: string } | null>;
 };
 
-export type SeedConnection = {
+export type TopicSeedingDependencies = {
   readonly client: ClusterClient;
   readonly clock: Clock;
   readonly handlers: Pick<EndpointHandlers, 'messages.import'>;
@@ -43,7 +43,7 @@ export type SeedConnection = {
 const latestTimestamp = -1;
 
 /** Throws ClusterError if the topic does not exist. */
-export async function openSeedTarget(connection: SeedConnection, topic: string): Promise<SeedTarget> {
+export async function openTopicForSeeding(connection: TopicSeedingDependencies, topic: string): Promise<SeedTarget> {
   const { client, handlers } = connection;
   await client.refresh([topic]);
   const topicId = client.topic(topic)?.topicId;
@@ -68,7 +68,11 @@ export async function openSeedTarget(connection: SeedConnection, topic: string):
  * Returns the high watermarks, retrying while a leader rejects ListOffsets. A new leader rejects it until its high
  * watermark has caught up (KIP-207). The result therefore covers all records written before a crash.
  */
-async function currentEndOffsets({ client, clock }: SeedConnection, topic: string, topicId: string): Promise<number[]> {
+async function currentEndOffsets(
+  { client, clock }: TopicSeedingDependencies,
+  topic: string,
+  topicId: string,
+): Promise<number[]> {
   const offsets: number[] = [];
   await waitUntilAvailable(clock, async () => {
     await client.refresh([topic]);
@@ -90,7 +94,7 @@ async function currentEndOffsets({ client, clock }: SeedConnection, topic: strin
 }
 
 async function readBetween(
-  { client, clock }: SeedConnection,
+  { client, clock }: TopicSeedingDependencies,
   topic: string,
   from: readonly number[],
   until: readonly number[],
@@ -106,11 +110,11 @@ async function readBetween(
         positions: [{ partition, offset }],
         until: [{ partition, offset: end }],
         isolation: 'read_uncommitted',
-        limit: messagesLimitMax,
-        scanMax: messagesLimitMax,
+        limit: recordsPerReadMax,
+        scanMax: recordsPerReadMax,
         waitMs: 0,
         control: true,
-        previewBytes: untruncatedPreviewBytes,
+        previewBytes: unlimitedPreviewBytes,
       });
       if (messages.length === 0 || messages.some((message, index) => message.offset !== offset + index)) return null;
       for (const { key, value } of messages) records.push({ key, value });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { encodeBase64, encodeUtf8 } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import type { SeedProgress } from './seed-progress.ts';
+import type { TopicSeedingProgress } from './seed-progress.ts';
 import type { SeedRecord } from './seed-records.ts';
 import type { StoredRecord } from './seed-target.ts';
 import { writeSeed } from './write-seed.ts';
@@ -22,7 +22,7 @@ const foreign = { key: null, value: 'foreign' };
  */
 function createWorld(step: () => void) {
   const logs: StoredRecord[][] = [[], [], []];
-  let progress: SeedProgress | null = null;
+  let progress: TopicSeedingProgress | null = null;
   const write = (batchRecordsMax: number, records = seed, schemaIds = '1') =>
     writeSeed({
       batchRecordsMax,

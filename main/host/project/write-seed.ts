@@ -11,7 +11,7 @@ import type { SeedProgressStore } from './seed-progress.ts';
 import type { SeedRecord, SeedRecordSource } from './seed-records.ts';
 import type { SeedTarget, StoredRecord } from './seed-target.ts';
 
-export type WriteSeedOptions = {
+export type WriteSeedRecordsOptions = {
   readonly target: SeedTarget;
   readonly store: SeedProgressStore;
   readonly records: SeedRecordSource;
@@ -26,7 +26,7 @@ export type WriteSeedOptions = {
   readonly beforeBatch: (recordCount: number) => Promise<boolean>;
 };
 
-export type SeedOutcome =
+export type TopicSeedingOutcome =
   | { readonly kind: 'complete'; readonly total: number; readonly wasResumed: boolean }
   | { readonly kind: 'stopped' }
   /** Seeding was interrupted earlier and cannot be resumed without the risk of duplicates. */
@@ -36,7 +36,7 @@ export type SeedOutcome =
 const batchBytesMax = 512 * 1024;
 const changedSeed = { kind: 'abandoned', reason: 'its records or its schema have since changed' } as const;
 
-export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
+export async function writeSeed(write: WriteSeedRecordsOptions): Promise<TopicSeedingOutcome> {
   const { target, store, schemaIds } = write;
   const saved = store.get(target.topicId);
   const endOffsets = await target.endOffsets();
@@ -53,7 +53,7 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
   let batch: SeedRecord[] = [];
   let batchBytes = 0;
 
-  const flush = async (): Promise<SeedOutcome | null> => {
+  const flush = async (): Promise<TopicSeedingOutcome | null> => {
     const isInDoubt = total <= inDoubt;
     const missing = isInDoubt ? batch.filter((record) => !present.take(record)) : batch;
     if (!(await write.beforeBatch(missing.length))) return { kind: 'stopped' };

@@ -8,7 +8,7 @@ import type {
   ClusterShapePartition,
   ClusterShapeTopic,
 } from '../../contract/cluster-shape.ts';
-import type { Finding, HealthFindingFixAction } from '../../contract/findings.ts';
+import type { Finding, HealthFixAction } from '../../contract/findings.ts';
 
 /**
  * Whether the fix for a health check finding can be tried on a local copy of the cluster. Only fixes that move replicas
@@ -22,7 +22,7 @@ export function isFixApplicable({ fix }: Finding): boolean {
  * Returns the cluster shape that results from the fix actions. If two actions change the same partition or setting, the
  * later one wins.
  */
-export function applyFixActions(shape: ClusterShape, actions: readonly HealthFindingFixAction[]): ClusterShape {
+export function applyFixActions(shape: ClusterShape, actions: readonly HealthFixAction[]): ClusterShape {
   const replicasByName = new Map<string, readonly number[]>();
   const settingsByTopic = new Map<string, ConfigValues>();
   for (const action of actions) {

@@ -3,12 +3,12 @@
 
 import type {
   OutageOutcome,
-  OutageOutcomeListName,
-  RehearsalDifference,
-  RehearsalResult,
+  OutageImpactKind,
+  OutagePredictionMismatch,
+  OutageRehearsalResult,
 } from '../../contract/rehearsal-result.ts';
 import { canProbeWrites, type OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
-import type { RehearsalPlan } from './plan-rehearsal.ts';
+import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
 
 const sorted = (names: Iterable<string>): string[] =>
   [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
@@ -17,7 +17,10 @@ const sorted = (names: Iterable<string>): string[] =>
  * Compares the predicted and the observed outcome of an outage. `observation` is null if the rehearsal ended before the
  * outcome was measured.
  */
-export function compareOutcomes(plan: RehearsalPlan, observation: OutageObservation | null): RehearsalResult {
+export function compareOutageOutcomes(
+  plan: OutageRehearsalPlan,
+  observation: OutageObservation | null,
+): OutageRehearsalResult {
   const { prediction, clone } = plan;
   const untestable = clone.topics.map(({ name }) => name).filter((name) => !canProbeWrites(name));
   const predicted: OutageOutcome = {
@@ -64,7 +67,7 @@ export function compareOutcomes(plan: RehearsalPlan, observation: OutageObservat
 }
 
 /** Returns the groups that failed to commit or that consume an unreadable partition, each with the reason. */
-function findStoppedGroups(groups: RehearsalPlan['groups'], observation: OutageObservation): [string, string][] {
+function findStoppedGroups(groups: OutageRehearsalPlan['groups'], observation: OutageObservation): [string, string][] {
   return groups.flatMap(({ groupId, partitions }): [string, string][] => {
     const response = observation.cannotCommit.get(groupId);
     if (response !== undefined) return [[groupId, `commit failed with ${response}`]];
@@ -78,10 +81,10 @@ function findStoppedGroups(groups: RehearsalPlan['groups'], observation: OutageO
 function findDifferences(
   predicted: OutageOutcome,
   observed: OutageOutcome,
-  unknown: RehearsalPlan['prediction']['unknown'],
-): RehearsalDifference[] {
-  const compareList = (field: OutageOutcomeListName, undecided: readonly string[]): RehearsalDifference[] => {
-    const only = (side: RehearsalDifference['only'], names: readonly string[], others: ReadonlySet<string>) =>
+  unknown: OutageRehearsalPlan['prediction']['unknown'],
+): OutagePredictionMismatch[] {
+  const compareList = (field: OutageImpactKind, undecided: readonly string[]): OutagePredictionMismatch[] => {
+    const only = (side: OutagePredictionMismatch['only'], names: readonly string[], others: ReadonlySet<string>) =>
       names.filter((name) => !others.has(name)).map((subject) => ({ field, subject, only: side }));
     return [
       ...only('predicted', predicted[field], new Set(observed[field])),

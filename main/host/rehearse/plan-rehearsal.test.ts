@@ -1,15 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import {
+  buildTestBroker,
+  clusterShape,
+  buildTestGroup,
+  buildTestTopic,
+} from '../../contract/cluster-shape.test-kit.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
 import type { OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
-import { buildComparisonRows, describeProductionRelevance } from '../../rehearsal/timeline/rehearsal-words.ts';
-import { compareOutcomes } from './compare-outcomes.ts';
-import { planRehearsal } from './plan-rehearsal.ts';
+import { buildComparisonRows, describeCloneResultLimits } from '../../rehearsal/timeline/rehearsal-words.ts';
+import { compareOutageOutcomes } from './compare-outcomes.ts';
+import { planOutageRehearsal } from './plan-rehearsal.ts';
 import { planRehearsalLoad } from './rehearsal-drill.ts';
 
-const orders = topicShape('orders', [[2]]);
-const weakShape = clusterShape({ topics: [orders, topicShape('sound')], groups: [groupShape('billing', [orders])] });
+const orders = buildTestTopic('orders', [[2]]);
+const weakShape = clusterShape({
+  topics: [orders, buildTestTopic('sound')],
+  groups: [buildTestGroup('billing', [orders])],
+});
 const singleReplica: Finding = {
   id: 'single-replica',
   check: 'single-replica',
@@ -39,7 +47,7 @@ function reportOf(shape: ClusterShape, ...findings: Finding[]): HealthCheckRepor
 
 describe('planRehearsal', () => {
   it('stops the brokers that the finding names, and sends test traffic to the finding’s topics first', () => {
-    const plan = planRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
+    const plan = planOutageRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
     expect(plan).toMatchObject({ stoppedIds: [2], downIds: [], availableFixes: ['Add replicas.'] });
     expect(plan.prediction).toMatchObject({ offline: ['orders-0'], groupsStopped: ['billing'] });
     const { producers, groups } = planRehearsalLoad(plan);
@@ -48,7 +56,7 @@ describe('planRehearsal', () => {
   });
 
   it('for a user-chosen outage, applies the fixes that are suggested for the affected topics', () => {
-    const plan = planRehearsal(reportOf(weakShape, singleReplica), withoutBroker2, true);
+    const plan = planOutageRehearsal(reportOf(weakShape, singleReplica), withoutBroker2, true);
     expect(plan.clone.topics.find(({ name }) => name === 'orders')?.replicaAssignment).toEqual([[2, 1, 3]]);
     expect(plan.prediction).toMatchObject({ offline: [], writesRefused: [], groupsStopped: [] });
     expect(plan.appliedFixes).toEqual(['Add replicas.']);
@@ -56,31 +64,40 @@ describe('planRehearsal', () => {
 
   it('throws for an unknown finding or rack, a finding that cannot be rehearsed, or a missing fix', () => {
     const report = reportOf(weakShape, { ...singleReplica, id: 'disk', outage: null });
-    expect(() => planRehearsal(report, { findingId: 'disk' }, false)).toThrow('cannot be rehearsed');
-    expect(() => planRehearsal(report, { findingId: 'other' }, false)).toThrow('no finding "other"');
-    expect(() => planRehearsal(report, { without: ['rack:z'] }, false)).toThrow('no rack:z');
-    expect(() => planRehearsal(report, withoutBroker2, true)).toThrow('no suggested fix');
+    expect(() => planOutageRehearsal(report, { findingId: 'disk' }, false)).toThrow('cannot be rehearsed');
+    expect(() => planOutageRehearsal(report, { findingId: 'other' }, false)).toThrow('no finding "other"');
+    expect(() => planOutageRehearsal(report, { without: ['rack:z'] }, false)).toThrow('no rack:z');
+    expect(() => planOutageRehearsal(report, withoutBroker2, true)).toThrow('no suggested fix');
   });
 
   it('reproduces the source’s stopped brokers, lagging replicas and current leaders in the clone', () => {
     const shape = clusterShape({
-      brokers: [brokerShape(1, 'a'), brokerShape(2, 'b'), brokerShape(3, 'c'), brokerShape(4, 'c', { isFenced: true })],
-      topics: [topicShape('orders', [{ replicas: [1, 4, 3, 2], inSyncReplicas: [2, 3] }])],
+      brokers: [
+        buildTestBroker(1, 'a'),
+        buildTestBroker(2, 'b'),
+        buildTestBroker(3, 'c'),
+        buildTestBroker(4, 'c', { isFenced: true }),
+      ],
+      topics: [buildTestTopic('orders', [{ replicas: [1, 4, 3, 2], inSyncReplicas: [2, 3] }])],
     });
-    const plan = planRehearsal(reportOf(shape), { without: ['rack:c'] }, false);
+    const plan = planOutageRehearsal(reportOf(shape), { without: ['rack:c'] }, false);
     expect(plan.clone.topics.find(({ name }) => name === 'orders')?.replicaAssignment).toEqual([[2, 6, 4, 3]]);
     expect(plan).toMatchObject({ downIds: [4, 6], stoppedIds: [3] });
   });
 
   it('gives the clone an extra controller when the original cluster’s quorum is unknown', () => {
-    const plan = planRehearsal(reportOf({ ...weakShape, quorum: null }), { without: ['broker:1', 'broker:2'] }, false);
+    const plan = planOutageRehearsal(
+      reportOf({ ...weakShape, quorum: null }),
+      { without: ['broker:1', 'broker:2'] },
+      false,
+    );
     expect(plan.clone.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id)).toEqual([4]);
   });
 
   it('limits the prediction to the cloned topics and their groups when a cluster is too large to clone fully', () => {
-    const topics = Array.from({ length: 1000 }, (_, index) => topicShape(`topic-${index}`, [[2]]));
-    const groups = topics.map((topic) => groupShape(`reads-${topic.name}`, [topic]));
-    const plan = planRehearsal(reportOf(clusterShape({ topics, groups })), withoutBroker2, false);
+    const topics = Array.from({ length: 1000 }, (_, index) => buildTestTopic(`topic-${index}`, [[2]]));
+    const groups = topics.map((topic) => buildTestGroup(`reads-${topic.name}`, [topic]));
+    const plan = planOutageRehearsal(reportOf(clusterShape({ topics, groups })), withoutBroker2, false);
     const cloned = plan.clone.topics.filter(({ name }) => name.startsWith('topic-'));
     expect(cloned.length).toBeLessThan(1000);
     expect(plan.prediction.offline).toEqual(cloned.map(({ name }) => `${name}-0`));
@@ -89,18 +106,18 @@ describe('planRehearsal', () => {
 });
 
 describe('compareOutcomes', () => {
-  const plan = planRehearsal(reportOf(weakShape), withoutBroker2, false);
+  const plan = planOutageRehearsal(reportOf(weakShape), withoutBroker2, false);
 
   it('counts a group as stopped when it consumes an offline partition', () => {
     const unreadable = new Map([['orders-0', 'LEADER_NOT_AVAILABLE']]);
-    const result = compareOutcomes(plan, { ...nothingFails, unreadable });
+    const result = compareOutageOutcomes(plan, { ...nothingFails, unreadable });
     expect(result.observed).toEqual(result.predicted);
     expect(result.differences).toEqual([]);
   });
 
   it('reports both failures that were only predicted and failures that were only observed', () => {
     const unwritable = new Map([['sound-1', 'NOT_ENOUGH_REPLICAS']]);
-    const result = compareOutcomes(plan, { ...nothingFails, unwritable, isQuorumLost: true });
+    const result = compareOutageOutcomes(plan, { ...nothingFails, unwritable, isQuorumLost: true });
     expect(buildComparisonRows(result).map(({ differences }) => differences)).toEqual([
       ['Predicted but not observed: orders-0'],
       ['Observed but not predicted: sound-1'],
@@ -111,18 +128,18 @@ describe('compareOutcomes', () => {
 
   it('warns that the result may not apply to a source whose topic settings could not be read', () => {
     const unread = {
-      ...topicShape('orders'),
+      ...buildTestTopic('orders'),
       explicitSettings: null,
       effectiveSettings: null,
       minInSyncReplicas: null,
     };
-    const unreadPlan = planRehearsal(reportOf(clusterShape({ topics: [unread] })), withoutBroker2, false);
-    expect(describeProductionRelevance(compareOutcomes(unreadPlan, nothingFails))).toContain('may not carry over');
-    expect(describeProductionRelevance(compareOutcomes(plan, nothingFails))).toContain('The outcomes carry over');
+    const unreadPlan = planOutageRehearsal(reportOf(clusterShape({ topics: [unread] })), withoutBroker2, false);
+    expect(describeCloneResultLimits(compareOutageOutcomes(unreadPlan, nothingFails))).toContain('may not carry over');
+    expect(describeCloneResultLimits(compareOutageOutcomes(plan, nothingFails))).toContain('The outcomes carry over');
   });
 
   it('reports no observed outcome if the run ended before the measurement', () => {
-    const rows = buildComparisonRows(compareOutcomes(plan, null));
+    const rows = buildComparisonRows(compareOutageOutcomes(plan, null));
     expect(new Set(rows.map(({ observed }) => observed))).toEqual(new Set(['not measured']));
   });
 });

@@ -2,20 +2,20 @@
 // outcome. Pure.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { CloneNote, ClonePlan } from '../../contract/clone-views.ts';
+import type { CloneDeviation, ClonePlan } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeGroup } from '../../contract/cluster-shape.ts';
 import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
 import { toClusterBeforeOutage } from '../../contract/outage/from-shape.ts';
 import type { GroupBeforeOutage } from '../../contract/outage/outage-cluster.ts';
 import { formatOutageTarget, parseOutageTarget, type OutageTarget } from '../../contract/outage/outage-targets.ts';
 import { predictOutage, type OutagePrediction } from '../../contract/outage/predict-outage.ts';
-import { whyNotRehearsable, type RehearsalSubject } from '../../contract/rehearsal-views.ts';
+import { explainWhyRehearsalUnavailable, type OutageToRehearse } from '../../contract/rehearsal-views.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { planClone } from '../clone/plan-clone.ts';
 import { applyFixActions, isFixApplicable } from './apply-fix.ts';
-import { planSourceStateReproduction } from './reproduce-state.ts';
+import { planCloneInitialState } from './reproduce-state.ts';
 
-export type RehearsalPlan = {
+export type OutageRehearsalPlan = {
   readonly without: readonly string[];
   readonly clone: ClonePlan;
   /**
@@ -36,7 +36,7 @@ export type RehearsalPlan = {
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];
   readonly availableFixes: readonly string[];
-  readonly notes: readonly CloneNote[];
+  readonly notes: readonly CloneDeviation[];
 };
 
 /** Size limits for the local copy of the cluster on which an outage is tested. They keep the test short on a laptop. */
@@ -51,11 +51,11 @@ const nodesMax = 24;
  * Throws ClusterError if the outage cannot be tested, for example because a broker does not exist, or if `appliesFix`
  * is set and the report suggests no applicable fix.
  */
-export function planRehearsal(
+export function planOutageRehearsal(
   report: HealthCheckReport,
-  subject: RehearsalSubject,
+  subject: OutageToRehearse,
   appliesFix: boolean,
-): RehearsalPlan {
+): OutageRehearsalPlan {
   if (report.shape.isQuorumUnreachable === true) {
     const message = 'the cluster has no active controller, so its metadata may be outdated and cannot be rehearsed';
     throw new ClusterError('NOT_REHEARSABLE', message, 'restore the quorum first');
@@ -71,7 +71,7 @@ export function planRehearsal(
   }
   const actions = appliesFix ? fixes.flatMap(({ fix }) => fix.actions) : [];
   const source = applyFixActions(report.shape, actions);
-  const state = planSourceStateReproduction(source);
+  const state = planCloneInitialState(source);
   const brokerIds = targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : []));
   const clone = planFittingClone(state.shape, [...brokerIds, ...state.downIds], affectedTopics);
   const racks = targets.flatMap((target) => (target.kind === 'rack' ? [target.name] : []));
@@ -82,7 +82,7 @@ export function planRehearsal(
   const tested = toClusterBeforeOutage({ ...cloned, groups });
   const fixTexts = [...new Set(fixes.map(({ fix }) => fix.text))];
   const untested = source.groups.filter((group) => !groups.includes(group)).map(({ groupId }) => groupId);
-  const untestedNote: CloneNote = { kind: 'left-out', text: 'Groups that were not tested', subjects: untested };
+  const untestedNote: CloneDeviation = { kind: 'left-out', text: 'Groups that were not tested', subjects: untested };
   return {
     without: targets.map(formatOutageTarget),
     clone,
@@ -100,11 +100,11 @@ export function planRehearsal(
 function requireRehearsable({ findings }: HealthCheckReport, findingId: string): Finding {
   const finding = findings.find(({ id }) => id === findingId);
   if (finding === undefined) {
-    const ids = findings.filter((each) => whyNotRehearsable(each) === null).map(({ id }) => id);
+    const ids = findings.filter((each) => explainWhyRehearsalUnavailable(each) === null).map(({ id }) => id);
     const advice = ids.length === 0 ? null : `these findings can be rehearsed: ${ids.join(', ')}`;
     throw new ClusterError('UNKNOWN_FINDING', `the cluster has no finding "${findingId}"`, advice);
   }
-  const reason = whyNotRehearsable(finding);
+  const reason = explainWhyRehearsalUnavailable(finding);
   if (reason !== null) throw new ClusterError('NOT_REHEARSABLE', reason);
   return finding;
 }

@@ -2,19 +2,19 @@
 // and consumer groups on a few topics, and then kills the brokers. Pure.
 
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
-import { present } from '../../core/assert.ts';
-import type { GroupPlan, ProducerPlan } from '../../rehearsal/clients/client-plans.ts';
+import { assertDefined } from '../../core/assert.ts';
+import type { ConsumerGroupPlan, ProducerPlan } from '../../rehearsal/clients/client-plans.ts';
 import { findProducerPreset } from '../../rehearsal/clients/producer-presets.ts';
 import type { DrillAction, DrillPlan, PlannedStep, TopicPlan } from '../../rehearsal/drills/drill-plan.ts';
 import { describeStep } from '../../rehearsal/drills/step-text.ts';
-import { describeTargets } from '../../rehearsal/timeline/rehearsal-words.ts';
-import type { RehearsalPlan } from './plan-rehearsal.ts';
+import { formatOutageTargets } from '../../rehearsal/timeline/rehearsal-words.ts';
+import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
 
 /**
  * Callbacks that check the cloned cluster before and during a simulated outage. Each resolves with a description of its
  * result.
  */
-export type RehearsalMeasurements = {
+export type OutageMeasurementSteps = {
   checkBaseline(): Promise<string>;
   waitForReaction(downIds: readonly number[]): Promise<string>;
   observe(): Promise<string>;
@@ -31,7 +31,7 @@ const groupsMax = 4;
 const recordsPerSecond = 50;
 const warmUpMs = 60_000;
 
-export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }: RehearsalPlan): RehearsalLoad {
+export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }: OutageRehearsalPlan): RehearsalLoad {
   const stopped = new Set(prediction.groupsStopped);
   const ordered = groups.toSorted((a, b) => Number(stopped.has(b.groupId)) - Number(stopped.has(a.groupId)));
   const ordinary = new Map(
@@ -62,10 +62,10 @@ export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }:
   };
 }
 
-export function planRehearsalDrill(
-  plan: RehearsalPlan,
+export function buildOutageDrillPlan(
+  plan: OutageRehearsalPlan,
   load: RehearsalLoad,
-  measurements: RehearsalMeasurements,
+  measurements: OutageMeasurementSteps,
 ): DrillPlan {
   const { downIds, stoppedIds, without, appliedFixes } = plan;
   const step = (action: DrillAction): PlannedStep => ({ action, as: null, text: describeStep(action) });
@@ -78,7 +78,7 @@ export function planRehearsalDrill(
     text: kind === 'consumed' ? `Wait until group ${by} is consuming` : `Wait until ${by} is producing`,
   });
   const reproduce = downIds.map((id) => ({ ...kill(id), text: `Kill broker ${id} to match the source’s state` }));
-  const outage = without.length === 0 ? 'Current cluster state' : `Without ${describeTargets(without)}`;
+  const outage = without.length === 0 ? 'Current cluster state' : `Without ${formatOutageTargets(without)}`;
   return {
     ...load,
     name: 'rehearsal',
@@ -112,7 +112,7 @@ export function planRehearsalDrill(
 }
 
 function planProducer(name: string, topic: string): ProducerPlan {
-  const { name: preset, settings } = present(findProducerPreset('durable'), 'the durable preset');
+  const { name: preset, settings } = assertDefined(findProducerPreset('durable'), 'the durable preset');
   return {
     name,
     topic,
@@ -129,7 +129,7 @@ function planProducer(name: string, topic: string): ProducerPlan {
   };
 }
 
-function planGroup(name: string, topic: string): GroupPlan {
+function planGroup(name: string, topic: string): ConsumerGroupPlan {
   return {
     name,
     topic,

@@ -5,16 +5,16 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import type { RehearsalOutputs } from '../../contract/endpoints/rehearsals.ts';
+import type { RehearsalEndpointOutputs } from '../../contract/endpoints/rehearsals.ts';
 import type { HealthCheckReport } from '../../contract/findings.ts';
 import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
-import type { RehearsalProgress, RehearsalView } from '../../contract/rehearsal-views.ts';
+import type { RehearsalProgress, OutageRehearsalView } from '../../contract/rehearsal-views.ts';
 import { mergeDrillProgress } from '../../rehearsal/drills/drill-progress.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { CloneStarter } from './run-rehearsal.ts';
+import type { TemporaryClusterStarter } from './run-rehearsal.ts';
 
 export type RehearsalServices = {
-  readonly startClone: CloneStarter;
+  readonly startClone: TemporaryClusterStarter;
   /**
    * The directory of the built-in failure scenarios. It also holds the script that animates a recorded run in HTML
    * reports.
@@ -22,7 +22,7 @@ export type RehearsalServices = {
   readonly catalogDirectory: string;
 };
 
-export type RehearsalHostOptions = RehearsalServices & {
+export type OutageRehearsalServiceOptions = RehearsalServices & {
   readonly runtime: Runtime;
   check(): Promise<HealthCheckReport> | HealthCheckReport;
   push(progress: RehearsalProgress): void;
@@ -35,16 +35,16 @@ export type RehearsalHostOptions = RehearsalServices & {
 const liveSamplesMax = 20;
 const liveMarksMax = 100;
 
-export class RehearsalHost {
-  readonly #options: RehearsalHostOptions;
-  #view: RehearsalView | null = null;
+export class OutageRehearsalService {
+  readonly #options: OutageRehearsalServiceOptions;
+  #view: OutageRehearsalView | null = null;
   #running: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
 
-  constructor(options: RehearsalHostOptions) {
+  constructor(options: OutageRehearsalServiceOptions) {
     this.#options = options;
   }
 
-  handlers(): Pick<EndpointHandlers, keyof RehearsalOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof RehearsalEndpointOutputs> {
     return {
       'rehearsal.start': (input) => this.#start(input),
       'rehearsal.cancel': () => this.stop().then(() => null),
@@ -72,7 +72,7 @@ export class RehearsalHost {
     return null;
   }
 
-  async #run(initial: RehearsalView, signal: AbortSignal): Promise<void> {
+  async #run(initial: OutageRehearsalView, signal: AbortSignal): Promise<void> {
     let view = initial;
     const publish = (change: Partial<RehearsalProgress>): void => {
       view = { ...view, progress: { ...view.progress, ...change } };
@@ -82,9 +82,9 @@ export class RehearsalHost {
     const { subject, appliesFix } = view.progress;
     publish({});
     try {
-      const { planRehearsal } = await import('./plan-rehearsal.ts');
-      const { runRehearsal } = await import('./run-rehearsal.ts');
-      const record = await runRehearsal(planRehearsal(await this.#check(signal), subject, appliesFix), {
+      const { planOutageRehearsal } = await import('./plan-rehearsal.ts');
+      const { runOutageRehearsal } = await import('./run-rehearsal.ts');
+      const record = await runOutageRehearsal(planOutageRehearsal(await this.#check(signal), subject, appliesFix), {
         ...this.#options,
         signal,
         onActivity: (activity) => publish({ activity }),
@@ -113,13 +113,13 @@ export class RehearsalHost {
     return report;
   }
 
-  async #report(run: 'original' | 'fixed'): Promise<RehearsalOutputs['rehearsal.report']> {
+  async #report(run: 'original' | 'fixed'): Promise<RehearsalEndpointOutputs['rehearsal.report']> {
     const record = this.#view?.[run] ?? null;
     if (record === null) throw new ClusterError('UNKNOWN_RUN', 'there is no such rehearsal', 'run it again');
     const { renderHtmlReport } = await import('../../rehearsal/drills/report/html-report.ts');
-    const { readReportReplayScript } = await import('../../rehearsal/drills/report/replay.ts');
+    const { loadReplayPlayerScript } = await import('../../rehearsal/drills/report/replay.ts');
     const { runtime, catalogDirectory } = this.#options;
-    const text = renderHtmlReport(record, readReportReplayScript(runtime.disk, catalogDirectory));
+    const text = renderHtmlReport(record, loadReplayPlayerScript(runtime.disk, catalogDirectory));
     return { fileName: `${record.runId}.html`, text };
   }
 }

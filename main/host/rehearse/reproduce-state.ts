@@ -5,17 +5,17 @@
 // the clone first. An out-of-sync replica on a live broker is placed on an extra broker. Stopping that broker removes
 // the replica from the ISR without affecting the live broker's other replicas.
 
-import type { CloneNote } from '../../contract/clone-views.ts';
+import type { CloneDeviation } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker, ClusterShapePartition } from '../../contract/cluster-shape.ts';
 
-export type SourceStateReproduction = {
+export type CloneInitialStatePlan = {
   readonly shape: ClusterShape;
   /** The nodes to stop before the outage begins. */
   readonly downIds: readonly number[];
-  readonly notes: readonly CloneNote[];
+  readonly notes: readonly CloneDeviation[];
 };
 
-export function planSourceStateReproduction(source: ClusterShape): SourceStateReproduction {
+export function planCloneInitialState(source: ClusterShape): CloneInitialStatePlan {
   const voters = source.quorum?.voters ?? [];
   const fenced = source.brokers.filter(({ isFenced }) => isFenced).map(({ id }) => id);
   const isBroker = (id: number): boolean => source.brokers.some((broker) => broker.id === id);
@@ -50,7 +50,7 @@ export function planSourceStateReproduction(source: ClusterShape): SourceStateRe
   // An unknown controller quorum is predicted to survive any outage. To match that prediction, give the cloned cluster
   // a dedicated controller that is never stopped.
   const quorum = source.quorum ?? { leaderId: controllerId, voters: [{ id: controllerId, isCaughtUp: true }] };
-  const notes: CloneNote[] = [];
+  const notes: CloneDeviation[] = [];
   if (source.quorum === null) {
     const text = `The source's quorum is unknown, so node ${controllerId} is the only controller and stays up`;
     notes.push({ kind: 'changed', text, subjects: [] });

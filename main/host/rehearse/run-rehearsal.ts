@@ -4,7 +4,7 @@
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillProgress, DrillRunRecord } from '../../contract/drill-views.ts';
-import type { RehearsalResult } from '../../contract/rehearsal-result.ts';
+import type { OutageRehearsalResult } from '../../contract/rehearsal-result.ts';
 import type { DrillEnvironment } from '../../rehearsal/drill-environment.ts';
 import { filterViewByTopics } from '../../rehearsal/drills/drill-progress.ts';
 import { DrillRun } from '../../rehearsal/drills/drill-run.ts';
@@ -13,17 +13,17 @@ import { OutageObserver, type OutageObservation } from '../../rehearsal/outage/o
 import { plural } from '../../rehearsal/timeline/format.ts';
 import { describeRehearsalOutcome } from '../../rehearsal/timeline/rehearsal-words.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { cloneLaunchOptions, createCloneTopics } from '../clone/apply-plan.ts';
-import { compareOutcomes } from './compare-outcomes.ts';
-import type { RehearsalPlan } from './plan-rehearsal.ts';
-import { planRehearsalDrill, planRehearsalLoad } from './rehearsal-drill.ts';
+import { buildCloneLaunchOptions, createCloneTopics } from '../clone/apply-plan.ts';
+import { compareOutageOutcomes } from './compare-outcomes.ts';
+import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
+import { buildOutageDrillPlan, planRehearsalLoad } from './rehearsal-drill.ts';
 
 /** Starts an ephemeral cluster. Throws ClusterError if it cannot start. */
-export type CloneStarter = (launch: ReturnType<typeof cloneLaunchOptions>) => Promise<TemporaryCluster>;
+export type TemporaryClusterStarter = (launch: ReturnType<typeof buildCloneLaunchOptions>) => Promise<TemporaryCluster>;
 
-export type RehearsalOptions = {
+export type OutageRehearsalOptions = {
   readonly runtime: Runtime;
-  readonly startClone: CloneStarter;
+  readonly startClone: TemporaryClusterStarter;
   readonly signal: AbortSignal;
   /**
    * Receives a progress message for each preparation phase, such as starting the temporary cluster or creating its
@@ -50,14 +50,17 @@ const timeouts = {
  * ClusterError if the cluster cannot be set up or the run is cancelled. A failed step is reported in the record
  * instead.
  */
-export async function runRehearsal(plan: RehearsalPlan, options: RehearsalOptions): Promise<DrillRunRecord> {
+export async function runOutageRehearsal(
+  plan: OutageRehearsalPlan,
+  options: OutageRehearsalOptions,
+): Promise<DrillRunRecord> {
   const { runtime, signal, onActivity } = options;
   const throwIfCancelled = (): void => {
     if (signal.aborted) throw new ClusterError('CANCELLED', 'the rehearsal was cancelled');
   };
   throwIfCancelled();
   onActivity(`Starting a clone with ${plural(plan.clone.brokers.length, 'broker')}.`);
-  const launch = cloneLaunchOptions(plan.clone);
+  const launch = buildCloneLaunchOptions(plan.clone);
   const { world, close } = await options.startClone({ ...launch, configs: { ...launch.configs, ...timeouts } });
   const client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-rehearsal' });
   try {
@@ -77,7 +80,7 @@ export async function runRehearsal(plan: RehearsalPlan, options: RehearsalOption
   }
 }
 
-async function runOutage(plan: RehearsalPlan, world: DrillEnvironment, options: RehearsalOptions) {
+async function runOutage(plan: OutageRehearsalPlan, world: DrillEnvironment, options: OutageRehearsalOptions) {
   const { runtime, signal, onProgress } = options;
   const load = planRehearsalLoad(plan);
   const observer = new OutageObserver({
@@ -90,13 +93,13 @@ async function runOutage(plan: RehearsalPlan, world: DrillEnvironment, options: 
     })),
   });
   let observation: OutageObservation | null = null;
-  const drill = planRehearsalDrill(plan, load, {
+  const drill = buildOutageDrillPlan(plan, load, {
     checkBaseline: () => observer.requireAvailable().then(() => 'all requests succeeded'),
     waitForReaction: async (downIds) =>
       (await observer.waitForReaction(downIds)) === 'fenced' ? 'fenced' : 'the quorum has no leader',
     observe: async () => {
       observation = await observer.observe([...plan.downIds, ...plan.stoppedIds]);
-      return summarize(compareOutcomes(plan, observation));
+      return summarize(compareOutageOutcomes(plan, observation));
     },
   });
   const run = new DrillRun({
@@ -112,14 +115,14 @@ async function runOutage(plan: RehearsalPlan, world: DrillEnvironment, options: 
   signal.addEventListener('abort', abort);
   try {
     const record = await run.run();
-    return withResult(record, compareOutcomes(plan, observation));
+    return withResult(record, compareOutageOutcomes(plan, observation));
   } finally {
     signal.removeEventListener('abort', abort);
     observer.close();
   }
 }
 
-function summarize({ observed }: RehearsalResult): string {
+function summarize({ observed }: OutageRehearsalResult): string {
   return (observed === null ? [] : describeRehearsalOutcome(observed)).map(({ text }) => text).join(', ');
 }
 
@@ -127,7 +130,7 @@ function summarize({ observed }: RehearsalResult): string {
  * Adds the comparison of predicted and observed outage effects to a run's record. A run that passed is marked as failed
  * if the effects differ or were not measured.
  */
-function withResult(record: DrillRunRecord, rehearsal: RehearsalResult): DrillRunRecord {
+function withResult(record: DrillRunRecord, rehearsal: OutageRehearsalResult): DrillRunRecord {
   if (record.verdict === null) return record;
   const { teaches: _, ...verdict } = record.verdict;
   const passed = verdict.passed && rehearsal.observed !== null && rehearsal.differences.length === 0;

@@ -3,13 +3,13 @@
 import type { ClusterShape, MissingClusterData, ClusterDataKind } from '../../contract/cluster-shape.ts';
 import {
   healthCheckNames,
-  findingLevels,
+  healthFindingSeverities,
   type HealthCheckId,
   type HealthCheckReport,
-  type UncheckedData,
+  type HealthCheckDataGap,
 } from '../../contract/findings.ts';
 import { checkDisks } from './disk-check.ts';
-import { retentionOf, type HealthCheckInput, type HealthCheckInputPart } from './evidence.ts';
+import { retentionOf, type HealthCheckInput, type HealthCheckDataKind } from './evidence.ts';
 import { checkGroups } from './group-checks.ts';
 import { checkLogs } from './log-checks.ts';
 import { checkQuorum } from './quorum-check.ts';
@@ -31,7 +31,7 @@ const recordChecks = ['hanging-transaction', 'producer-ids', 'timestamps-defeat-
  * lists the checks that need it, and `level` is the severity of the worst finding that could be missed.
  */
 const missingDataImpact: Readonly<
-  Record<ClusterDataKind | HealthCheckInputPart, Pick<UncheckedData, 'what' | 'level' | 'checks'>>
+  Record<ClusterDataKind | HealthCheckDataKind, Pick<HealthCheckDataGap, 'what' | 'level' | 'checks'>>
 > = {
   topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
   'topic-settings': {
@@ -87,7 +87,7 @@ const missingDataImpact: Readonly<
 };
 
 /** The possible `id` values in a health check report's `notChecked` list, such as "topics" or "disk-sizes". */
-export const notCheckedIds: readonly string[] = Object.keys(missingDataImpact);
+export const uncheckedDataIds: readonly string[] = Object.keys(missingDataImpact);
 
 export function buildCheckReport(evidence: HealthCheckInput): HealthCheckReport {
   const { shape } = evidence;
@@ -99,14 +99,19 @@ export function buildCheckReport(evidence: HealthCheckInput): HealthCheckReport 
     ...checkLogs(evidence),
   ].sort(
     (a, b) =>
-      findingLevels.indexOf(a.level) - findingLevels.indexOf(b.level) ||
+      healthFindingSeverities.indexOf(a.level) - healthFindingSeverities.indexOf(b.level) ||
       checkIds.indexOf(a.check) - checkIds.indexOf(b.check),
   );
   const notChecked = [...shape.gaps, ...evidence.gaps, ...unreportedFacts(shape)]
     // Do not report missing eligible leader replica (ELR) data if the cluster has that feature disabled.
     .filter(({ part }) => part !== 'eligible-leaders' || shape.isElrEnabled !== false)
-    .map(({ part, reason, subjects }): UncheckedData => ({ id: part, ...missingDataImpact[part], reason, subjects }))
-    .sort((a, b) => findingLevels.indexOf(a.level) - findingLevels.indexOf(b.level));
+    .map(({ part, reason, subjects }): HealthCheckDataGap => ({
+      id: part,
+      ...missingDataImpact[part],
+      reason,
+      subjects,
+    }))
+    .sort((a, b) => healthFindingSeverities.indexOf(a.level) - healthFindingSeverities.indexOf(b.level));
   const open = new Set([...findings.map(({ check }) => check), ...notChecked.flatMap(({ checks }) => checks)]);
   return { shape, findings, notChecked, passed: checkIds.filter((id) => !open.has(id)) };
 }
@@ -118,7 +123,7 @@ function unreportedFacts({
   brokers,
   quorum,
   topics,
-}: ClusterShape): readonly MissingClusterData<ClusterDataKind | HealthCheckInputPart>[] {
+}: ClusterShape): readonly MissingClusterData<ClusterDataKind | HealthCheckDataKind>[] {
   const hasRacks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size > 1;
   const controllers = (quorum?.voters ?? []).filter((voter) => !brokers.some(({ id }) => id === voter.id));
   const sizeless = brokers.filter(({ logDirs }) =>
@@ -127,7 +132,7 @@ function unreportedFacts({
     ),
   );
   const policyless = topics.filter((topic) => topic.effectiveSettings !== null && retentionOf(topic) === null);
-  const gaps: readonly MissingClusterData<ClusterDataKind | HealthCheckInputPart>[] = [
+  const gaps: readonly MissingClusterData<ClusterDataKind | HealthCheckDataKind>[] = [
     {
       part: 'controller-racks',
       reason: 'Kafka does not report the rack of a controller that is not a broker',

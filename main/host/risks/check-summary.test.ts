@@ -1,15 +1,20 @@
 import { expect, test } from 'vitest';
-import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import {
+  buildTestBroker,
+  clusterShape,
+  buildTestGroup,
+  buildTestTopic,
+} from '../../contract/cluster-shape.test-kit.ts';
 import { computeCheckVerdict, computeOutageVerdict, summarizeCheck, summarizeOutage } from './check-summary.ts';
-import { reportOf } from './evidence.test-kit.ts';
+import { runHealthChecks } from './evidence.test-kit.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
 import { listOutageSections } from './summary-words.ts';
 
 const broker = (id: number) => [{ kind: 'broker', id } as const];
-const tight = topicShape('orders', undefined, { 'min.insync.replicas': '3' });
+const tight = buildTestTopic('orders', undefined, { 'min.insync.replicas': '3' });
 
 test('--fail-on fails for a finding at or above the given level, unless the finding or its check is ignored', () => {
-  const report = reportOf(clusterShape({ topics: [tight] }));
+  const report = runHealthChecks(clusterShape({ topics: [tight] }));
   expect(computeCheckVerdict(report, 'critical', [])).toBe('passed');
   expect(computeCheckVerdict(report, 'warning', [])).toBe('failed');
   expect(computeCheckVerdict(report, 'info', ['single-replica'])).toBe('failed');
@@ -17,7 +22,9 @@ test('--fail-on fails for a finding at or above the given level, unless the find
 });
 
 test('--fail-on reports "incomplete" if unread data might hide a finding at the given level', () => {
-  const report = reportOf(clusterShape(), { gaps: [{ part: 'producers', reason: 'refused', subjects: ['orders'] }] });
+  const report = runHealthChecks(clusterShape(), {
+    gaps: [{ part: 'producers', reason: 'refused', subjects: ['orders'] }],
+  });
   expect(computeCheckVerdict(report, 'critical', [])).toBe('passed');
   expect(computeCheckVerdict(report, 'warning', [])).toBe('incomplete');
   expect(computeCheckVerdict(report, 'warning', ['producers'])).toBe('passed');
@@ -32,20 +39,20 @@ test('the verdict for a predicted outage is "passed" only if nothing becomes una
 });
 
 test('while one live broker does not respond, it is unknown whether the other brokers are safe to stop', () => {
-  const brokers = [brokerShape(1, 'a'), brokerShape(2, 'b', { isUnreachable: true }), brokerShape(3, 'c')];
+  const brokers = [buildTestBroker(1, 'a'), buildTestBroker(2, 'b', { isUnreachable: true }), buildTestBroker(3, 'c')];
   const shape = clusterShape({ brokers });
   const outage = summarizeOutage(shape, broker(1));
   expect(outage.quorumLost).toBeNull();
   expect(outage.unknown.reasons[0]).toContain('Broker 2 is listed as live but did not respond');
   expect(computeOutageVerdict(summarizeOutage(shape, broker(2)))).toBe('passed');
-  const verdicts = summarizeCheck(reportOf(shape)).outages.map(({ verdict }) => verdict);
+  const verdicts = summarizeCheck(runHealthChecks(shape)).outages.map(({ verdict }) => verdict);
   expect(verdicts.slice(0, 3)).toEqual(['unknown', 'safe', 'unknown']);
 });
 
 test('while a broker is down, the fix for a single-replica topic only advises starting that broker', () => {
-  const brokers = [brokerShape(1, 'a'), brokerShape(2, 'b', { isFenced: true }), brokerShape(3, 'c')];
+  const brokers = [buildTestBroker(1, 'a'), buildTestBroker(2, 'b', { isFenced: true }), buildTestBroker(3, 'c')];
   for (const partition of [{ replicas: [1] }, { replicas: [2], inSyncReplicas: [] }]) {
-    const { findings } = reportOf(clusterShape({ brokers, topics: [topicShape('audit', [partition])] }));
+    const { findings } = runHealthChecks(clusterShape({ brokers, topics: [buildTestTopic('audit', [partition])] }));
     const fix = findings.find(({ id }) => id === 'single-replica')?.fix;
     expect(fix).toMatchObject({ commands: [], actions: [] });
     expect(fix?.text).toContain('Start broker 2 first');
@@ -53,7 +60,7 @@ test('while a broker is down, the fix for a single-replica topic only advises st
 });
 
 test('an outage report lists the partitions of internal topics last', () => {
-  const topics = [topicShape('__consumer_offsets', [[2]]), topicShape('audit', [[2]])];
+  const topics = [buildTestTopic('__consumer_offsets', [[2]]), buildTestTopic('audit', [[2]])];
   const [offline] = listOutageSections(summarizeOutage(clusterShape({ topics }), broker(2)));
   expect(offline).toEqual(['Offline', ['audit-0', '__consumer_offsets-0']]);
 });
@@ -64,10 +71,10 @@ test('an outage of a broker or rack that does not exist is an error', () => {
 });
 
 test('HTML reports contain group names only in escaped form', () => {
-  const single = topicShape('audit', [[2]]);
-  const shape = clusterShape({ topics: [single], groups: [groupShape('<img src=x>', [single])] });
+  const single = buildTestTopic('audit', [[2]]);
+  const shape = clusterShape({ topics: [single], groups: [buildTestGroup('<img src=x>', [single])] });
   for (const html of [
-    renderCheckReportHtml('<b>', summarizeCheck(reportOf(shape))),
+    renderCheckReportHtml('<b>', summarizeCheck(runHealthChecks(shape))),
     renderOutageReportHtml('<b>', summarizeOutage(shape, broker(2))),
   ]) {
     expect(html).toContain('&lt;img src=x&gt;');

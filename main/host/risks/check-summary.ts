@@ -4,7 +4,7 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import { findingLevels, type HealthCheckReport, type FindingLevel } from '../../contract/findings.ts';
+import { healthFindingSeverities, type HealthCheckReport, type FindingLevel } from '../../contract/findings.ts';
 import { toClusterBeforeOutage } from '../../contract/outage/from-shape.ts';
 import { predictEachOutage, type OutageTableRow } from '../../contract/outage/outage-table.ts';
 import { formatOutageTarget, listOutageTargets, type OutageTarget } from '../../contract/outage/outage-targets.ts';
@@ -28,7 +28,7 @@ export type OutageSummary = ClusterFacts & OutagePrediction & { readonly without
  * The verdict of `highwater check --fail-on`. `incomplete` means that no failure was found, but missing data could be
  * hiding one.
  */
-export type CheckThresholdResult = 'passed' | 'failed' | 'incomplete';
+export type HealthCheckVerdict = 'passed' | 'failed' | 'incomplete';
 
 function factsOf({ clusterId, readWallMs, brokers, topics, groups }: ClusterShape): ClusterFacts {
   const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
@@ -65,9 +65,9 @@ export function computeCheckVerdict(
   { findings, notChecked }: Pick<HealthCheckReport, 'findings' | 'notChecked'>,
   threshold: FindingLevel,
   ignored: readonly string[],
-): CheckThresholdResult {
+): HealthCheckVerdict {
   const counts = (level: FindingLevel, id: string, checks: readonly string[]): boolean =>
-    findingLevels.indexOf(level) <= findingLevels.indexOf(threshold) &&
+    healthFindingSeverities.indexOf(level) <= healthFindingSeverities.indexOf(threshold) &&
     !ignored.includes(id) &&
     !checks.every((check) => ignored.includes(check));
   if (findings.some(({ level, id, check }) => counts(level, id, [check]))) return 'failed';
@@ -78,7 +78,7 @@ export function computeCheckVerdict(
  * Computes the `--fail-on` verdict for a predicted outage. The verdict is `failed` if the outage causes any
  * unavailability or an unclean election, regardless of the severity that the user chose.
  */
-export function computeOutageVerdict(prediction: OutagePrediction): CheckThresholdResult {
+export function computeOutageVerdict(prediction: OutagePrediction): HealthCheckVerdict {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, unknown } = prediction;
   const lists = [offline, writesRefused, uncleanElections, groupsStopped];
   if (quorumLost === true || lists.some((list) => list.length > 0)) return 'failed';

@@ -6,8 +6,8 @@ import type { Finding } from '../../contract/findings.ts';
 import type { LogDirContents } from '../../cluster/shape/read-brokers.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatBytes, formatDuration, formatPercent, plural } from '../../rehearsal/timeline/format.ts';
-import { observedMs, retentionOf, stallThresholdMs, type HealthCheckInput } from './evidence.ts';
-import { counted, finding } from './finding.ts';
+import { timeBetweenSamplesMs, retentionOf, stallThresholdMs, type HealthCheckInput } from './evidence.ts';
+import { formatCountWithWords, buildFindingIfAny } from './finding.ts';
 
 const usedShareWarning = 0.8;
 const usedShareCritical = 0.95;
@@ -39,17 +39,17 @@ export function checkDisks(evidence: HealthCheckInput): Finding[] {
   const unbounded = evidence.shape.topics.filter(isUnbounded);
   const brokersOf = (own: readonly { readonly id: number }[]) => ({ brokers: own.map(({ id }) => id) });
   return [
-    ...finding('disk-filling:failed', {
+    ...buildFindingIfAny('disk-filling:failed', {
       level: 'critical',
-      title: `${counted(failed.length, 'log directory has', 'log directories have')} failed`,
+      title: `${formatCountWithWords(failed.length, 'log directory has', 'log directories have')} failed`,
       consequence: 'The replicas in a failed directory are offline, and a broker stops when its last directory fails.',
       affected: brokersOf(failed),
       details: failed.map(({ id, path, error }) => `broker ${id}, ${path}: ${error}`),
       fix: 'Repair or replace the disk, and restart the broker.',
     }),
-    ...finding('disk-filling:full', {
+    ...buildFindingIfAny('disk-filling:full', {
       level: full.some(({ usedShare }) => usedShare >= usedShareCritical) ? 'critical' : 'warning',
-      title: `${counted(full.length, 'disk is', 'disks are')} at least ${formatPercent(usedShareWarning)} full`,
+      title: `${formatCountWithWords(full.length, 'disk is', 'disks are')} at least ${formatPercent(usedShareWarning)} full`,
       consequence: brokerStops,
       affected: brokersOf(full),
       details: full.map(
@@ -58,10 +58,10 @@ export function checkDisks(evidence: HealthCheckInput): Finding[] {
       ),
       fix: freeSpace,
     }),
-    ...finding('disk-filling:growth', {
-      level: observedMs(evidence) >= stallThresholdMs ? 'warning' : 'info',
+    ...buildFindingIfAny('disk-filling:growth', {
+      level: timeBetweenSamplesMs(evidence) >= stallThresholdMs ? 'warning' : 'info',
       title: `${plural(filling.length, 'disk')} may fill up within a day`,
-      consequence: `At the rate observed over ${formatDuration(observedMs(evidence))}, the logs outgrow the disk before retention limits them. ${brokerStops}`,
+      consequence: `At the rate observed over ${formatDuration(timeBetweenSamplesMs(evidence))}, the logs outgrow the disk before retention limits them. ${brokerStops}`,
       affected: brokersOf(filling),
       details: filling.map(
         ({ id, path, growthBytes, usableBytes }) =>
@@ -69,9 +69,9 @@ export function checkDisks(evidence: HealthCheckInput): Finding[] {
       ),
       fix: freeSpace,
     }),
-    ...finding('disk-filling:unbounded', {
+    ...buildFindingIfAny('disk-filling:unbounded', {
       level: 'info',
-      title: `${counted(unbounded.length, 'topic grows', 'topics grow')} without limit`,
+      title: `${formatCountWithWords(unbounded.length, 'topic grows', 'topics grow')} without limit`,
       consequence: `Neither retention nor compaction ever removes a record. ${brokerStops}`,
       affected: { topics: unbounded.map(({ name }) => name) },
       details: unbounded.map((topic) => {
@@ -123,7 +123,7 @@ function forecastGrowth(
   topics: ReadonlyMap<string, ClusterShapeTopic>,
   { id, path }: { readonly id: number; readonly path: string },
 ): number {
-  const elapsedMs = observedMs(evidence);
+  const elapsedMs = timeBetweenSamplesMs(evidence);
   if (elapsedMs < growthObservedMsMin) return 0;
   const replicasIn = (dirs: readonly LogDirContents[] = []) =>
     dirs.find(({ dir }) => dir.path === path)?.replicas ?? [];

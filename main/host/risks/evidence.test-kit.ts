@@ -6,7 +6,7 @@ import { buildCheckReport } from './check-report.ts';
 import type { HealthCheckInput } from './evidence.ts';
 
 /** Returns `shape` as the first of two samples, with its read time moved back by `agoMs`. */
-export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<HealthCheckInput, 'earlier'> {
+export function buildEarlierClusterSample(shape: ClusterShape, agoMs = 6000): Pick<HealthCheckInput, 'earlier'> {
   return { earlier: { shape: { ...shape, readWallMs: shape.readWallMs - agoMs }, logDirs: new Map() } };
 }
 
@@ -14,11 +14,11 @@ export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<HealthChe
  * Runs the health checks on a ClusterShape. Unless `overrides` says otherwise, the checks see a cluster that has not
  * changed for six seconds and has no records close to expiry.
  */
-export function reportOf(shape: ClusterShape, overrides: Partial<HealthCheckInput> = {}): HealthCheckReport {
+export function runHealthChecks(shape: ClusterShape, overrides: Partial<HealthCheckInput> = {}): HealthCheckReport {
   return buildCheckReport({
     shape,
     logDirs: new Map(),
-    ...earlierSample(shape),
+    ...buildEarlierClusterSample(shape),
     maxTimestamps: new Map(),
     expiringBelow: new Map(),
     waitingBelow: new Map(),
@@ -30,12 +30,13 @@ export function reportOf(shape: ClusterShape, overrides: Partial<HealthCheckInpu
   });
 }
 
-export function findingIds(shape: ClusterShape, overrides: Partial<HealthCheckInput> = {}): string[] {
-  return reportOf(shape, overrides).findings.map(({ id }) => id);
+export function listHealthFindingIds(shape: ClusterShape, overrides: Partial<HealthCheckInput> = {}): string[] {
+  return runHealthChecks(shape, overrides).findings.map(({ id }) => id);
 }
 
 export function findingOf(shape: ClusterShape, id: string, overrides: Partial<HealthCheckInput> = {}): Finding {
-  const found = reportOf(shape, overrides).findings.find((each) => each.id === id);
-  if (found === undefined) throw new Error(`no finding ${id} among ${findingIds(shape, overrides).join(', ')}`);
+  const found = runHealthChecks(shape, overrides).findings.find((each) => each.id === id);
+  if (found === undefined)
+    throw new Error(`no finding ${id} among ${listHealthFindingIds(shape, overrides).join(', ')}`);
   return found;
 }

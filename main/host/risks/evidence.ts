@@ -25,7 +25,7 @@ export const retentionWarningFraction = 0.8;
 export const stallThresholdMs = 60_000;
 export const producersPerPartitionMax = 1000;
 
-export type HealthCheckInputPart =
+export type HealthCheckDataKind =
   | 'record-ages'
   | 'timestamps'
   | 'transactions'
@@ -59,7 +59,7 @@ export type HealthCheckInput = ClusterSnapshot & {
    */
   readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
   readonly hangingTransactions: readonly HangingTransaction[];
-  readonly gaps: readonly MissingClusterData<HealthCheckInputPart>[];
+  readonly gaps: readonly MissingClusterData<HealthCheckDataKind>[];
 };
 
 /** The position of one group in one partition. */
@@ -138,6 +138,6 @@ export function maxBrokerSetting({ brokers }: ClusterShape, name: string): numbe
 }
 
 /** The time between the two samples, or 0 if only one was taken. */
-export function observedMs({ shape, earlier }: HealthCheckInput): number {
+export function timeBetweenSamplesMs({ shape, earlier }: HealthCheckInput): number {
   return earlier === null ? 0 : shape.readWallMs - earlier.shape.readWallMs;
 }

@@ -12,7 +12,7 @@ import type {
   HealthCheckId,
   Finding,
   HealthFindingFix,
-  HealthFindingFixAction,
+  HealthFixAction,
 } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -34,7 +34,7 @@ type Draft = Pick<Finding, 'level' | 'title' | 'consequence' | 'details'> & {
  * Returns a list with one finding, or an empty list if `draft.details` is empty. The part of `id` before any colon
  * identifies the check.
  */
-export function finding(id: HealthCheckId | `${HealthCheckId}:${string}`, draft: Draft): Finding[] {
+export function buildFindingIfAny(id: HealthCheckId | `${HealthCheckId}:${string}`, draft: Draft): Finding[] {
   const { level, title, consequence, details, affected, outage = null, fix } = draft;
   if (details.length === 0) return [];
   return [
@@ -60,7 +60,7 @@ export function finding(id: HealthCheckId | `${HealthCheckId}:${string}`, draft:
 export const distinct = <T>(list: readonly T[]): T[] => [...new Set(list)];
 
 /** Returns a count with the matching words, as in `counted(2, 'topic has', 'topics have')`. */
-export function counted(count: number, one: string, many: string): string {
+export function formatCountWithWords(count: number, one: string, many: string): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
@@ -111,9 +111,9 @@ export function kafkaCommand(tool: string, ...args: readonly (string | number)[]
   return `kafka-${tool}.sh ${bootstrap} ${args.map((each) => quote(String(each))).join(' ')}`;
 }
 
-export type ConfigOrMoveAction = Exclude<HealthFindingFixAction, { kind: 'abort-transaction' }>;
+export type ReassignmentOrConfigAction = Exclude<HealthFixAction, { kind: 'abort-transaction' }>;
 
-export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigOrMoveAction => ({
+export const buildTopicSettingsAction = (topic: string, settings: ConfigValues): ReassignmentOrConfigAction => ({
   kind: 'set-topic-settings',
   topic,
   settings,
@@ -125,13 +125,13 @@ export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigO
  * If there is a reassignment, the commands are joined with `&&`. A later command may raise `min.insync.replicas`, which
  * could stop writes if the reassignment had failed.
  */
-export function buildFix(text: string, actions: readonly ConfigOrMoveAction[]): HealthFindingFix {
+export function buildFix(text: string, actions: readonly ReassignmentOrConfigAction[]): HealthFindingFix {
   const commands = actions.flatMap(commandsOf);
   const hasMoves = actions.some(({ kind }) => kind === 'move-replicas');
   return { text, commands: hasMoves ? [commands.join(' &&\n')] : commands, actions };
 }
 
-function commandsOf(action: ConfigOrMoveAction): string[] {
+function commandsOf(action: ReassignmentOrConfigAction): string[] {
   if (action.kind === 'set-topic-settings') {
     const settings = Object.entries(action.settings).map(([name, value]) => `${name}=${value}`);
     return [kafkaCommand('configs', '--alter', '--topic', action.topic, '--add-config', settings.join(','))];

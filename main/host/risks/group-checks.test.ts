@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import { clusterShape, buildTestGroup, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
 import type { ConfigValues, ClusterShapeGroup, ClusterShapePartition } from '../../contract/cluster-shape.ts';
-import { earlierSample, findingIds, findingOf } from './evidence.test-kit.ts';
+import { buildEarlierClusterSample, listHealthFindingIds, findingOf } from './evidence.test-kit.ts';
 
 const dayMs = 86_400_000;
 const empty = { memberCount: 0, state: 'Empty', subscribedTopics: [], assignment: [] };
@@ -14,9 +14,9 @@ type Options = { group?: Partial<ClusterShapeGroup>; log?: Partial<ClusterShapeP
  */
 function committedAt(committed: readonly number[], { group, log, settings }: Options = {}) {
   const partitions = committed.map(() => ({ replicas: [1, 2, 3], ...log }));
-  const orders = topicShape('orders', partitions, settings);
+  const orders = buildTestTopic('orders', partitions, settings);
   const offsets = committed.map((offset, partition) => ({ topic: 'orders', partition, offset }));
-  return clusterShape({ topics: [orders], groups: [groupShape('billing', [orders], { offsets, ...group })] });
+  return clusterShape({ topics: [orders], groups: [buildTestGroup('billing', [orders], { offsets, ...group })] });
 }
 
 describe('the retention check', () => {
@@ -26,8 +26,8 @@ describe('the retention check', () => {
       level: 'critical',
       details: ['billing on orders: 10 offsets deleted unread'],
     });
-    expect(findingIds(committedAt([50], { log }))).toEqual([]);
-    expect(findingIds(committedAt([40], { log, settings: { 'cleanup.policy': 'compact' } }))).toEqual([]);
+    expect(listHealthFindingIds(committedAt([50], { log }))).toEqual([]);
+    expect(listHealthFindingIds(committedAt([40], { log, settings: { 'cleanup.policy': 'compact' } }))).toEqual([]);
   });
 
   test('warns about a group whose oldest unread records are about to expire', () => {
@@ -35,16 +35,18 @@ describe('the retention check', () => {
     expect(findingOf(committedAt([20]), 'retention-overtakes-group:time', evidence).fix.actions).toEqual([
       { kind: 'set-topic-settings', topic: 'orders', settings: { 'retention.ms': String(14 * dayMs) } },
     ]);
-    expect(findingIds(committedAt([30]), evidence)).toEqual([]);
+    expect(listHealthFindingIds(committedAt([30]), evidence)).toEqual([]);
   });
 
   test('warns when retention.bytes is about to delete a group’s unread records', () => {
     const settings = { 'retention.bytes': '10000' };
-    expect(findingIds(committedAt([15], { settings }))).toEqual(['retention-overtakes-group:size']);
-    expect(findingIds(committedAt([25], { settings }))).toEqual([]);
+    expect(listHealthFindingIds(committedAt([15], { settings }))).toEqual(['retention-overtakes-group:size']);
+    expect(listHealthFindingIds(committedAt([25], { settings }))).toEqual([]);
     const now = committedAt([70], { settings, log: { logStartOffset: 50 } });
-    expect(findingIds(now, earlierSample(committedAt([60], { settings })))).toEqual(['retention-overtakes-group:size']);
-    expect(findingIds(now, earlierSample(committedAt([20], { settings })))).toEqual([]);
+    expect(listHealthFindingIds(now, buildEarlierClusterSample(committedAt([60], { settings })))).toEqual([
+      'retention-overtakes-group:size',
+    ]);
+    expect(listHealthFindingIds(now, buildEarlierClusterSample(committedAt([20], { settings })))).toEqual([]);
   });
 
   test('suggests a reset command, with the group id quoted, for a committed offset beyond the log end', () => {
@@ -60,31 +62,33 @@ describe('the stalled group check', () => {
 
   test('reports a group with lag and no members, unless a consumer with manual assignment is committing', () => {
     const shape = committedAt([40], { group: empty });
-    expect(findingIds(shape)).toContain('stalled-group:no-members');
-    expect(findingIds(shape, earlierSample(committedAt([30], { group: empty })))).toEqual([]);
+    expect(listHealthFindingIds(shape)).toContain('stalled-group:no-members');
+    expect(listHealthFindingIds(shape, buildEarlierClusterSample(committedAt([30], { group: empty })))).toEqual([]);
   });
 
   test('ignores lag that may be a transaction marker, or that consists of deleted records', () => {
     const stalled = 'stalled-group:no-members';
     const one = committedAt([99], { group: empty });
-    expect(findingIds(one)).not.toContain(stalled);
-    expect(findingIds(one, { nextRecords: new Map([['orders-0@99', 99]]) })).toContain(stalled);
+    expect(listHealthFindingIds(one)).not.toContain(stalled);
+    expect(listHealthFindingIds(one, { nextRecords: new Map([['orders-0@99', 99]]) })).toContain(stalled);
     const markers = { nextRecords: new Map([['orders-0@97', Infinity]]) };
-    expect(findingIds(committedAt([97], { group: empty }), markers)).not.toContain(stalled);
-    expect(findingIds(committedAt([5], { group: empty, log: { logStartOffset: 100 } }))).not.toContain(stalled);
+    expect(listHealthFindingIds(committedAt([97], { group: empty }), markers)).not.toContain(stalled);
+    expect(listHealthFindingIds(committedAt([5], { group: empty, log: { logStartOffset: 100 } }))).not.toContain(
+      stalled,
+    );
   });
 
   test('reports a partition whose committed offset does not advance while the group’s other offsets do', () => {
-    const evidence = { waitingBelow, ...earlierSample(committedAt([40, 80])) };
+    const evidence = { waitingBelow, ...buildEarlierClusterSample(committedAt([40, 80])) };
     expect(findingOf(committedAt([40, 90]), 'stalled-group:stuck', evidence).affected.partitions).toEqual(['orders-0']);
-    expect(findingIds(committedAt([41, 90]), evidence)).toEqual([]);
+    expect(listHealthFindingIds(committedAt([41, 90]), evidence)).toEqual([]);
   });
 
   test('a short observation without commits reports a possible stall only if the unread records are old', () => {
     const shape = committedAt([40]);
-    expect(findingIds(shape)).toEqual([]);
-    expect(findingIds(shape, { waitingBelow })).toEqual(['stalled-group:possibly-stuck']);
-    expect(findingIds(shape, earlierSample(shape, 60_000))).toEqual(['stalled-group:stuck']);
+    expect(listHealthFindingIds(shape)).toEqual([]);
+    expect(listHealthFindingIds(shape, { waitingBelow })).toEqual(['stalled-group:possibly-stuck']);
+    expect(listHealthFindingIds(shape, buildEarlierClusterSample(shape, 60_000))).toEqual(['stalled-group:stuck']);
   });
 
   test('reports a partition that has no consumer assigned in two consecutive samples', () => {
@@ -92,7 +96,7 @@ describe('the stalled group check', () => {
     const shape = committedAt([100, 100], { group: { assignment } });
     expect(findingOf(shape, 'stalled-group:unassigned').affected.partitions).toEqual(['orders-1']);
     const rebalancing = committedAt([100, 100], { group: { assignment, state: 'Reconciling' } });
-    expect(findingIds(shape, earlierSample(rebalancing))).toEqual([]);
+    expect(listHealthFindingIds(shape, buildEarlierClusterSample(rebalancing))).toEqual([]);
   });
 });
 
@@ -111,8 +115,8 @@ describe('the offset expiry check', () => {
       maxTimestamps: new Map([['orders-0', clusterShape().readWallMs - days * dayMs]]),
     });
     const modern = committedAt([100], { group: { type: 'consumer' } });
-    expect(findingIds(modern, idleFor(8))).toEqual(['offsets-expire:on-restart']);
-    expect(findingIds(modern, idleFor(6))).toEqual([]);
-    expect(findingIds(committedAt([100]), idleFor(8))).toEqual([]);
+    expect(listHealthFindingIds(modern, idleFor(8))).toEqual(['offsets-expire:on-restart']);
+    expect(listHealthFindingIds(modern, idleFor(6))).toEqual([]);
+    expect(listHealthFindingIds(committedAt([100]), idleFor(8))).toEqual([]);
   });
 });

@@ -10,7 +10,7 @@ import {
   maxBrokerSetting,
   hasUnreadRecordsBeforeOffset,
   listPositions,
-  observedMs,
+  timeBetweenSamplesMs,
   retentionOf,
   retentionWarningFraction,
   stallThresholdMs,
@@ -18,13 +18,13 @@ import {
   type GroupPosition,
 } from './evidence.ts';
 import {
-  counted,
+  formatCountWithWords,
   distinct,
-  finding,
+  buildFindingIfAny,
   buildFix,
   kafkaCommand,
   formatPartitionLines,
-  setTopicSettings,
+  buildTopicSettingsAction,
   topicsOf,
   type PartitionWithTopic,
 } from './finding.ts';
@@ -94,14 +94,14 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
     buildFix(
       `Let the consumers catch up. To gain time, the fix doubles ${setting}, which needs up to twice the disk space.`,
       topicsOf(own).map((topic) =>
-        setTopicSettings(topic.name, { [setting]: String(2 * (retentionOf(topic)?.[limit] ?? 0)) }),
+        buildTopicSettingsAction(topic.name, { [setting]: String(2 * (retentionOf(topic)?.[limit] ?? 0)) }),
       ),
     );
   const soon = 'Unless the group catches up, retention deletes records that it has not read.';
   const reset =
     'the consumer follows auto.offset.reset: with "latest" it skips every remaining record, and with "none" it fails.';
   return [
-    ...finding('retention-overtakes-group:lost', {
+    ...buildFindingIfAny('retention-overtakes-group:lost', {
       // The loss is critical only if an affected group may have members. A group without members may simply have been
       // abandoned.
       level: lost.some(({ group }) => group.memberCount !== 0) ? 'critical' : 'warning',
@@ -115,9 +115,9 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
       }),
       fix: resetFix('Recover the missing records from their source, and raise the retention.', lost),
     }),
-    ...finding('retention-overtakes-group:time', {
+    ...buildFindingIfAny('retention-overtakes-group:time', {
       level: 'warning',
-      title: `${counted(groupCount(byTime), 'group is', 'groups are')} about to lose records to retention.ms`,
+      title: `${formatCountWithWords(groupCount(byTime), 'group is', 'groups are')} about to lose records to retention.ms`,
       consequence: `The oldest unread record has used up over ${retentionWarningFraction * 100} % of its retention. ${soon}`,
       ...groupFields(byTime, (own) => {
         const periods = topicsOf(own).map((topic) => formatPeriod(retentionOf(topic)?.retentionMs ?? 0));
@@ -125,16 +125,16 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
       }),
       fix: doubled(byTime, 'retention.ms', 'retentionMs'),
     }),
-    ...finding('retention-overtakes-group:size', {
+    ...buildFindingIfAny('retention-overtakes-group:size', {
       level: 'warning',
-      title: `${counted(groupCount(bySize), 'group is', 'groups are')} about to lose records to retention.bytes`,
+      title: `${formatCountWithWords(groupCount(bySize), 'group is', 'groups are')} about to lose records to retention.bytes`,
       consequence: `The unread records fill most of the size limit, or the log start is gaining on the group. ${soon}`,
       ...groupFields(bySize, lagText),
       fix: doubled(bySize, 'retention.bytes', 'retentionBytes'),
     }),
-    ...finding('retention-overtakes-group:beyond-end', {
+    ...buildFindingIfAny('retention-overtakes-group:beyond-end', {
       level: 'warning',
-      title: `${counted(groupCount(beyond), 'group has', 'groups have')} offsets beyond the log end`,
+      title: `${formatCountWithWords(groupCount(beyond), 'group has', 'groups have')} offsets beyond the log end`,
       consequence:
         'The topic was probably created again or truncated. If the log grows past the offset before a consumer ' +
         `resumes, the records below it are silently skipped. Otherwise ${reset}`,
@@ -197,7 +197,7 @@ function checkProgress(
   const stopped = unmoved.filter(
     ({ group, before }) => group.memberCount === 0 && before?.group.memberCount === 0 && !committing.has(group),
   );
-  const isLongEnough = observedMs(evidence) >= stallThresholdMs;
+  const isLongEnough = timeBetweenSamplesMs(evidence) >= stallThresholdMs;
   const stuck = unmoved.filter(
     (each) =>
       (each.group.memberCount ?? 0) > 0 &&
@@ -207,24 +207,24 @@ function checkProgress(
   // Otherwise the group may just have a long commit interval.
   const isCertain = ({ group }: GroupPosition): boolean => isLongEnough || committing.has(group);
   const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];
-  const observed = formatDuration(observedMs(evidence));
+  const observed = formatDuration(timeBetweenSamplesMs(evidence));
   const inspect = 'Check the consumers’ logs for a record that fails repeatedly, or for a blocked handler.';
   return [
-    ...finding('stalled-group:no-members', {
+    ...buildFindingIfAny('stalled-group:no-members', {
       level: 'warning',
-      title: `${counted(groupCount(stopped), 'group has', 'groups have')} unread records and no members`,
+      title: `${formatCountWithWords(groupCount(stopped), 'group has', 'groups have')} unread records and no members`,
       consequence: `No offset was committed in ${observed}. The records wait until retention deletes them.`,
       ...groupFields(stopped, lagText),
       fix: 'Start the consumers, or delete the group if it is no longer used.',
     }),
-    ...finding('stalled-group:stuck', {
+    ...buildFindingIfAny('stalled-group:stuck', {
       level: 'warning',
-      title: `${counted(groupCount(certain), 'group has', 'groups have')} members, but an offset is not advancing`,
+      title: `${formatCountWithWords(groupCount(certain), 'group has', 'groups have')} members, but an offset is not advancing`,
       consequence: `Records have waited for over ${formatPeriod(stallThresholdMs)}, and the offset did not move in ${observed}.`,
       ...groupFields(certain, lagText),
       fix: inspect,
     }),
-    ...finding('stalled-group:possibly-stuck', {
+    ...buildFindingIfAny('stalled-group:possibly-stuck', {
       level: 'info',
       title: `${plural(groupCount(possible), 'group')} may be stalled`,
       consequence:
@@ -254,9 +254,9 @@ function checkUnassigned({ shape, earlier }: HealthCheckInput): Finding[] {
     const before = new Set(unassignedIn(earlierGroups.get(group.groupId)).map(({ partition }) => partition));
     return unassignedIn(group).filter(({ partition }) => before.has(partition));
   });
-  return finding('stalled-group:unassigned', {
+  return buildFindingIfAny('stalled-group:unassigned', {
     level: 'warning',
-    title: `${counted(groupCount(unassigned), 'group leaves', 'groups leave')} partitions unassigned`,
+    title: `${formatCountWithWords(groupCount(unassigned), 'group leaves', 'groups leave')} partitions unassigned`,
     consequence: 'The group is stable and subscribes to the topic, but no member reads these partitions.',
     ...groupFields(unassigned, () => 'assigned to no member'),
     fix: 'Restart one consumer to force a rebalance. If that does not help, check the assignor and the subscriptions.',
@@ -299,7 +299,7 @@ function checkExpiry(
   const reset = 'A consumer that starts later then follows auto.offset.reset, and skips or repeats records.';
   const raise = 'raise offsets.retention.minutes on the brokers, which needs a restart.';
   return [
-    ...finding('offsets-expire:on-restart', {
+    ...buildFindingIfAny('offsets-expire:on-restart', {
       level: 'warning',
       title: `${plural(groupCount(idle), 'group')} may lose offsets at the next deployment`,
       consequence:
@@ -308,7 +308,7 @@ function checkExpiry(
       ...groupFields(idle, () => `no record for over ${period}`),
       fix: `Commit idle partitions regularly, keep one member running during deployments, or ${raise}`,
     }),
-    ...finding('offsets-expire', {
+    ...buildFindingIfAny('offsets-expire', {
       level: 'info',
       title: `The offsets of ${plural(unprotected.length, 'group')} may expire`,
       consequence: `Kafka deletes offsets after ${period} unless a member subscribes to their topic. ${reset}`,

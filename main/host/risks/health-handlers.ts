@@ -1,7 +1,7 @@
 // Serves the `health.*` endpoints of a local or external cluster.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import type { HealthOutputs } from '../../contract/endpoints/health.ts';
+import type { HealthEndpointOutputs } from '../../contract/endpoints/health.ts';
 import type { HealthCheckReport } from '../../contract/findings.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -11,7 +11,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { buildCheckReport } from './check-report.ts';
 import { summarizeCheck, summarizeOutage } from './check-summary.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
-import { readEvidence } from './read-evidence.ts';
+import { readHealthCheckInput } from './read-evidence.ts';
 
 export class HealthHandlers {
   readonly #clock: Clock;
@@ -28,7 +28,7 @@ export class HealthHandlers {
     this.#connect = connect;
   }
 
-  handlers(): Pick<EndpointHandlers, keyof HealthOutputs> {
+  handlers(): Pick<EndpointHandlers, keyof HealthEndpointOutputs> {
     return {
       'health.shape': () => this.#readShape(),
       'health.check': ({ observeMs }) => this.#check(observeMs),
@@ -48,7 +48,9 @@ export class HealthHandlers {
   #check(observeMs: number | undefined): Promise<HealthCheckReport> {
     return this.#withClient(async (client) => {
       const pause = (ms: number) => this.#pause(ms);
-      this.#latestReport = buildCheckReport(await readEvidence(client, { clock: this.#clock, observeMs, pause }));
+      this.#latestReport = buildCheckReport(
+        await readHealthCheckInput(client, { clock: this.#clock, observeMs, pause }),
+      );
       return this.#latestReport;
     });
   }

@@ -1,7 +1,7 @@
 // Renders a health check, or one predicted outage, as a self-contained HTML file without scripts. Long lists are
 // collapsed, not truncated.
 
-import { healthCheckNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
+import { healthCheckNames, type Finding, type HealthCheckDataGap } from '../../contract/findings.ts';
 import { escapeMarkup as text } from '../../rehearsal/escape-markup.ts';
 import { formatReportTime, renderReportPage } from '../../rehearsal/report-page.ts';
 import { formatFindingCounts, describePrediction } from '../../rehearsal/timeline/check-words.ts';
@@ -10,7 +10,7 @@ import type { CheckSummary, OutageSummary } from './check-summary.ts';
 import {
   formatClusterCounts,
   incompleteChecksText,
-  groupsNotInDetails,
+  listUnmentionedAffectedGroups,
   listOutageSections,
   outageTableHeadings,
   outageTableRows,
@@ -75,11 +75,11 @@ function findingHtml(finding: Finding): string {
   const { level, title, consequence, details, fix } = finding;
   const commands = `<details><summary>Commands (set BOOTSTRAP to the cluster’s address)</summary><pre>${text(fix.commands.join('\n'))}</pre></details>`;
   return `<div class="finding ${level}"><h3><span class="level">${level}</span>${text(title)}</h3>
-<p>${text(consequence)}</p>${detailsHtml('Affected', details)}${detailsHtml('Groups', groupsNotInDetails(finding))}
+<p>${text(consequence)}</p>${detailsHtml('Affected', details)}${detailsHtml('Groups', listUnmentionedAffectedGroups(finding))}
 <p><b>Fix:</b> ${text(fix.text)}</p>${fix.commands.length === 0 ? '' : commands}</div>`;
 }
 
-function notCheckedHtml(entry: UncheckedData): string {
+function notCheckedHtml(entry: HealthCheckDataGap): string {
   return `<div class="finding unknown"><h3>${text(entry.what)}: ${text(entry.reason)}</h3>
 <p>${text(incompleteChecksText(entry))}</p>${detailsHtml('Affected', entry.subjects)}</div>`;
 }

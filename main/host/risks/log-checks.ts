@@ -11,12 +11,12 @@ import { formatBytes, formatCount, formatDuration, plural } from '../../rehearsa
 import { producersPerPartitionMax, retentionOf, type HealthCheckInput } from './evidence.ts';
 import {
   findAffectedResources,
-  counted,
-  finding,
+  formatCountWithWords,
+  buildFindingIfAny,
   buildFix,
   kafkaCommand,
   formatPartitionLines,
-  setTopicSettings,
+  buildTopicSettingsAction,
   topicsOf,
   type PartitionWithTopic,
 } from './finding.ts';
@@ -64,9 +64,9 @@ function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all
   const hanging = hangingTransactions.filter(({ doubt }) => doubt === null);
   const unconfirmed = hangingTransactions.filter(({ doubt }) => doubt !== null);
   return [
-    ...finding('hanging-transaction', {
+    ...buildFindingIfAny('hanging-transaction', {
       level: 'critical',
-      title: `${counted(hanging.length, 'transaction is', 'transactions are')} hanging`,
+      title: `${formatCountWithWords(hanging.length, 'transaction is', 'transactions are')} hanging`,
       ...fields(hanging),
       fix: {
         text: 'No coordinator will ever end these transactions. Abort them, which discards their records.',
@@ -87,7 +87,7 @@ function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all
         }),
       },
     }),
-    ...finding('hanging-transaction:unconfirmed', {
+    ...buildFindingIfAny('hanging-transaction:unconfirmed', {
       level: 'warning',
       title: `${plural(unconfirmed.length, 'transaction')} may be hanging`,
       ...fields(unconfirmed),
@@ -120,7 +120,7 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[]
     ({ topic, partition }) => topic.name === offsetsTopic && (partition.sizeBytes ?? 0) > offsetsPartitionBytesMax,
   );
   return [
-    ...finding('state-topic-cleanup:policy', {
+    ...buildFindingIfAny('state-topic-cleanup:policy', {
       level: 'critical',
       title: `Retention can delete the state in ${plural(deletingStateTopics.length, 'topic')}`,
       consequence:
@@ -132,10 +132,10 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[]
       ),
       fix: buildFix(
         'Set cleanup.policy=compact.',
-        deletingStateTopics.map(({ name }) => setTopicSettings(name, { 'cleanup.policy': 'compact' })),
+        deletingStateTopics.map(({ name }) => buildTopicSettingsAction(name, { 'cleanup.policy': 'compact' })),
       ),
     }),
-    ...finding('state-topic-cleanup:cleaner', {
+    ...buildFindingIfAny('state-topic-cleanup:cleaner', {
       level: 'warning',
       title: `${plural(large.length, 'partition')} of ${offsetsTopic} exceeded ${formatBytes(offsetsPartitionBytesMax)}`,
       consequence:
@@ -158,7 +158,7 @@ function checkProducerIds({ producerCounts }: HealthCheckInput, all: readonly Na
     return count >= producersPerPartitionMax ? [{ ...each, count, added: count - first }] : [];
   });
   const isGrowing = crowded.some(({ added }) => added > 0);
-  return finding('producer-ids', {
+  return buildFindingIfAny('producer-ids', {
     level: isGrowing ? 'warning' : 'info',
     title: `Producer ids ${isGrowing ? 'are accumulating' : 'have accumulated'} in ${plural(crowded.length, 'topic')}`,
     consequence:
@@ -197,16 +197,16 @@ function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readon
       `${advice} After that, ${setting} (Kafka 3.6 and later) makes the brokers reject such records.`,
       topicsOf(own)
         .filter((topic) => Number(topic.effectiveSettings?.[setting]) > limitMs(topic))
-        .map((topic) => setTopicSettings(topic.name, { [setting]: String(limitMs(topic)) })),
+        .map((topic) => buildTopicSettingsAction(topic.name, { [setting]: String(limitMs(topic)) })),
     );
   const affected = (own: readonly Named[]) => ({
     topics: own.map(({ topic }) => topic.name),
     partitions: own.map(({ name }) => name),
   });
   return [
-    ...finding('timestamps-defeat-retention:future', {
+    ...buildFindingIfAny('timestamps-defeat-retention:future', {
       level: 'warning',
-      title: `${counted(topicsOf(future).length, 'topic has', 'topics have')} timestamps in the future`,
+      title: `${formatCountWithWords(topicsOf(future).length, 'topic has', 'topics have')} timestamps in the future`,
       consequence:
         'Retention uses the largest timestamp of a segment. That segment and all later ones are kept until this ' +
         'time has passed, so the partition keeps growing.',
@@ -219,9 +219,9 @@ function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readon
         () => aheadMsMax,
       ),
     }),
-    ...finding('timestamps-defeat-retention:past', {
+    ...buildFindingIfAny('timestamps-defeat-retention:past', {
       level: 'critical',
-      title: `${counted(topicsOf(inSeconds).length, 'topic has', 'topics have')} timestamps that look like seconds`,
+      title: `${formatCountWithWords(topicsOf(inSeconds).length, 'topic has', 'topics have')} timestamps that look like seconds`,
       consequence:
         'Kafka reads timestamps as milliseconds, so the next retention check deletes these records as decades old.',
       affected: affected(inSeconds),

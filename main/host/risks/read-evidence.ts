@@ -3,7 +3,7 @@
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
-import { findHangingTransactionsIn } from '../../cluster/admin/hanging-transactions.ts';
+import { findHangingTransactionsInPartitions } from '../../cluster/admin/hanging-transactions.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { describeProducers } from '../../cluster/client/open-producers.ts';
 import type { TopicPartition } from '../../cluster/client/partition-leaders.ts';
@@ -25,7 +25,7 @@ import {
   retentionWarningFraction,
   stallThresholdMs,
   type HealthCheckInput,
-  type HealthCheckInputPart,
+  type HealthCheckDataKind,
   type GroupPosition,
 } from './evidence.ts';
 
@@ -50,7 +50,7 @@ const producerPartitionsMax = 200;
 const markerLagMax = 10;
 const recordLookupsMax = 20;
 
-export type EvidenceOptions = {
+export type HealthCheckReadOptions = {
   readonly clock: Clock;
   /**
    * The time between the two samples, or 0 to take only one. By default, a second sample is taken only if there is
@@ -64,14 +64,17 @@ export type EvidenceOptions = {
 type Reading = {
   readonly client: ClusterClient;
   readonly shape: ClusterShape;
-  readonly gaps: MissingClusterDataCollector<HealthCheckInputPart>;
+  readonly gaps: MissingClusterDataCollector<HealthCheckDataKind>;
 };
 
 /** Throws ClusterError if no broker responds. */
-export async function readEvidence(client: ClusterClient, options: EvidenceOptions): Promise<HealthCheckInput> {
+export async function readHealthCheckInput(
+  client: ClusterClient,
+  options: HealthCheckReadOptions,
+): Promise<HealthCheckInput> {
   const { clock } = options;
   const first = await readCluster(client, clock);
-  const gaps = new MissingClusterDataCollector<HealthCheckInputPart>();
+  const gaps = new MissingClusterDataCollector<HealthCheckDataKind>();
   const reading = { client, shape: first.shape, gaps };
   const nowMs = first.shape.readWallMs;
   const lagging = listPositions(first.shape).filter(({ next, highWatermark }) => next < highWatermark);
@@ -214,7 +217,7 @@ async function readHangingTransactions({ client, shape, gaps }: Reading): Promis
   if (skipped.length > 0) gaps.add('transactions', 'too many partitions have open transactions', skipped);
   const timeoutMs = maxBrokerSetting(shape, 'transaction.max.timeout.ms') ?? transactionTimeoutMsDefault;
   const topics = blocked.map(({ topic }) => topic);
-  const search = findHangingTransactionsIn(client, blocked, shape.readWallMs - timeoutMs);
+  const search = findHangingTransactionsInPartitions(client, blocked, shape.readWallMs - timeoutMs);
   const result = await gaps.attempt('transactions', topics, search);
   if (result !== null) noteProblems(gaps, 'transactions', blocked, result.problems);
   return result?.found ?? [];
@@ -263,7 +266,7 @@ async function countProducers(
 
 function noteProblems(
   gaps: Reading['gaps'],
-  part: HealthCheckInputPart,
+  part: HealthCheckDataKind,
   partitions: readonly TopicPartition[],
   problems: ReadonlyMap<string, string>,
 ): void {

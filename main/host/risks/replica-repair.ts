@@ -11,12 +11,18 @@ import type {
 import type { HealthFindingFix, ReplicaMove } from '../../contract/findings.ts';
 import { BrokerReplicaCounts } from '../../core/replica-spread.ts';
 import { formatList } from '../../rehearsal/timeline/format.ts';
-import { counted, distinct, buildFix, setTopicSettings, type ConfigOrMoveAction } from './finding.ts';
+import {
+  formatCountWithWords,
+  distinct,
+  buildFix,
+  buildTopicSettingsAction,
+  type ReassignmentOrConfigAction,
+} from './finding.ts';
 
 type TopicRepair = { readonly moves: readonly ReplicaMove[]; readonly settings: Record<string, string> };
 
 /** Returns the replicas without those that a reassignment is still adding. */
-export function replicasExcludingAdding({ replicas, move }: ClusterShapePartition): readonly number[] {
+export function replicasBeforeReassignment({ replicas, move }: ClusterShapePartition): readonly number[] {
   return move === null ? replicas : replicas.filter((id) => !move.adding.includes(id));
 }
 
@@ -55,16 +61,18 @@ export class ReplicationFixPlanner {
       return buildFix(`${advice} Start ${formatList(down)} first, and then check again to get the commands.`, []);
     }
     const changed = repairs.filter(({ settings }) => Object.keys(settings).length > 0);
-    const actions: ConfigOrMoveAction[] = [
+    const actions: ReassignmentOrConfigAction[] = [
       ...(moves.length === 0 ? [] : [{ kind: 'move-replicas', moves } as const]),
-      ...changed.map(({ topic, settings }) => setTopicSettings(topic, settings)),
+      ...changed.map(({ topic, settings }) => buildTopicSettingsAction(topic, settings)),
     ];
     const sizes = distinct(moves.map(({ replicas }) => replicas.length)).sort((a, b) => a - b);
     const settings = distinct(changed.flatMap((each) => Object.entries(each.settings).map((pair) => pair.join('='))));
     const steps = [
       ...(moves.length === 0
         ? []
-        : [`reassigns ${counted(moves.length, 'partition', 'partitions')} to ${sizes.join(' or ')} replicas`]),
+        : [
+            `reassigns ${formatCountWithWords(moves.length, 'partition', 'partitions')} to ${sizes.join(' or ')} replicas`,
+          ]),
       ...(changed.length === 0 ? [] : [`sets ${formatList(settings)}`]),
     ];
     const isMoving = topics.some(({ partitions }) => partitions.some(({ move }) => move !== null));
@@ -84,13 +92,16 @@ export class ReplicationFixPlanner {
   }
 
   #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: ClusterShapeTopic): TopicRepair {
-    const factor = partitions.reduce((least, each) => Math.min(least, replicasExcludingAdding(each).length), Infinity);
+    const factor = partitions.reduce(
+      (least, each) => Math.min(least, replicasBeforeReassignment(each).length),
+      Infinity,
+    );
     const wanted = Math.max(2, Math.min(minInSyncReplicas ?? 2, factor - 1));
     const placed = partitions.map((partition) => {
       const replicas =
         partition.move === null
           ? this.#chooseAssignment(partition.replicas, wanted)
-          : replicasExcludingAdding(partition);
+          : replicasBeforeReassignment(partition);
       const isMoved = partition.move === null && replicas.join() !== partition.replicas.join();
       return { partition: partition.partition, replicas, isMoved };
     });

@@ -1,15 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import {
+  buildTestBroker,
+  clusterShape,
+  buildTestGroup,
+  buildTestTopic,
+} from '../../contract/cluster-shape.test-kit.ts';
 import type { ClusterShape, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
-import type { HealthFindingFixAction } from '../../contract/findings.ts';
-import { findingIds, findingOf, reportOf } from './evidence.test-kit.ts';
+import type { HealthFixAction } from '../../contract/findings.ts';
+import { listHealthFindingIds, findingOf, runHealthChecks } from './evidence.test-kit.ts';
 
 const minimum = (value: number) => ({ 'min.insync.replicas': String(value) });
 const withTopics = (...topics: ClusterShapeTopic[]): ClusterShape => clusterShape({ topics });
 const voters = (...ids: number[]) => ({ leaderId: 1, voters: ids.map((id) => ({ id, isCaughtUp: true })) });
-const inRacks = (racks: string) => [...racks].map((rack, index) => brokerShape(index + 1, rack));
+const inRacks = (racks: string) => [...racks].map((rack, index) => buildTestBroker(index + 1, rack));
 
-function apply(shape: ClusterShape, actions: readonly HealthFindingFixAction[]): ClusterShape {
+function apply(shape: ClusterShape, actions: readonly HealthFixAction[]): ClusterShape {
   const moves = actions.flatMap((action) => (action.kind === 'move-replicas' ? action.moves : []));
   const topics = shape.topics.map(({ name, partitions, explicitSettings }) => {
     const changes = actions.flatMap((each) => (each.kind === 'set-topic-settings' && each.topic === name ? each : []));
@@ -17,23 +22,23 @@ function apply(shape: ClusterShape, actions: readonly HealthFindingFixAction[]):
       ({ partition, replicas }) =>
         moves.find((move) => move.topic === name && move.partition === partition) ?? { replicas },
     );
-    return topicShape(name, placement, { ...explicitSettings, ...changes[0]?.settings });
+    return buildTestTopic(name, placement, { ...explicitSettings, ...changes[0]?.settings });
   });
   return { ...shape, topics };
 }
 
 test('a well-configured cluster has no findings, and passes all fifteen checks', () => {
-  const orders = topicShape('orders');
-  const report = reportOf(clusterShape({ topics: [orders], groups: [groupShape('billing', [orders])] }));
+  const orders = buildTestTopic('orders');
+  const report = runHealthChecks(clusterShape({ topics: [orders], groups: [buildTestGroup('billing', [orders])] }));
   expect(report).toMatchObject({ findings: [], notChecked: [] });
   expect(report.passed).toHaveLength(15);
 });
 
 describe('the single replica check', () => {
   test('reports all single-replica topics and their groups in exactly one finding', () => {
-    const [audit, logs] = [topicShape('audit', [[2], [2], [3]]), topicShape('logs', [[2]])];
-    const shape = clusterShape({ topics: [audit, logs], groups: [groupShape('archiver', [audit])] });
-    expect(findingIds(shape)).toEqual(['single-replica']);
+    const [audit, logs] = [buildTestTopic('audit', [[2], [2], [3]]), buildTestTopic('logs', [[2]])];
+    const shape = clusterShape({ topics: [audit, logs], groups: [buildTestGroup('archiver', [audit])] });
+    expect(listHealthFindingIds(shape)).toEqual(['single-replica']);
     expect(findingOf(shape, 'single-replica')).toMatchObject({
       title: '2 topics have only one replica',
       affected: { topics: ['audit', 'logs'], groups: ['archiver'], brokers: [2, 3] },
@@ -48,10 +53,12 @@ describe('the single replica check', () => {
 
   test('reports nothing on a cluster with one broker', () => {
     const topics = [
-      topicShape('__consumer_offsets', [[1]], { 'cleanup.policy': 'compact' }),
-      topicShape('audit', [[1]]),
+      buildTestTopic('__consumer_offsets', [[1]], { 'cleanup.policy': 'compact' }),
+      buildTestTopic('audit', [[1]]),
     ];
-    expect(findingIds(clusterShape({ brokers: [brokerShape(1, 'a')], quorum: voters(1), topics }))).toEqual([]);
+    expect(
+      listHealthFindingIds(clusterShape({ brokers: [buildTestBroker(1, 'a')], quorum: voters(1), topics })),
+    ).toEqual([]);
   });
 
   test('warns about a default replication factor of 1 only if topics are created automatically', () => {
@@ -59,8 +66,8 @@ describe('the single replica check', () => {
       const settings = { 'default.replication.factor': '1', 'auto.create.topics.enable': autoCreate };
       return clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
     };
-    expect(findingIds(withDefaults('true'))).toEqual(['single-replica:defaults']);
-    expect(findingIds(withDefaults('false'))).toEqual([]);
+    expect(listHealthFindingIds(withDefaults('true'))).toEqual(['single-replica:defaults']);
+    expect(listHealthFindingIds(withDefaults('false'))).toEqual([]);
   });
 });
 
@@ -71,21 +78,21 @@ test.each([
   [[1, 2, 3], 2, []],
   [[1, 2, 3], 1, ['single-copy-acks']],
 ])('replicas %j with min.insync.replicas=%i give the findings %j', (replicas, value, ids) => {
-  expect(findingIds(withTopics(topicShape('orders', [replicas], minimum(value))))).toEqual(ids);
+  expect(listHealthFindingIds(withTopics(buildTestTopic('orders', [replicas], minimum(value))))).toEqual(ids);
 });
 
 test('unclean leader election is a critical finding with min.insync.replicas=1, and no finding with min.insync.replicas=2', () => {
   const unclean = (value: number) =>
-    withTopics(topicShape('orders', undefined, { ...minimum(value), 'unclean.leader.election.enable': 'true' }));
-  expect(reportOf(unclean(1)).findings).toMatchObject([{ id: 'single-copy-acks:unclean', level: 'critical' }]);
-  expect(findingIds(unclean(2))).toEqual([]);
+    withTopics(buildTestTopic('orders', undefined, { ...minimum(value), 'unclean.leader.election.enable': 'true' }));
+  expect(runHealthChecks(unclean(1)).findings).toMatchObject([{ id: 'single-copy-acks:unclean', level: 'critical' }]);
+  expect(listHealthFindingIds(unclean(2))).toEqual([]);
 });
 
 describe('the internal topic check', () => {
   test('a single-replica partition of __consumer_offsets affects only the groups stored in that partition', () => {
-    const offsets = topicShape('__consumer_offsets', [[1, 2, 3], [2], [3, 1, 2]], { 'cleanup.policy': 'compact' });
-    const groups = ['a', 'b', 'c'].map((groupId) => groupShape(groupId, []));
-    expect(reportOf(clusterShape({ topics: [offsets], groups })).findings).toMatchObject([
+    const offsets = buildTestTopic('__consumer_offsets', [[1, 2, 3], [2], [3, 1, 2]], { 'cleanup.policy': 'compact' });
+    const groups = ['a', 'b', 'c'].map((groupId) => buildTestGroup(groupId, []));
+    expect(runHealthChecks(clusterShape({ topics: [offsets], groups })).findings).toMatchObject([
       { id: 'weak-internal-topic:__consumer_offsets', affected: { groups: ['a'] } },
     ]);
   });
@@ -93,53 +100,57 @@ describe('the internal topic check', () => {
   test('reports offsets.topic.replication.factor=1 only while __consumer_offsets does not exist', () => {
     const settings = { 'offsets.topic.replication.factor': '1' };
     const shape = clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
-    expect(findingIds(shape)).toEqual([]);
-    expect(findingIds({ ...shape, topics: [] })).toEqual(['weak-internal-topic:defaults']);
+    expect(listHealthFindingIds(shape)).toEqual([]);
+    expect(listHealthFindingIds({ ...shape, topics: [] })).toEqual(['weak-internal-topic:defaults']);
   });
 });
 
 describe('brokers that are not safe to stop', () => {
   const withIsr = (inSyncReplicas: number[]) =>
-    withTopics(topicShape('orders', [{ replicas: [1, 2, 3], inSyncReplicas }]));
+    withTopics(buildTestTopic('orders', [{ replicas: [1, 2, 3], inSyncReplicas }]));
 
   test.each([
     [[1, 2], 'unsafe-to-stop:at-minimum', [1, 2]],
     [[1], 'unsafe-to-stop:below-minimum', [1, 2, 3]],
     [[], 'unsafe-to-stop:offline', [1, 2, 3]],
   ])('a partition with the ISR %j gives the finding %s for the brokers %j', (inSyncReplicas, id, brokers) => {
-    expect(reportOf(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
+    expect(runHealthChecks(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
   });
 
   test('a broker that is still receiving its replica in a reassignment counts as safe to stop', () => {
     const moving = (inSyncReplicas: number[]) => {
       const partition = { replicas: [1, 2, 3, 4], inSyncReplicas, move: { adding: [4], removing: [3] } };
-      return clusterShape({ brokers: inRacks('abcc'), topics: [topicShape('orders', [partition])] });
+      return clusterShape({ brokers: inRacks('abcc'), topics: [buildTestTopic('orders', [partition])] });
     };
-    expect(findingIds(moving([1, 2, 3]))).toEqual([]);
+    expect(listHealthFindingIds(moving([1, 2, 3]))).toEqual([]);
     expect(findingOf(moving([1]), 'unsafe-to-stop:below-minimum').affected.brokers).toEqual([1, 2, 3]);
   });
 });
 
 describe('racks', () => {
   const onRacks = (replicas: number[]) =>
-    clusterShape({ brokers: inRacks('abcaab'), topics: [topicShape('orders', [replicas])] });
+    clusterShape({ brokers: inRacks('abcaab'), topics: [buildTestTopic('orders', [replicas])] });
 
   test.each([
     [[1, 4, 5], ['rack-loss:offline:a']],
     [[1, 4, 2], ['rack-loss:writes:a']],
     [[1, 4, 2, 6], []],
   ])('a partition with replicas on brokers %j is reported with these rack problems: %j', (replicas, ids) => {
-    expect(findingIds(onRacks(replicas))).toEqual(ids);
+    expect(listHealthFindingIds(onRacks(replicas))).toEqual(ids);
   });
 
   test('a broker without a rack is reported only if other brokers have a rack', () => {
-    const brokers = (rack: string | null) => [brokerShape(1, rack), brokerShape(2, null), brokerShape(3, null)];
-    expect(findingIds(clusterShape({ brokers: brokers('a') }))).toEqual(['rack-loss:no-rack']);
-    expect(findingIds(clusterShape({ brokers: brokers(null) }))).toEqual([]);
+    const brokers = (rack: string | null) => [
+      buildTestBroker(1, rack),
+      buildTestBroker(2, null),
+      buildTestBroker(3, null),
+    ];
+    expect(listHealthFindingIds(clusterShape({ brokers: brokers('a') }))).toEqual(['rack-loss:no-rack']);
+    expect(listHealthFindingIds(clusterShape({ brokers: brokers(null) }))).toEqual([]);
   });
 
   test('a cluster whose brokers are all in one rack gets a single finding', () => {
-    expect(findingIds(clusterShape({ brokers: inRacks('aaa') }))).toEqual(['rack-loss:single-rack']);
+    expect(listHealthFindingIds(clusterShape({ brokers: inRacks('aaa') }))).toEqual(['rack-loss:single-rack']);
   });
 });
 
@@ -152,11 +163,11 @@ describe('the quorum', () => {
     ['half of the voters in one rack', voters(1, 2, 3, 4), ['fragile-quorum:rack:a']],
     ['two of five voters in one rack', voters(1, 2, 3, 4, 5), []],
   ])('checks whether a quorum with %s survives the loss of one node or rack', (_, quorum, ids) => {
-    expect(findingIds(clusterShape({ brokers: inRacks('abcab'), quorum }))).toEqual(ids);
+    expect(listHealthFindingIds(clusterShape({ brokers: inRacks('abcab'), quorum }))).toEqual(ids);
   });
 
   test('dedicated controllers have unknown racks, so the quorum health check is inconclusive', () => {
-    const { findings, notChecked, passed } = reportOf(clusterShape({ quorum: voters(101, 102, 103) }));
+    const { findings, notChecked, passed } = runHealthChecks(clusterShape({ quorum: voters(101, 102, 103) }));
     expect(findings).toEqual([]);
     expect(notChecked).toMatchObject([{ id: 'controller-racks' }]);
     expect(passed).not.toContain('fragile-quorum');
@@ -165,11 +176,11 @@ describe('the quorum', () => {
 
 describe('fixes', () => {
   const weak = [
-    topicShape('single', [[1], [2]]),
-    topicShape('tight', [[1, 2, 3]], minimum(3)),
-    topicShape('pair', [[1, 2]]),
-    topicShape('lax', [[1, 4, 2]], { ...minimum(1), 'unclean.leader.election.enable': 'true' }),
-    topicShape('huddled', [[1, 4, 2]]),
+    buildTestTopic('single', [[1], [2]]),
+    buildTestTopic('tight', [[1, 2, 3]], minimum(3)),
+    buildTestTopic('pair', [[1, 2]]),
+    buildTestTopic('lax', [[1, 4, 2]], { ...minimum(1), 'unclean.leader.election.enable': 'true' }),
+    buildTestTopic('huddled', [[1, 4, 2]]),
   ];
 
   test.each(['abca', 'abba'])(
@@ -177,14 +188,14 @@ describe('fixes', () => {
     (racks) => {
       // Use dedicated controllers, so that the result contains no findings about the quorum.
       const shape = clusterShape({ brokers: inRacks(racks), quorum: voters(101, 102, 103), topics: weak });
-      const actions = reportOf(shape).findings.flatMap(({ fix }) => fix.actions);
-      expect(findingIds(shape).length).toBeGreaterThanOrEqual(4);
-      expect(findingIds(apply(shape, actions))).toEqual([]);
+      const actions = runHealthChecks(shape).findings.flatMap(({ fix }) => fix.actions);
+      expect(listHealthFindingIds(shape).length).toBeGreaterThanOrEqual(4);
+      expect(listHealthFindingIds(apply(shape, actions))).toEqual([]);
     },
   );
 
   test('the fix commands wait for the reassignment to complete before raising min.insync.replicas', () => {
-    const { commands } = findingOf(withTopics(topicShape('audit', [[2]], minimum(1))), 'single-replica').fix;
+    const { commands } = findingOf(withTopics(buildTestTopic('audit', [[2]], minimum(1))), 'single-replica').fix;
     expect(commands.flatMap((command) => command.split(' &&\n'))).toEqual([
       'reassignment=$(mktemp)',
       `echo '{"version":1,"partitions":[{"topic":"audit","partition":0,"replicas":[2,1,3]}]}' > "$reassignment"`,
@@ -196,7 +207,7 @@ describe('fixes', () => {
   });
 
   test('a fix does not lower min.insync.replicas to 1 on a cluster with two brokers', () => {
-    const offsets = topicShape('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
+    const offsets = buildTestTopic('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
     const shape = clusterShape({ brokers: inRacks('ab'), topics: [offsets] });
     expect(findingOf(shape, 'weak-internal-topic:__consumer_offsets').fix).toMatchObject({
       text: expect.stringContaining('Add a third broker'),
@@ -207,11 +218,11 @@ describe('fixes', () => {
 
 test('sorts the findings by severity level, and then by the priority of their check', () => {
   const topics = [
-    topicShape('lax', undefined, minimum(1)),
-    topicShape('tight', undefined, minimum(3)),
-    topicShape('_schemas'),
-    topicShape('single', [[1]]),
+    buildTestTopic('lax', undefined, minimum(1)),
+    buildTestTopic('tight', undefined, minimum(3)),
+    buildTestTopic('_schemas'),
+    buildTestTopic('single', [[1]]),
   ];
   const ids = ['single-replica', 'state-topic-cleanup:policy', 'restart-stops-writes', 'single-copy-acks'];
-  expect(findingIds(withTopics(...topics))).toEqual(ids);
+  expect(listHealthFindingIds(withTopics(...topics))).toEqual(ids);
 });

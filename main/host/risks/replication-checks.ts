@@ -8,14 +8,14 @@ import { groupBy } from '../../core/group-by.ts';
 import { formatList, plural } from '../../rehearsal/timeline/format.ts';
 import {
   findAffectedResources,
-  counted,
+  formatCountWithWords,
   distinct,
-  finding,
+  buildFindingIfAny,
   formatPartitionLines,
   topicsOf,
   type PartitionWithTopic,
 } from './finding.ts';
-import { ReplicationFixPlanner, replicasExcludingAdding } from './replica-repair.ts';
+import { ReplicationFixPlanner, replicasBeforeReassignment } from './replica-repair.ts';
 
 type PartitionWithReplicas = PartitionWithTopic & {
   /** The partition's replicas, excluding those that a reassignment is still adding. */
@@ -33,7 +33,7 @@ export function checkReplication(shape: ClusterShape): Finding[] {
   const context = { shape, planner: new ReplicationFixPlanner(shape) };
   const all = shape.topics.flatMap((topic) =>
     topic.partitions.map((partition): PartitionWithReplicas => {
-      const replicas = replicasExcludingAdding(partition);
+      const replicas = replicasBeforeReassignment(partition);
       const minimum = topic.minInSyncReplicas === null ? null : Math.min(topic.minInSyncReplicas, replicas.length);
       return { topic, partition, replicas, minimum };
     }),
@@ -88,9 +88,9 @@ function replicaFields(shape: ClusterShape, placed: readonly PartitionWithReplic
 
 function singleReplica({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
   const topics = topicsOf(placed);
-  return finding('single-replica', {
+  return buildFindingIfAny('single-replica', {
     level: 'critical',
-    title: `${counted(topics.length, 'topic has', 'topics have')} only one replica`,
+    title: `${formatCountWithWords(topics.length, 'topic has', 'topics have')} only one replica`,
     consequence: 'Each partition is offline while its broker is down, and its records are lost if that disk fails.',
     ...replicaFields(shape, placed),
     fix: planner.fix('Add replicas.', topics),
@@ -102,7 +102,7 @@ function singleReplicaDefaults({ brokers }: ClusterShape): Finding[] {
     ({ settings }) =>
       settings?.['default.replication.factor'] === '1' && isTrueSetting(settings['auto.create.topics.enable']),
   );
-  return finding('single-replica:defaults', {
+  return buildFindingIfAny('single-replica:defaults', {
     level: 'info',
     title: 'Topics that are created automatically get one replica',
     consequence: 'A client that uses a topic that does not exist yet creates it with a single copy of its records.',
@@ -116,7 +116,7 @@ function singleReplicaDefaults({ brokers }: ClusterShape): Finding[] {
 
 function restartStopsWrites({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
   const topics = topicsOf(placed);
-  return finding('restart-stops-writes', {
+  return buildFindingIfAny('restart-stops-writes', {
     level: 'warning',
     title: `Any restart stops writes to ${plural(topics.length, 'topic')}`,
     consequence:
@@ -135,7 +135,7 @@ const internalTopicEffects: Readonly<Record<string, string>> = {
 
 function weakTopic({ shape, planner }: Context, name: string, placed: readonly PartitionWithReplicas[]): Finding[] {
   const effect = internalTopicEffects[name] ?? 'its partitions accept no writes';
-  return finding(`weak-internal-topic:${name}`, {
+  return buildFindingIfAny(`weak-internal-topic:${name}`, {
     level: 'critical',
     title: placed.some(isSingle) ? `${name} has only one replica` : `Any restart stops writes to ${name}`,
     consequence: `While a broker with one of its replicas is down, ${effect}.`,
@@ -165,7 +165,7 @@ function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[
       return { topic, setting, ids };
     })
     .filter(({ ids }) => ids.length > 0);
-  return finding('weak-internal-topic:defaults', {
+  return buildFindingIfAny('weak-internal-topic:defaults', {
     level: 'info',
     title: `${plural(risky.length, 'internal topic')} will be created with one replica`,
     consequence: 'The first group or transaction creates the topic, and then depends on a single broker.',
@@ -201,17 +201,17 @@ function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithRepli
   const needed = atMinimum.flatMap(inSync);
   const neededIds = distinct(needed).sort((a, b) => a - b);
   return [
-    ...finding('unsafe-to-stop:offline', {
+    ...buildFindingIfAny('unsafe-to-stop:offline', {
       level: 'critical',
-      title: `${counted(offline.length, 'partition is', 'partitions are')} offline`,
+      title: `${formatCountWithWords(offline.length, 'partition is', 'partitions are')} offline`,
       consequence: 'A partition without a leader can be neither read nor written.',
       affected: { ...findAffectedResources(shape, offline), brokers: holders(offline) },
       details: formatPartitionLines(offline, ({ replicas }) => `no leader, replicas on ${brokersText(replicas)}`),
       fix: `${recovery(offline)} Do not remove these brokers or their disks: they hold the only copies.`,
     }),
-    ...finding('unsafe-to-stop:below-minimum', {
+    ...buildFindingIfAny('unsafe-to-stop:below-minimum', {
       level: 'critical',
-      title: `${counted(below.length, 'partition has', 'partitions have')} too few in-sync replicas`,
+      title: `${formatCountWithWords(below.length, 'partition has', 'partitions have')} too few in-sync replicas`,
       consequence:
         'Writes with acks=all fail now. Writes with acks=1 are acknowledged, but no consumer sees them, so lag looks ' +
         'normal. No broker with one of these replicas is safe to stop.',
@@ -220,11 +220,11 @@ function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithRepli
       outage: worstOutage(shape, below.flatMap(inSync)),
       fix: recovery(below),
     }),
-    ...finding('unsafe-to-stop:at-minimum', {
+    ...buildFindingIfAny('unsafe-to-stop:at-minimum', {
       level: 'warning',
       title: `It is not safe to stop ${brokersText(neededIds)} now`,
       consequence:
-        `${counted(atMinimum.length, 'partition has', 'partitions have')} no in-sync replica to spare. If one more ` +
+        `${formatCountWithWords(atMinimum.length, 'partition has', 'partitions have')} no in-sync replica to spare. If one more ` +
         'stops, writes with acks=all fail, and a partition that loses its last one goes offline.',
       affected: { ...findAffectedResources(shape, atMinimum), brokers: needed },
       details: formatPartitionLines(atMinimum, stateText),
@@ -260,13 +260,13 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
       ),
     });
     return [
-      ...finding(`rack-loss:offline:${rack}`, {
+      ...buildFindingIfAny(`rack-loss:offline:${rack}`, {
         level: 'critical',
         title: `Losing rack ${rack} takes ${plural(offline.length, 'partition')} offline`,
         consequence: `All replicas are in rack ${rack}. While it is down, they can be neither read nor written.`,
         ...fields(offline),
       }),
-      ...finding(`rack-loss:writes:${rack}`, {
+      ...buildFindingIfAny(`rack-loss:writes:${rack}`, {
         level: refused.some(({ topic }) => topic.isInternal) ? 'critical' : 'warning',
         title: `Losing rack ${rack} stops writes to ${plural(refused.length, 'partition')}`,
         consequence: `Too few replicas are outside rack ${rack}. While it is down, writes with acks=all fail.`,
@@ -276,9 +276,9 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
   };
   return [
     ...named.flatMap(ofRack),
-    ...finding('rack-loss:no-rack', {
+    ...buildFindingIfAny('rack-loss:no-rack', {
       level: 'warning',
-      title: `${counted(rackless.length, 'broker has', 'brokers have')} no rack, although others do`,
+      title: `${formatCountWithWords(rackless.length, 'broker has', 'brokers have')} no rack, although others do`,
       consequence: 'Neither Kafka nor this check can take an unknown rack into account.',
       affected: { brokers: rackless.map(({ id }) => id) },
       details: rackless.map(({ id }) => `broker ${id}: broker.rack is not set`),
@@ -289,7 +289,7 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
 
 function singleRack(rack: string, brokers: readonly ClusterShapeBroker[]): Finding[] {
   const ids = brokers.map(({ id }) => id);
-  return finding('rack-loss:single-rack', {
+  return buildFindingIfAny('rack-loss:single-rack', {
     level: 'warning',
     title: `All brokers are in rack ${rack}`,
     consequence: 'Losing that rack takes the whole cluster offline.',
@@ -311,13 +311,13 @@ function singleCopyAcks({ shape, planner }: Context, placed: readonly PartitionW
   });
   const shrinks = 'The ISR can shrink to the leader alone, and acks=all then means one disk.';
   return [
-    ...finding('single-copy-acks:unclean', {
+    ...buildFindingIfAny('single-copy-acks:unclean', {
       level: 'critical',
       title: `${plural(topicsOf(unclean).length, 'topic')} can discard acknowledged records`,
       consequence: `${shrinks} If that leader stops, an unclean election picks a replica that lacks those records.`,
       ...fields(unclean),
     }),
-    ...finding('single-copy-acks', {
+    ...buildFindingIfAny('single-copy-acks', {
       level: 'warning',
       title: `${plural(topicsOf(clean).length, 'topic')} can acknowledge records that have only one copy`,
       consequence: `${shrinks} If that disk fails, acknowledged records are lost.`,

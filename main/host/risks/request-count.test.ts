@@ -12,7 +12,7 @@ import type { DescribeTopicPartitionsRequest } from '../../wire/protocol/message
 import type { ListOffsetsRequest } from '../../wire/protocol/messages/list-offsets.ts';
 import type { OffsetFetchRequest } from '../../wire/protocol/messages/offset-fetch.ts';
 import { buildCheckReport } from './check-report.ts';
-import { readEvidence } from './read-evidence.ts';
+import { readHealthCheckInput } from './read-evidence.ts';
 
 const brokerIds = [0, 1, 2];
 const topicsPerPage = 400;
@@ -94,7 +94,9 @@ test('a check of 10,000 partitions and 2,000 groups takes at most 120 requests',
   });
   const runtime = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const client = new ClusterClient({ runtime, bootstrap: [{ host: 'scripted', port: 1 }], clientId: 'check' });
-  const report = buildCheckReport(await readEvidence(client, { clock: runtime.clock, pause: () => Promise.resolve() }));
+  const report = buildCheckReport(
+    await readHealthCheckInput(client, { clock: runtime.clock, pause: () => Promise.resolve() }),
+  );
   const sent = send.mock.calls.map(([, api]) => api.name);
   send.mockRestore();
   expect(sent.filter((name) => !(name in responses))).toEqual([]);

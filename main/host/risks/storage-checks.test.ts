@@ -1,18 +1,18 @@
 // Tests the health checks that cover disk usage and log contents.
 
 import { describe, expect, test } from 'vitest';
-import { brokerShape, clusterShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import { buildTestBroker, clusterShape, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
 import type { ConfigValues, ClusterShapeLogDir } from '../../contract/cluster-shape.ts';
-import { findingIds, findingOf, reportOf } from './evidence.test-kit.ts';
+import { listHealthFindingIds, findingOf, runHealthChecks } from './evidence.test-kit.ts';
 
 const withTopic = (name: string, settings: ConfigValues = {}) =>
-  clusterShape({ topics: [topicShape(name, undefined, settings)] });
+  clusterShape({ topics: [buildTestTopic(name, undefined, settings)] });
 
 describe('disks', () => {
   const dir = { path: '/data', error: null, totalBytes: 100e9, usableBytes: 90e9, replicaBytes: 0 };
   const withDir = (overrides: Partial<ClusterShapeLogDir>) => {
-    const first = brokerShape(1, 'a', { logDirs: [{ ...dir, ...overrides }] });
-    return clusterShape({ brokers: [first, brokerShape(2, 'b'), brokerShape(3, 'c')] });
+    const first = buildTestBroker(1, 'a', { logDirs: [{ ...dir, ...overrides }] });
+    return clusterShape({ brokers: [first, buildTestBroker(2, 'b'), buildTestBroker(3, 'c')] });
   };
 
   test.each([
@@ -21,11 +21,11 @@ describe('disks', () => {
     [{ usableBytes: 4e9 }, [{ id: 'disk-filling:full', level: 'critical' }]],
     [{ error: 'KAFKA_STORAGE_ERROR', totalBytes: null }, [{ id: 'disk-filling:failed' }]],
   ])('reports a log directory only if it is nearly full or has failed: %j', (overrides, findings) => {
-    expect(reportOf(withDir(overrides)).findings).toMatchObject(findings);
+    expect(runHealthChecks(withDir(overrides)).findings).toMatchObject(findings);
   });
 
   test('a disk of unknown size is reported as not checked', () => {
-    expect(reportOf(withDir({ totalBytes: null })).notChecked).toMatchObject([
+    expect(runHealthChecks(withDir({ totalBytes: null })).notChecked).toMatchObject([
       { id: 'disk-sizes', subjects: ['broker 1'] },
     ]);
   });
@@ -36,7 +36,7 @@ describe('disks', () => {
     const growing = (settings: ConfigValues) => {
       const shape = withTopic('orders', settings);
       const earlier = { shape: { ...shape, readWallMs: shape.readWallMs - 10_000 }, logDirs: sized(0) };
-      return findingIds(shape, { earlier, logDirs: sized(20e6) });
+      return listHealthFindingIds(shape, { earlier, logDirs: sized(20e6) });
     };
     expect(growing({})).toEqual(['disk-filling:growth']);
     expect(growing({ 'retention.ms': '3600000' })).toEqual([]);
@@ -54,7 +54,7 @@ describe('disks', () => {
   ])(
     'reports unlimited growth only if nothing ever removes records (topic %s, configs %j, reported: %s)',
     (name, settings, isUnbounded) => {
-      expect(findingIds(withTopic(name, settings))).toEqual(isUnbounded ? ['disk-filling:unbounded'] : []);
+      expect(listHealthFindingIds(withTopic(name, settings))).toEqual(isUnbounded ? ['disk-filling:unbounded'] : []);
     },
   );
 });
@@ -62,8 +62,9 @@ describe('disks', () => {
 test('the fix aborts a transaction only if the transaction is confirmed to be hanging', () => {
   const producer = { topic: 'orders', partition: 1, producerId: 7, producerEpoch: 0, coordinatorEpoch: 2 };
   const findings = (doubt: string | null) =>
-    reportOf(withTopic('orders'), { hangingTransactions: [{ ...producer, firstOffset: 40, lastWallMs: 0, doubt }] })
-      .findings;
+    runHealthChecks(withTopic('orders'), {
+      hangingTransactions: [{ ...producer, firstOffset: 40, lastWallMs: 0, doubt }],
+    }).findings;
   expect(findings(null)).toMatchObject([
     { level: 'critical', fix: { actions: [{ kind: 'abort-transaction', ...producer }] } },
   ]);
@@ -83,20 +84,22 @@ describe('state topics', () => {
     [['connection-status', 'connection-config'], false],
   ])('the topics %j are recognized as state topics that must be compacted: %s', (names, isState) => {
     const withPolicy = (policy: string) =>
-      clusterShape({ topics: names.map((name) => topicShape(name, undefined, { 'cleanup.policy': policy })) });
-    expect(reportOf(withPolicy('compact,delete')).findings).toMatchObject(
+      clusterShape({ topics: names.map((name) => buildTestTopic(name, undefined, { 'cleanup.policy': policy })) });
+    expect(runHealthChecks(withPolicy('compact,delete')).findings).toMatchObject(
       isState ? [{ affected: { topics: names } }] : [],
     );
-    expect(findingIds(withPolicy('compact'))).toEqual([]);
+    expect(listHealthFindingIds(withPolicy('compact'))).toEqual([]);
   });
 
   test('a __consumer_offsets partition above 1 GB is reported as a sign that the log cleaner has stopped', () => {
     const sized = (sizeBytes: number) => {
       const partitions = [{ replicas: [1, 2, 3], sizeBytes }];
-      return clusterShape({ topics: [topicShape('__consumer_offsets', partitions, { 'cleanup.policy': 'compact' })] });
+      return clusterShape({
+        topics: [buildTestTopic('__consumer_offsets', partitions, { 'cleanup.policy': 'compact' })],
+      });
     };
-    expect(findingIds(sized(1.1e9))).toEqual(['state-topic-cleanup:cleaner']);
-    expect(findingIds(sized(0.9e9))).toEqual([]);
+    expect(listHealthFindingIds(sized(1.1e9))).toEqual(['state-topic-cleanup:cleaner']);
+    expect(listHealthFindingIds(sized(0.9e9))).toEqual([]);
   });
 });
 
@@ -105,7 +108,9 @@ test.each([
   [1200, 1200, ['info']],
   [999, null, []],
 ])('a producer id count that goes from %i to %s gives findings with the levels %j', (first, now, levels) => {
-  const { findings } = reportOf(withTopic('orders'), { producerCounts: new Map([['orders-0', { first, now }]]) });
+  const { findings } = runHealthChecks(withTopic('orders'), {
+    producerCounts: new Map([['orders-0', { first, now }]]),
+  });
   expect(findings.map(({ level }) => level)).toEqual(levels);
 });
 
@@ -119,8 +124,8 @@ describe('timestamps', () => {
     ['in seconds', nowMs / 1000, ['timestamps-defeat-retention:past']],
     ['a day old', nowMs - 86_400_000, []],
   ])('gives the expected findings for timestamps that are %s', (_, timestamp, ids) => {
-    expect(findingIds(withTopic('orders'), largest(timestamp))).toEqual(ids);
-    expect(findingIds(withTopic('orders', { 'cleanup.policy': 'compact' }), largest(timestamp))).toEqual([]);
+    expect(listHealthFindingIds(withTopic('orders'), largest(timestamp))).toEqual(ids);
+    expect(listHealthFindingIds(withTopic('orders', { 'cleanup.policy': 'compact' }), largest(timestamp))).toEqual([]);
   });
 
   test('the fix for future timestamps sets message.timestamp.after.max.ms only if the cluster supports that config', () => {

@@ -1,6 +1,6 @@
 // The text and tables shared by the terminal output and the HTML report of a health check.
 
-import { healthCheckNames, type Finding, type UncheckedData } from '../../contract/findings.ts';
+import { healthCheckNames, type Finding, type HealthCheckDataGap } from '../../contract/findings.ts';
 import { describeOutageRowNotes, targetName, verdictLabels } from '../../rehearsal/timeline/check-words.ts';
 import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
 import type { CheckSummary, OutageSummary } from './check-summary.ts';
@@ -16,7 +16,7 @@ export function formatPassedChecks({ passed, notChecked }: CheckSummary): string
   return `${passed.length} of ${Object.keys(healthCheckNames).length} checks passed${missing}`;
 }
 
-export function incompleteChecksText({ checks }: UncheckedData): string {
+export function incompleteChecksText({ checks }: HealthCheckDataGap): string {
   return `Incomplete: ${checks.map((id) => healthCheckNames[id]).join('; ')}.`;
 }
 
@@ -34,7 +34,7 @@ export function outageTableRows({ outages }: CheckSummary): string[][] {
 }
 
 /** Returns the affected groups, unless the finding's details already name them. */
-export function groupsNotInDetails({ affected, details }: Finding): readonly string[] {
+export function listUnmentionedAffectedGroups({ affected, details }: Finding): readonly string[] {
   const [first] = affected.groups;
   return first === undefined || details[0]?.startsWith(`${first} on `) === true ? [] : affected.groups;
 }

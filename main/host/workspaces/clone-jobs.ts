@@ -5,22 +5,22 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { CloneJobView } from '../../contract/clone-views.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import type { CloneOutputs } from '../../contract/endpoints/clone.ts';
-import type { AppHandlers, EngineApi } from '../../contract/host.ts';
+import type { CloneEndpointOutputs } from '../../contract/endpoints/clone.ts';
+import type { AppHandlers, ClusterEndpointApi } from '../../contract/host.ts';
 import type { WorkspaceView } from '../../contract/workspace-views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { CloneBuildOptions, CloneRecordOptions } from '../clone/build-clone.ts';
+import type { CloneBuildOptions, CloneRecordCopyOptions } from '../clone/build-clone.ts';
 import { canResumeClone } from '../clone/unfinished-clone.ts';
 import { findFreePortRange } from './port-ranges.ts';
 import { listWorkspacePorts, type WorkspaceStore } from './workspace-store.ts';
 
-export type CloneJobsOptions = {
+export type ClusterCloneJobsOptions = {
   readonly runtime: Runtime;
   readonly store: WorkspaceStore;
   readonly brokerScript: string;
   /** Returns the API of a workspace's cluster. Throws ClusterError if the workspace is not running. */
-  readonly clusterOf: (id: string) => EngineApi;
+  readonly clusterOf: (id: string) => ClusterEndpointApi;
   readonly onChange: () => void;
 };
 
@@ -43,16 +43,16 @@ const loadBuilder = () => import('../clone/build-clone.ts');
 const loadComparison = () => import('../clone/compare-clusters.ts');
 
 export class CloneJobs {
-  readonly #options: CloneJobsOptions;
+  readonly #options: ClusterCloneJobsOptions;
   /** The latest job of each workspace id. */
   readonly #jobs = new Map<string, Job>();
   #isClosed = false;
 
-  constructor(options: CloneJobsOptions) {
+  constructor(options: ClusterCloneJobsOptions) {
     this.#options = options;
   }
 
-  handlers(): Pick<AppHandlers, keyof CloneOutputs> {
+  handlers(): Pick<AppHandlers, keyof CloneEndpointOutputs> {
     return {
       'clone.preview': async ({ source, ...selection }) => {
         const { prepareClone, summarizeClone } = await loadReader();
@@ -73,8 +73,8 @@ export class CloneJobs {
         return null;
       },
       'clone.compare': async ({ first, second, topics }) => {
-        const { readAndCompare } = await loadComparison();
-        return readAndCompare([await this.#readerOf(first), await this.#readerOf(second)], topics);
+        const { readAndCompareClusters } = await loadComparison();
+        return readAndCompareClusters([await this.#readerOf(first), await this.#readerOf(second)], topics);
       },
     };
   }
@@ -169,7 +169,7 @@ export class CloneJobs {
   }
 }
 
-function toRecordsRequest(records: NonNullable<InputOf<'clone.start'>['records']>): CloneRecordOptions {
+function toRecordsRequest(records: NonNullable<InputOf<'clone.start'>['records']>): CloneRecordCopyOptions {
   const { count, sinceMs, expression, bytesPerSecond, masking } = records;
   return { slice: { count, sinceMs, expression }, masking, isSecretTemporary: false, bytesPerSecond };
 }

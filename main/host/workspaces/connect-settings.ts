@@ -7,11 +7,11 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ConnectClient } from '../../connect/connect-client.ts';
 import {
   toHttpTlsSettings,
-  readConnectAccess,
+  readConnectSettingsFile,
   mergeSavedConnectSecrets,
-  writeConnectAccess,
+  writeConnectSettingsFile,
 } from '../../connect/connect-file.ts';
-import { testConnectWorkers } from '../../connect/test-connect.ts';
+import { checkConnectWorkerAddresses } from '../../connect/test-connect.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { StoredWorkspace, WorkspaceStore } from './workspace-store.ts';
 
@@ -48,7 +48,7 @@ export class ConnectSettingsStore {
     const access = mergeSavedConnectSecrets(settings, secrets, this.#read(workspace.path));
     const clusterTls =
       workspace.settings.kind === 'local' ? null : toHttpTlsSettings(workspace.settings, this.#store.secretsOf(id));
-    return testConnectWorkers({ ...access, clusterTls, clock: this.#runtime.clock });
+    return checkConnectWorkerAddresses({ ...access, clusterTls, clock: this.#runtime.clock });
   }
 
   /**
@@ -56,13 +56,13 @@ export class ConnectSettingsStore {
    * their file is damaged.
    */
   export(id: string, withSecrets: boolean): ConnectSettingsWithSecrets | undefined {
-    const saved = readConnectAccess(this.#runtime.disk, this.#store.get(id).path);
+    const saved = readConnectSettingsFile(this.#runtime.disk, this.#store.get(id).path);
     if (saved === null) return undefined;
     return withSecrets ? saved : { settings: saved.settings, secrets: noSecrets };
   }
 
   write(id: string, access: ConnectSettingsWithSecrets | null): void {
-    writeConnectAccess(this.#runtime.disk, this.#store.get(id).path, access);
+    writeConnectSettingsFile(this.#runtime.disk, this.#store.get(id).path, access);
   }
 
   /**
@@ -71,7 +71,7 @@ export class ConnectSettingsStore {
    */
   #read(path: string): ConnectSettingsWithSecrets | null {
     try {
-      return readConnectAccess(this.#runtime.disk, path);
+      return readConnectSettingsFile(this.#runtime.disk, path);
     } catch (error) {
       if (!(error instanceof ClusterError)) throw error;
       return { settings: { url: '', login: 'none', user: '', readOnly: false }, secrets: noSecrets };

@@ -1,14 +1,14 @@
 // The interface that local and external clusters offer to the app.
 
-import type { EngineApi } from '../../contract/host.ts';
+import type { ClusterEndpointApi } from '../../contract/host.ts';
 import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
 
-export type HostedCluster = {
+export type WorkspaceCluster = {
   /** Resolves when the cluster is ready for use. */
   start(): Promise<{ readyMs: number }>;
   /** Stops or disconnects from the cluster, and releases its resources. */
   stop(): Promise<void>;
-  api(): EngineApi;
+  api(): ClusterEndpointApi;
   figures(): WorkspaceMetrics;
   /** Publishes the URL of the web UI, which `highwater status` prints. Does nothing for an external cluster. */
   setUiUrl(url: string): void;

@@ -1,28 +1,28 @@
 import { expect, test } from 'vitest';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { HostedCluster } from './hosted-cluster.ts';
-import { HostedWorkspace } from './hosted-workspace.ts';
+import type { WorkspaceCluster } from './hosted-cluster.ts';
+import { WorkspaceLifecycle } from './hosted-workspace.ts';
 
 function host() {
   const log: string[] = [];
-  const workspace = new HostedWorkspace({
+  const workspace = new WorkspaceLifecycle({
     uiUrl: () => null,
     onChange: () => undefined,
   });
-  const cluster = (name: string, start = () => Promise.resolve({ readyMs: 1 })): HostedCluster => ({
+  const cluster = (name: string, start = () => Promise.resolve({ readyMs: 1 })): WorkspaceCluster => ({
     start,
     stop: () => {
       log.push(`${name} stops`);
       return Promise.resolve();
     },
     api: () => ({
-      handlers: {} as ReturnType<HostedCluster['api']>['handlers'],
+      handlers: {} as ReturnType<WorkspaceCluster['api']>['handlers'],
       subscribe: (channel) => {
         if (channel !== 'drill.progress') log.push(`${name} is followed`);
         return () => log.push(`${name} is left`);
       },
     }),
-    figures: () => ({}) as ReturnType<HostedCluster['figures']>,
+    figures: () => ({}) as ReturnType<WorkspaceCluster['figures']>,
     setUiUrl: () => undefined,
   });
   return { workspace, cluster, log };
@@ -72,7 +72,7 @@ test('a cluster stopped while starting is not marked as failed', async () => {
 
 test('a cluster that finishes opening after close() is stopped instead of started', async () => {
   const { workspace, cluster, log } = host();
-  let open = (_: HostedCluster): void => undefined;
+  let open = (_: WorkspaceCluster): void => undefined;
   const started = workspace.start(() => new Promise((resolve) => (open = resolve)));
   await workspace.close();
   open(cluster('it'));
@@ -82,8 +82,8 @@ test('a cluster that finishes opening after close() is stopped instead of starte
 
 test('a cluster stopped while opening stays stopped and can be started again', async () => {
   const { workspace, cluster, log } = host();
-  const opened: ((cluster: HostedCluster) => void)[] = [];
-  const open = () => new Promise<HostedCluster>((resolve) => opened.push(resolve));
+  const opened: ((cluster: WorkspaceCluster) => void)[] = [];
+  const open = () => new Promise<WorkspaceCluster>((resolve) => opened.push(resolve));
   const first = workspace.start(open);
   await workspace.stop();
   expect(workspace.state).toBe('stopped');

@@ -3,26 +3,26 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { EngineApi } from '../../contract/host.ts';
+import type { ClusterEndpointApi } from '../../contract/host.ts';
 import type { WorkspaceState, WorkspaceView } from '../../contract/workspace-views.ts';
-import type { HostedCluster } from './hosted-cluster.ts';
+import type { WorkspaceCluster } from './hosted-cluster.ts';
 
-export type HostedWorkspaceOptions = {
+export type WorkspaceLifecycleOptions = {
   /** Returns the URL of the web UI, or null if there is none yet. */
   readonly uiUrl: () => string | null;
   readonly onChange: () => void;
 };
 
 /** Subscribes to a cluster and returns a function that unsubscribes. */
-type Subscribe = (api: EngineApi) => () => void;
+type Subscribe = (api: ClusterEndpointApi) => () => void;
 
-export class HostedWorkspace {
-  readonly #options: HostedWorkspaceOptions;
+export class WorkspaceLifecycle {
+  readonly #options: WorkspaceLifecycleOptions;
   readonly #subscriptions = new Map<Subscribe, (() => void) | null>();
   #state: WorkspaceState = 'stopped';
   #problem: string | null = null;
   #run = 0;
-  #cluster: HostedCluster | null = null;
+  #cluster: WorkspaceCluster | null = null;
   #isDrilling = false;
   #isClosed = false;
   /** Identifies the `open` call in progress. `stop` clears it, which cancels the start. */
@@ -30,7 +30,7 @@ export class HostedWorkspace {
   #lastStart: Promise<unknown> = Promise.resolve();
   #lastStop: Promise<void> = Promise.resolve();
 
-  constructor(options: HostedWorkspaceOptions) {
+  constructor(options: WorkspaceLifecycleOptions) {
     this.#options = options;
   }
 
@@ -38,7 +38,7 @@ export class HostedWorkspace {
     return this.#state;
   }
 
-  get cluster(): HostedCluster | null {
+  get cluster(): WorkspaceCluster | null {
     return this.#cluster;
   }
 
@@ -65,11 +65,11 @@ export class HostedWorkspace {
    * Creates the cluster by calling `open`, and starts it in the background. Throws if `open` fails, unless the
    * workspace was stopped in the meantime.
    */
-  async start(open: () => Promise<HostedCluster>): Promise<void> {
+  async start(open: () => Promise<WorkspaceCluster>): Promise<void> {
     this.#setState('starting');
     const opening = Symbol('opening');
     this.#opening = opening;
-    let cluster: HostedCluster;
+    let cluster: WorkspaceCluster;
     try {
       cluster = await open();
     } catch (error) {
@@ -85,7 +85,7 @@ export class HostedWorkspace {
     this.run(cluster).catch(() => undefined);
   }
 
-  attach(cluster: HostedCluster, state: 'starting' | 'stopped'): void {
+  attach(cluster: WorkspaceCluster, state: 'starting' | 'stopped'): void {
     const { uiUrl, onChange } = this.#options;
     this.#cluster = cluster;
     this.#run += 1;
@@ -102,7 +102,7 @@ export class HostedWorkspace {
   }
 
   /** Starts a cluster that is already attached to this workspace. */
-  async run(cluster: HostedCluster): Promise<{ readyMs: number }> {
+  async run(cluster: WorkspaceCluster): Promise<{ readyMs: number }> {
     this.#setState('starting');
     // False if the workspace was stopped or restarted while `cluster.start()` was pending.
     const isStarting = () => this.#cluster === cluster && this.#state === 'starting';
@@ -133,7 +133,7 @@ export class HostedWorkspace {
     return this.#lastStop;
   }
 
-  async #stopCluster(cluster: HostedCluster): Promise<void> {
+  async #stopCluster(cluster: WorkspaceCluster): Promise<void> {
     this.#setState('stopping');
     try {
       await cluster.stop();

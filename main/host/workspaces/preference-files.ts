@@ -4,7 +4,7 @@
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { preferenceLimits, type PreferenceOutputs } from '../../contract/endpoints/preferences.ts';
+import { preferenceLimits, type PreferenceEndpointOutputs } from '../../contract/endpoints/preferences.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 
 export const preferencesFileName = 'preferences.json';
@@ -26,7 +26,7 @@ export class PreferenceFiles {
     this.#disk = disk;
   }
 
-  read(location: PreferenceLocation): PreferenceOutputs['preferences.read'] {
+  read(location: PreferenceLocation): PreferenceEndpointOutputs['preferences.read'] {
     return { entries: [...this.#entries(location)], isPersistent: !location.isEphemeral };
   }
 

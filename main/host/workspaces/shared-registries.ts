@@ -11,7 +11,7 @@ import type { WorkspaceStore } from './workspace-store.ts';
 type SharingConnection = { readonly id: string; readonly name: string; readonly settings: ExternalSettings };
 type ExternalFile = WorkspaceFile & { readonly settings: { readonly kind: 'external' } };
 
-export class SharedRegistries {
+export class SharedSchemaRegistrySettings {
   readonly #store: WorkspaceStore;
 
   constructor(store: WorkspaceStore) {

@@ -1,6 +1,6 @@
 // Derives a topology's brokers from the settings chosen in the app. Pure.
 
-import type { LocalSettings } from '../../contract/workspace-views.ts';
+import type { LocalClusterSettings } from '../../contract/workspace-views.ts';
 import {
   controllerPortOffset,
   metricsPortOffset,
@@ -17,7 +17,7 @@ import {
  */
 export function buildTopologyBrokers(
   first: number,
-  { brokers, racks }: Pick<LocalSettings, 'brokers' | 'racks'>,
+  { brokers, racks }: Pick<LocalClusterSettings, 'brokers' | 'racks'>,
   known: Topology | null,
 ): readonly TopologyBroker[] {
   const same = known?.brokers.length === brokers ? known.brokers : [];

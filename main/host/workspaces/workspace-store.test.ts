@@ -1,7 +1,7 @@
 // Tests creating, reading, copying, resetting and deleting workspaces on a simulated disk.
 
 import { expect, test } from 'vitest';
-import type { ExternalWorkspace, LocalSettings, LocalWorkspace } from '../../contract/workspace-views.ts';
+import type { ExternalWorkspace, LocalClusterSettings, LocalWorkspace } from '../../contract/workspace-views.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { parseWorkspaceFile, deriveUniqueWorkspaceId, serializeWorkspaceFile } from './workspace-file.ts';
@@ -9,7 +9,7 @@ import { WorkspaceStore } from './workspace-store.ts';
 
 const root = '/highwater';
 
-function local(changes: Partial<LocalSettings> = {}): LocalWorkspace {
+function local(changes: Partial<LocalClusterSettings> = {}): LocalWorkspace {
   return { kind: 'local', brokers: 2, racks: ['a', 'b'], profile: 'laptop', port: null, configs: {}, ...changes };
 }
 

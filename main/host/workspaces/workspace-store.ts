@@ -9,7 +9,7 @@
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
 import type {
   ExternalWorkspace,
-  LocalSettings,
+  LocalClusterSettings,
   LocalWorkspace,
   WorkspaceSettings,
 } from '../../contract/workspace-views.ts';
@@ -356,7 +356,7 @@ export class WorkspaceStore {
     return this.#homeDisplayName?.path === path ? this.#homeDisplayName.name : baseName(path);
   }
 
-  async #topology(settings: LocalSettings, id: string, known: Topology | null): Promise<Topology> {
+  async #topology(settings: LocalClusterSettings, id: string, known: Topology | null): Promise<Topology> {
     const others = this.list().workspaces.filter((each) => each.id !== id);
     const taken = new Set(others.flatMap(({ settings: each }) => listWorkspacePorts(each)));
     const { port, brokers, racks, profile, configs, schemaRegistry, advertise } = settings;

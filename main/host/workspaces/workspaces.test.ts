@@ -9,10 +9,10 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import type { HostedCluster } from './hosted-cluster.ts';
+import type { WorkspaceCluster } from './hosted-cluster.ts';
 import { serializeWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore } from './workspace-store.ts';
-import { Workspaces } from './workspaces.ts';
+import { WorkspaceManager } from './workspaces.ts';
 
 const jaas = 'listener.name.sasl_plaintext.plain.sasl.jaas.config';
 const configs = { 'num.partitions': '2', 'delegation.token.secret.key': 'hush', [jaas]: 'x required user_a="b";' };
@@ -36,7 +36,7 @@ const secured: ExternalWorkspace = {
  * Creates the app on a simulated disk. `opening` lets a test delay or fail the opening of a cluster. If it returns
  * null, the cluster opens immediately.
  */
-function open(opening: (id: string) => Promise<HostedCluster> | null = () => null, isEphemeral = false) {
+function open(opening: (id: string) => Promise<WorkspaceCluster> | null = () => null, isEphemeral = false) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
   const processes = { pid: 1, isAlive: () => false, lockHolder: () => null } as unknown as Processes;
@@ -45,10 +45,10 @@ function open(opening: (id: string) => Promise<HostedCluster> | null = () => nul
     figures: () => null,
     start: () => Promise.resolve({ readyMs: 1 }),
     stop: () => Promise.resolve(),
-  } as unknown as HostedCluster;
+  } as unknown as WorkspaceCluster;
   const root = '/highwater';
   const launch = () =>
-    new Workspaces({
+    new WorkspaceManager({
       runtime,
       processes,
       root,

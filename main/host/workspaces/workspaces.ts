@@ -4,7 +4,7 @@
 import type { PushChannel, ClusterChannel, PushPayloads } from '../../contract/contract.ts';
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
 import type { PreferenceScope } from '../../contract/endpoints/preferences.ts';
-import type { AppApi, AppHandlers, EngineApi } from '../../contract/host.ts';
+import type { AppApi, AppHandlers, ClusterEndpointApi } from '../../contract/host.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -22,14 +22,14 @@ import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { CloneJobs } from './clone-jobs.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
 import { resolveConnectionSecrets } from './connection-secrets.ts';
-import type { HostedCluster } from './hosted-cluster.ts';
-import { HostedWorkspace } from './hosted-workspace.ts';
+import type { WorkspaceCluster } from './hosted-cluster.ts';
+import { WorkspaceLifecycle } from './hosted-workspace.ts';
 import { PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
-import { SharedRegistries } from './shared-registries.ts';
+import { SharedSchemaRegistrySettings } from './shared-registries.ts';
 import { parseWorkspaceFile, serializeWorkspaceFile, type WorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
 
-export type WorkspacesOptions = {
+export type WorkspaceManagerOptions = {
   readonly runtime: Runtime;
   readonly processes: Processes;
   /** The directory that contains the workspaces. */
@@ -42,11 +42,11 @@ export type WorkspacesOptions = {
   readonly home: {
     readonly dataDir: string;
     readonly ephemeral: boolean;
-    readonly cluster: HostedCluster;
-    reopen(): Promise<HostedCluster>;
+    readonly cluster: WorkspaceCluster;
+    reopen(): Promise<WorkspaceCluster>;
   };
   /** Prepares a workspace's local cluster or connects to its external one. Throws ClusterError on failure. */
-  open(workspace: StoredWorkspace, secrets: ConnectionSecrets): Promise<HostedCluster>;
+  open(workspace: StoredWorkspace, secrets: ConnectionSecrets): Promise<WorkspaceCluster>;
   /** Validates broker configs as Kafka would. */
   checkConfigs(configs: Readonly<Record<string, string>>): readonly ConfigProblem[];
 };
@@ -67,30 +67,30 @@ const runningPreferenceName = (id: string): string => `running:${id}`;
 /** The status of a workspace that has not been started since the app opened. */
 const neverStartedView = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
 
-export class Workspaces implements AppApi {
+export class WorkspaceManager implements AppApi {
   readonly handlers: AppHandlers;
   readonly homeId: string;
-  readonly #options: WorkspacesOptions;
+  readonly #options: WorkspaceManagerOptions;
   readonly #store: WorkspaceStore;
-  readonly #registries: SharedRegistries;
+  readonly #registries: SharedSchemaRegistrySettings;
   readonly #connect: ConnectSettingsStore;
   readonly #preferences: PreferenceFiles;
   readonly #clones: CloneJobs;
   readonly #tests: ConnectionTestRunner;
-  readonly #hosted = new Map<string, HostedWorkspace>();
+  readonly #hosted = new Map<string, WorkspaceLifecycle>();
   readonly #pushes = new PushDispatcher();
   #uiUrl: string | null = null;
   #timer: Timer | null = null;
   #coalesceTimer: Timer | null = null;
   #isClosed = false;
 
-  constructor(options: WorkspacesOptions) {
+  constructor(options: WorkspaceManagerOptions) {
     this.#options = options;
     const { root, runtime, processes, home } = options;
     const homeName = home.ephemeral ? 'Ephemeral cluster' : null;
     this.#store = new WorkspaceStore({ root, runtime, processes, home: home.dataDir, homeName });
     this.homeId = this.#store.idOf(home.dataDir) ?? 'default';
-    this.#registries = new SharedRegistries(this.#store);
+    this.#registries = new SharedSchemaRegistrySettings(this.#store);
     this.#connect = new ConnectSettingsStore(this.#store, runtime);
     this.#preferences = new PreferenceFiles(runtime.disk);
     this.#tests = new ConnectionTestRunner(runtime);
@@ -169,7 +169,7 @@ export class Workspaces implements AppApi {
     if (failed !== undefined) throw failed.reason;
   }
 
-  cluster(workspace: string | null): EngineApi {
+  cluster(workspace: string | null): ClusterEndpointApi {
     const id = workspace ?? this.homeId;
     const cluster = this.#hosted.get(id)?.cluster;
     if (cluster !== null && cluster !== undefined) return cluster.api();
@@ -370,7 +370,7 @@ export class Workspaces implements AppApi {
     await hosted.start(() => (id === this.homeId ? this.#options.home.reopen() : this.#open(workspace)));
   }
 
-  async #open(workspace: StoredWorkspace): Promise<HostedCluster> {
+  async #open(workspace: StoredWorkspace): Promise<WorkspaceCluster> {
     const open = () => this.#options.open(workspace, this.#store.secretsOf(workspace.id));
     try {
       return await open();
@@ -381,10 +381,10 @@ export class Workspaces implements AppApi {
     }
   }
 
-  #workspace(id: string): HostedWorkspace {
+  #workspace(id: string): WorkspaceLifecycle {
     const known = this.#hosted.get(id);
     if (known !== undefined) return known;
-    const hosted = new HostedWorkspace({
+    const hosted = new WorkspaceLifecycle({
       uiUrl: () => this.#uiUrl,
       onChange: () => this.#changed(),
     });

@@ -34,15 +34,15 @@ export type RegistryConnectionOptions = {
   readonly clusterTls: HttpTlsCertificates | null;
   readonly clock: Clock;
   /** How error messages refer to the server. Defaults to "schema registry". */
-  readonly service?: HttpServiceName;
+  readonly service?: HttpServiceErrorLabels;
 };
 
 /**
  * Identifies an HTTP service in errors: `noun` appears in the message, and `code` in the error code. The Kafka Connect
  * client also uses this module, and passes its own values.
  */
-export type HttpServiceName = { readonly noun: string; readonly code: string };
-const schemaRegistry: HttpServiceName = { noun: 'schema registry', code: 'REGISTRY' };
+export type HttpServiceErrorLabels = { readonly noun: string; readonly code: string };
+const schemaRegistry: HttpServiceErrorLabels = { noun: 'schema registry', code: 'REGISTRY' };
 
 /** Resolves registry settings to URLs, credentials and TLS options. Throws ClusterError if the settings are invalid. */
 export function resolveRegistryEndpoint(access: RegistryConnectionOptions): RegistryEndpoint {
@@ -109,7 +109,7 @@ export function parseRegistryUrls(text: string, service = schemaRegistry): reado
   );
 }
 
-function addressOf(text: string, { noun, code }: HttpServiceName): URL {
+function addressOf(text: string, { noun, code }: HttpServiceErrorLabels): URL {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !/^https?:$/.test(url.protocol)) {
     const advice = 'write http://host:port or https://host:port';

@@ -1,6 +1,6 @@
 // Implements `schemas.export` on an external registry. It sends only GET requests.
 
-import type { ExportedSchema, SchemaOutputs } from '../../contract/endpoints/schemas.ts';
+import type { ExportedSchema, SchemaEndpointOutputs } from '../../contract/endpoints/schemas.ts';
 import { exportSubjects, type SubjectReader } from '../export-subjects.ts';
 import { allContextsPrefix } from '../subjects.ts';
 import { isJsonObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
@@ -16,7 +16,7 @@ export type RemoteExportSource = {
 export async function exportRemoteSubjects(
   source: RemoteExportSource,
   except: readonly string[],
-): Promise<Omit<SchemaOutputs['schemas.export'], 'level'>> {
+): Promise<Omit<SchemaEndpointOutputs['schemas.export'], 'level'>> {
   const allContextsQuery = source.hasContexts ? `&subjectPrefix=${encodeURIComponent(allContextsPrefix)}` : '';
   const listed = await source.client.request('GET', `/subjects?deleted=true${allContextsQuery}`);
   const excluded = new Set(except);

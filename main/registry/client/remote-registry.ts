@@ -4,19 +4,25 @@
 import type {
   LatestVersionView,
   SchemaForReading,
-  SchemaOutputs,
+  SchemaEndpointOutputs,
   SchemaVersionView,
   SubjectView,
 } from '../../contract/endpoints/schemas.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import { diffOutlines, listSchemaFields } from '../formats/outline.ts';
+import { diffSchemaFields, listSchemaFields } from '../formats/outline.ts';
 import { InvalidSchema, type ParsedSchema, type ResolvedReference } from '../formats/parsed-schema.ts';
 import { parseSchema } from '../formats/parse-schema.ts';
 import { registryErrorCodes } from '../registry-error.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { findIncompatibilities, formatIncompatibility } from '../formats/incompatibilities.ts';
-import { defaultContext, allContextsPrefix, joinSubject, resolveReferencedSubject, splitSubject } from '../subjects.ts';
+import {
+  defaultContext,
+  allContextsPrefix,
+  qualifySubjectWithContext,
+  resolveReferencedSubject,
+  splitSubject,
+} from '../subjects.ts';
 import { ExpiringCache } from './expiring-cache.ts';
 import { isJsonObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
@@ -182,7 +188,7 @@ export class RemoteRegistry {
     return latest && { subject, latest: latestOf(latest), ...levels };
   }
 
-  async #subject(subject: string, selected: number | undefined): Promise<SchemaOutputs['schemas.subject']> {
+  async #subject(subject: string, selected: number | undefined): Promise<SchemaEndpointOutputs['schemas.subject']> {
     // Clear the caches, because another client may have permanently deleted the subject and registered different
     // schemas under the same version numbers.
     this.#clearCaches();
@@ -220,11 +226,11 @@ export class RemoteRegistry {
       usedBy,
       references: schema.references,
       registeredMs: schema.registeredMs,
-      changes: isSameKind ? diffOutlines(before.outline(), parsed.outline()) : [],
+      changes: isSameKind ? diffSchemaFields(before.outline(), parsed.outline()) : [],
     };
   }
 
-  async #check(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.check']> {
+  async #check(sent: SubmittedSchema): Promise<SchemaEndpointOutputs['schemas.check']> {
     let parsed: ParsedSchema;
     try {
       parsed = await this.#parseWithReferences(sent.subject, sent);
@@ -243,7 +249,7 @@ export class RemoteRegistry {
       this.#parseWithReferences(sent.subject, latest).catch(nullIfInvalid),
     ]);
     const isSameKind = old !== null && old.type === parsed.type;
-    const changes = isSameKind ? diffOutlines(old.outline(), parsed.outline()) : [];
+    const changes = isSameKind ? diffSchemaFields(old.outline(), parsed.outline()) : [];
     return { problem: null, known: known?.version ?? null, conflict, changes };
   }
 
@@ -251,7 +257,10 @@ export class RemoteRegistry {
    * Returns the compatibility conflict that the remote registry reports, or null. The reasons come from Highwater's
    * own, more detailed check where it finds any, and from the registry otherwise.
    */
-  async #conflict(sent: SubmittedSchema, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
+  async #conflict(
+    sent: SubmittedSchema,
+    parsed: ParsedSchema,
+  ): Promise<SchemaEndpointOutputs['schemas.check']['conflict']> {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
     const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
     const conflict = await findRemoteCompatibilityConflict(this.#client, sent, async () =>
@@ -273,7 +282,7 @@ export class RemoteRegistry {
       .toSorted((one, other) => one - other);
   }
 
-  async #register(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.register']> {
+  async #register(sent: SubmittedSchema): Promise<SchemaEndpointOutputs['schemas.register']> {
     const response = await this.#client.request('POST', `${pathOf(sent.subject)}/versions`, schemaRequestBody(sent));
     this.#clearCaches();
     const { id, version } = isJsonObject(response) ? response : {};
@@ -366,7 +375,7 @@ export class RemoteRegistry {
     });
   }
 
-  async #fetchForEncoding(subject: string): Promise<SchemaOutputs['schemas.forWriting']> {
+  async #fetchForEncoding(subject: string): Promise<SchemaEndpointOutputs['schemas.forWriting']> {
     const schema = await this.#version(subject, 'latest');
     const parsed = await this.#parseWithReferences(subject, schema).catch((error: unknown) => {
       if (!(error instanceof InvalidSchema)) throw error;
@@ -383,7 +392,7 @@ export class RemoteRegistry {
     const { id, context } =
       subjectVersions.find((place) => place['context'] === defaultContext) ?? subjectVersions[0] ?? {};
     if (typeof id !== 'number' || typeof context !== 'string') return null;
-    return this.#fetchForDecoding(id, joinSubject(context, ''));
+    return this.#fetchForDecoding(id, qualifySubjectWithContext(context, ''));
   }
 
   /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diffOutlines } from './outline.ts';
+import { diffSchemaFields } from './outline.ts';
 import { parseSchema } from './parse-schema.ts';
 import type { SchemaType } from './parsed-schema.ts';
 
@@ -9,7 +9,7 @@ function changes(type: SchemaType, old: unknown, next: unknown): readonly string
       references: [],
       isNew: true,
     }).outline();
-  return diffOutlines(outline(old), outline(next)).map(
+  return diffSchemaFields(outline(old), outline(next)).map(
     ({ kind, text, warning }) => `${kind} ${text}${warning === null ? '' : ` (${warning})`}`,
   );
 }

@@ -20,7 +20,7 @@ const expansionsMax = 2000;
  * expanded everywhere it is used, which can make the list exponentially long. After `expansionsMax` expansions, a type
  * that has been expanded before is skipped.
  */
-export class OutlineExpansionLimiter<Type> {
+export class NestedTypeExpansionLimiter<Type> {
   readonly #enclosing = new Set<Type>();
   readonly #expanded = new Set<Type>();
   #expansions = 0;
@@ -64,7 +64,7 @@ export type SchemaChange = {
   readonly warning: string | null;
 };
 
-export function diffOutlines(old: readonly OutlineEntry[], next: readonly OutlineEntry[]): readonly SchemaChange[] {
+export function diffSchemaFields(old: readonly OutlineEntry[], next: readonly OutlineEntry[]): readonly SchemaChange[] {
   const was = new Map(old.map((part) => [part.key, part]));
   const is = new Set(next.map(({ key }) => key));
   return [

@@ -1,7 +1,7 @@
 // Parses an Avro, Protobuf or JSON schema. Pure.
 
-import { JsonProblem } from '../../serde/json/json-tree.ts';
-import { rejectOnStackOverflow } from '../../serde/schemas/invalid-schema.ts';
+import { JsonParseError } from '../../serde/json/json-tree.ts';
+import { throwInvalidSchemaOnStackOverflow } from '../../serde/schemas/invalid-schema.ts';
 import { parseAvro } from './avro/avro-schema.ts';
 import { parseJsonSchema } from './json-schema/json-schema.ts';
 import { parseProtobuf } from './protobuf/protobuf-schema.ts';
@@ -10,9 +10,9 @@ import { InvalidSchema, type ParsedSchema, type ParseOptions, type SchemaType } 
 /** Parses a schema of the given type. Throws InvalidSchema if the text is not a valid schema. */
 export function parseSchema(type: SchemaType, text: string, options: ParseOptions): ParsedSchema {
   try {
-    return guarded(rejectOnStackOverflow(() => parsers[type](text, options)));
+    return guarded(throwInvalidSchemaOnStackOverflow(() => parsers[type](text, options)));
   } catch (error) {
-    if (error instanceof JsonProblem)
+    if (error instanceof JsonParseError)
       throw new InvalidSchema(`it is not valid JSON: ${error.message}`, { cause: error });
     throw error;
   }
@@ -28,13 +28,13 @@ function guarded(schema: ParsedSchema): ParsedSchema {
   const wrapper: ParsedSchema = {
     type: schema.type,
     canonical: schema.canonical,
-    normalized: () => rejectOnStackOverflow(() => schema.normalized()),
-    formatted: (format) => rejectOnStackOverflow(() => schema.formatted(format)),
-    comparisonKey: () => rejectOnStackOverflow(() => schema.comparisonKey()),
-    standalone: () => rejectOnStackOverflow(() => schema.standalone()),
-    outline: () => rejectOnStackOverflow(() => schema.outline()),
+    normalized: () => throwInvalidSchemaOnStackOverflow(() => schema.normalized()),
+    formatted: (format) => throwInvalidSchemaOnStackOverflow(() => schema.formatted(format)),
+    comparisonKey: () => throwInvalidSchemaOnStackOverflow(() => schema.comparisonKey()),
+    standalone: () => throwInvalidSchemaOnStackOverflow(() => schema.standalone()),
+    outline: () => throwInvalidSchemaOnStackOverflow(() => schema.outline()),
     incompatibilities: (writer, isLenient) =>
-      rejectOnStackOverflow(() => schema.incompatibilities(originals.get(writer) ?? writer, isLenient)),
+      throwInvalidSchemaOnStackOverflow(() => schema.incompatibilities(originals.get(writer) ?? writer, isLenient)),
   };
   originals.set(wrapper, schema);
   return wrapper;

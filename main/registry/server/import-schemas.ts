@@ -2,7 +2,7 @@
 // are stored unchanged, because a schema's GUID is a hash of its text.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import type { ExportedSubject, SchemaOutputs } from '../../contract/endpoints/schemas.ts';
+import type { ExportedSubject, SchemaEndpointOutputs } from '../../contract/endpoints/schemas.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { parseJson } from '../../serde/json/json-tree.ts';
 import { defaultContext, subjectContext } from '../subjects.ts';
@@ -22,7 +22,7 @@ const batchCharactersMax = 200_000;
 export async function importSchemas(
   client: ClusterClient,
   clock: Clock,
-  { level, subjects }: SchemaOutputs['schemas.export'],
+  { level, subjects }: SchemaEndpointOutputs['schemas.export'],
 ): Promise<void> {
   const contexts = new Set(subjects.map(({ subject }) => subjectContext(subject)));
   contexts.delete(defaultContext);

@@ -12,7 +12,7 @@ import type { SchemaHandlers } from '../schema-handlers.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { printJson } from '../../serde/json/json-tree.ts';
 import { exportSubjects } from '../export-subjects.ts';
-import { diffOutlines, listSchemaFields } from '../formats/outline.ts';
+import { diffSchemaFields, listSchemaFields } from '../formats/outline.ts';
 import type { LogBackedRegistry } from './log-backed-registry.ts';
 import { toRegistryError } from '../registry-error.ts';
 import { formatIncompatibility } from '../formats/incompatibilities.ts';
@@ -125,7 +125,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     next: SchemaVersion | SchemaTextWithReferences,
   ): readonly SchemaChangeView[] {
     if (old === undefined || old.schemaType !== next.schemaType) return [];
-    return diffOutlines(registry.parsed(old).outline(), registry.parsed(next).outline());
+    return diffSchemaFields(registry.parsed(old).outline(), registry.parsed(next).outline());
   }
 
   function forReading(id: number): readonly SchemaForReading[] {

@@ -24,7 +24,7 @@ export type ProducerPlan = {
   readonly atStart: boolean;
 };
 
-export type GroupPlan = {
+export type ConsumerGroupPlan = {
   readonly name: string;
   readonly topic: string;
   readonly members: number;

@@ -4,10 +4,10 @@ import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { BatchingProducer, type SendOutcome } from './client-producer.ts';
 import { findProducerPreset, type ProducerSettings } from './producer-presets.ts';
-import { scriptedBrokerAddress, startScriptedBroker, type BatchScript } from './scripted-broker.test-kit.ts';
+import { scriptedBrokerAddress, startScriptedBroker, type ProduceErrorCallback } from './scripted-broker.test-kit.ts';
 
 /** Starts a simulated world with a scripted broker on node 1 and a producer on node 2. */
-async function start(settings: Partial<ProducerSettings>, script?: BatchScript, leaderId = 1) {
+async function start(settings: Partial<ProducerSettings>, script?: ProduceErrorCallback, leaderId = 1) {
   const world = new SimulatedWorld({ seed: 5 });
   const { arrived, log } = await startScriptedBroker(world, {
     node: 1,

@@ -7,7 +7,7 @@ import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import type { CopierPlan } from './client-plans.ts';
-import { Copier, parseCopyOrigin, type CopierOptions } from './copier.ts';
+import { Copier, parseSourcePartitionAndOffset, type CopierOptions } from './copier.ts';
 
 export type CopierOutputCounts = { readonly copies: number; readonly lost: number; readonly duplicated: number };
 
@@ -142,7 +142,7 @@ export class CopierWorkload {
         previewBytes: valueBytes,
       });
       for (const { value, offset } of page.messages) {
-        const origin = parseCopyOrigin(Buffer.from(value ?? '', 'base64').toString('utf8'));
+        const origin = parseSourcePartitionAndOffset(Buffer.from(value ?? '', 'base64').toString('utf8'));
         if (origin !== null) found.set(origin, [...(found.get(origin) ?? []), offset]);
       }
       const [problem] = page.problems;

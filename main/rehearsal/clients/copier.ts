@@ -2,7 +2,7 @@
 // offsets before writing (at most once), after writing (at least once), or in the same transaction (exactly once). A
 // drill can crash or freeze it between the write and the commit, to show how the three modes differ.
 
-import { produceErrorCode, TransactionalProducer } from '../../wire/net/transactional-producer.ts';
+import { getProduceErrorCode, TransactionalProducer } from '../../wire/net/transactional-producer.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -323,7 +323,7 @@ export class Copier {
     const partitionData = [{ index, records: buildBatch({}, rows) }];
     const topicData = [{ name: to, topicId: this.#client.topic(to)?.topicId ?? '', partitionData }];
     const request = { transactionalId: null, acks: -1, timeoutMs: requestTimeoutMs, topicData };
-    return produceErrorCode(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
+    return getProduceErrorCode(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
   }
 
   /** Commits without group membership, like a consumer that assigns its partitions manually. */
@@ -401,6 +401,6 @@ function outputValue(topic: string, partition: number, offset: number): Buffer {
   return Buffer.from(`copy of ${topic} ${partition} ${offset}`);
 }
 
-export function parseCopyOrigin(value: string): string | null {
+export function parseSourcePartitionAndOffset(value: string): string | null {
   return /^copy of \S+ (\d+ \d+)$/.exec(value)?.[1] ?? null;
 }

@@ -2,7 +2,7 @@
 
 import type { ICustomPartitioner, ISocketFactory, Kafka, LogEntry } from 'kafkajs';
 import { errorMessage } from '../../core/error-message.ts';
-import { connectSocketPath } from '../../runtime/node/private-sockets.ts';
+import { findUnixSocketPath } from '../../runtime/node/private-sockets.ts';
 import type { AddressResolver } from './broker-sockets.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { AddressResolver } from './broker-sockets.ts';
  */
 export function socketAddressResolver(socketDirectory: string): AddressResolver {
   return ({ host, port }) => {
-    const path = connectSocketPath(socketDirectory, port);
+    const path = findUnixSocketPath(socketDirectory, port);
     return path === null ? { host, port } : { path };
   };
 }

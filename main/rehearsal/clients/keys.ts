@@ -20,7 +20,7 @@ export function createKeyGenerator(keys: ProducerKeyPlan, random: Random): KeyGe
 }
 
 /** Removes the `|n` suffix from a hot key that was split into several keys. */
-export function keyWithoutSuffix(key: Buffer): string {
+export function stripHotKeySuffix(key: Buffer): string {
   const text = key.toString('latin1');
   const end = text.indexOf('|');
   return end < 0 ? text : text.slice(0, end);

@@ -7,7 +7,7 @@ import type { Random, Runtime, Timer } from '../../runtime/runtime.ts';
 import { BatchingProducer, type ProducerEvent } from './client-producer.ts';
 import { formatRecordName, type HistoryEvent } from '../delivery-checks/history.ts';
 import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
-import { createKeyGenerator, type KeyGenerator, keyWithoutSuffix } from './keys.ts';
+import { createKeyGenerator, type KeyGenerator, stripHotKeySuffix } from './keys.ts';
 
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
@@ -25,7 +25,7 @@ export type SentRecord = {
   isRefused: boolean;
 };
 
-export type NewClientTimelineEvent = Omit<ClientTimelineEvent, 'count' | 'untilMs'>;
+export type ClientTimelineEventInput = Omit<ClientTimelineEvent, 'count' | 'untilMs'>;
 
 export type PacedProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -34,7 +34,7 @@ export type PacedProducerOptions = {
   readonly plan: ProducerPlan;
   readonly topic: string;
   readonly history: HistoryEvent[];
-  addMark(mark: NewClientTimelineEvent): void;
+  addMark(mark: ClientTimelineEventInput): void;
 };
 
 const tickMs = 10;
@@ -232,7 +232,7 @@ export class PacedProducer {
     const key = this.#nextKey();
     const sentRecord: SentRecord = {
       number,
-      key: key === null ? null : keyWithoutSuffix(key),
+      key: key === null ? null : stripHotKeySuffix(key),
       partition: -1,
       sentMs,
       endMs: null,

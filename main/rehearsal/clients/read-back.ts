@@ -18,13 +18,13 @@ const latest = -1;
 const partitionMaxBytes = 1 << 20;
 const retryMs = 50;
 /** The maximum length of the identifier (producer name and record number) at the start of a record's value. */
-export const recordNameBytesMax = 80;
+export const recordIdBytesMax = 80;
 
 /**
  * Extracts the offset and identifier (producer name and record number) of each fetched record from `fromOffset` on.
  * Control records and records without an identifier are skipped. Also returns the next offset to fetch.
  */
-export async function readRecordNames(
+export async function readRecordIds(
   records: Buffer,
   fromOffset: number,
 ): Promise<{ names: StoredRecord[]; nextOffset: number }> {
@@ -38,7 +38,7 @@ export async function readRecordNames(
     const cursor = new RecordCursor(batch);
     while (cursor.next()) {
       if (cursor.offset < fromOffset) continue;
-      const name = parseRecordName(cursor.value()?.toString('latin1', 0, recordNameBytesMax) ?? '');
+      const name = parseRecordName(cursor.value()?.toString('latin1', 0, recordIdBytesMax) ?? '');
       if (name !== null) names.push({ ...name, offset: cursor.offset, leaderEpoch: batch.partitionLeaderEpoch });
     }
   }
@@ -86,7 +86,7 @@ async function readPartition(partitionRead: PartitionRead): Promise<FinalLog> {
   let offset = logStartOffset;
   while (offset < highWatermark) {
     const fetched = await withRetries(partitionRead, (leader) => fetchFrom(partitionRead, leader, offset));
-    const { names, nextOffset } = await readRecordNames(fetched, offset);
+    const { names, nextOffset } = await readRecordIds(fetched, offset);
     if (nextOffset === offset) throw unreadable(partitionRead, `the fetch at offset ${offset} returned no records`);
     for (const name of names) if (name.offset < highWatermark) records.push(name);
     offset = nextOffset;

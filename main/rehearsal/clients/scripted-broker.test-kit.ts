@@ -15,13 +15,13 @@ import type { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts'
 
 export type ArrivedBatch = { partition: number; sequence: number; epoch: number; values: string[]; atMs: number };
 /** Returns the error code for the n-th batch, or null to append it. */
-export type BatchScript = (number: number, batch: ArrivedBatch) => number | null;
+export type ProduceErrorCallback = (number: number, batch: ArrivedBatch) => number | null;
 
 export type ScriptedBrokerOptions = {
   readonly node: number;
   /** The ids of the brokers that metadata responses list, each with the address from `scriptedBrokerAddress`. */
   readonly nodes: readonly number[];
-  readonly script?: BatchScript;
+  readonly script?: ProduceErrorCallback;
   /**
    * If true, the broker appends a batch even when it returns an error for it, as happens when an acks=all write fails
    * during replication.

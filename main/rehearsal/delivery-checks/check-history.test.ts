@@ -8,7 +8,7 @@ import {
   type FinalLog,
   type ClientHistory,
   type HistoryEvent,
-  type HistoryRule,
+  type DeliveryViolationKind,
   type StoredRecord,
 } from './history.ts';
 
@@ -71,7 +71,8 @@ function history(events: HistoryEvent[], final: FinalLog, more: Partial<ClientHi
   return { producers: [safe, plain, fast], events, logs: [final], inSync: [], diskLosses: [], ...more };
 }
 
-const rules = (each: ClientHistory): HistoryRule[] => checkHistory(each).violations.map((violation) => violation.rule);
+const rules = (each: ClientHistory): DeliveryViolationKind[] =>
+  checkHistory(each).violations.map((violation) => violation.rule);
 const soundEvents = [sent(0), sent(1), acknowledged(0, 0), acknowledged(1, 1), read([stored(0, 0), stored(1, 1)])];
 const soundLog = log(stored(0, 0), stored(1, 1));
 
@@ -84,7 +85,7 @@ it('reports no violations for a valid history, and counts its events', () => {
 
 describe('violations', () => {
   const sentTwo = [sent(0), sent(1)];
-  const breaches: [HistoryRule, string, ClientHistory][] = [
+  const breaches: [DeliveryViolationKind, string, ClientHistory][] = [
     ['lost', 'an acknowledged record is gone', history([...soundEvents.slice(0, 4)], log(stored(0, 0)))],
     ['lost', 'an acknowledged record with an unknown offset is gone', history([sent(0), acknowledged(0, null)], log())],
     ['moved', 'a record is not at its acknowledged offset', history([sent(0), acknowledged(0, 0)], log(stored(3, 0)))],

@@ -6,14 +6,14 @@
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { groupBy } from '../../core/group-by.ts';
 import {
-  recordNameKey,
-  partitionKey,
+  recordIdToString,
+  formatTopicPartition,
   type HistoryEventOfType,
   type FinalLog,
   type ClientHistory,
   type HistoryCounts,
   type HistoryReport,
-  type HistoryRule,
+  type DeliveryViolationKind,
   type HistoryViolation,
   type ProducerDeliverySettings,
   type StoredRecord,
@@ -60,7 +60,7 @@ class HistoryCheck {
   constructor(history: ClientHistory) {
     this.#history = history;
     this.#producers = new Map(history.producers.map((each) => [each.producer, each]));
-    this.#logs = new Map(history.logs.map((each) => [partitionKey(each), each]));
+    this.#logs = new Map(history.logs.map((each) => [formatTopicPartition(each), each]));
   }
 
   run(): HistoryReport {
@@ -69,7 +69,7 @@ class HistoryCheck {
     for (const event of events) {
       if (event.type !== 'sent') continue;
       this.#counts.sent++;
-      sent.add(`${recordNameKey(event)}@${partitionKey(event)}`);
+      sent.add(`${recordIdToString(event)}@${formatTopicPartition(event)}`);
     }
     for (const log of logs) this.#checkLog(log, sent);
     this.#checkSendOutcomes();
@@ -82,7 +82,7 @@ class HistoryCheck {
     return { counts: this.#counts, violations: this.#violations, violationCount: this.#violationCount };
   }
 
-  #violation(rule: HistoryRule, { topic, partition }: TopicPartition, message: string): void {
+  #violation(rule: DeliveryViolationKind, { topic, partition }: TopicPartition, message: string): void {
     this.#violationCount++;
     if (this.#violations.length >= violationCountMax) return;
     this.#violations.push({ rule, topic, partition, message });
@@ -98,9 +98,9 @@ class HistoryCheck {
     const newest = new Map<string, number>();
     let epoch = -1;
     for (const record of log.records) {
-      const name = recordNameKey(record);
+      const name = recordIdToString(record);
       const isIdempotent = this.#producers.get(record.producer)?.isIdempotent === true;
-      if (!sent.has(`${name}@${partitionKey(log)}`)) {
+      if (!sent.has(`${name}@${formatTopicPartition(log)}`)) {
         this.#violation('invented', log, `offset ${record.offset} holds ${name}, which no producer sent`);
       }
       const first = offsets.get(name);
@@ -137,19 +137,19 @@ class HistoryCheck {
     const sendOutcomes = this.#history.events.filter(
       (event) => event.type === 'acknowledged' || event.type === 'failed',
     );
-    for (const [key, events] of groupBy(sendOutcomes, partitionKey)) {
+    for (const [key, events] of groupBy(sendOutcomes, formatTopicPartition)) {
       const log = this.#logs.get(key) ?? null;
-      const byName = groupBy(log?.records ?? [], recordNameKey);
+      const byName = groupBy(log?.records ?? [], recordIdToString);
       const acknowledged: HistoryEventOfType<'acknowledged'>[] = [];
       for (const event of events) {
         if (event.type === 'acknowledged') acknowledged.push(event);
         if (event.type === 'acknowledged') this.#counts.acknowledged++;
         else this.#counts.failed++;
         if (log === null) continue;
-        const copies = byName.get(recordNameKey(event)) ?? [];
+        const copies = byName.get(recordIdToString(event)) ?? [];
         if (event.type === 'acknowledged') this.#checkAcknowledged(event, log, copies);
         else if (event.isRefused && copies[0] !== undefined) {
-          const what = `${recordNameKey(event)} was rejected (${event.error}) and is at offset ${copies[0].offset}`;
+          const what = `${recordIdToString(event)} was rejected (${event.error}) and is at offset ${copies[0].offset}`;
           this.#violation('refused-but-written', log, what);
         }
       }
@@ -171,7 +171,7 @@ class HistoryCheck {
       this.#violation(
         'moved',
         log,
-        `${recordNameKey(event)} was acknowledged at offset ${offset} but is stored at ${storedOffsets}`,
+        `${recordIdToString(event)} was acknowledged at offset ${offset} but is stored at ${storedOffsets}`,
       );
       return;
     }
@@ -182,7 +182,7 @@ class HistoryCheck {
     if (acks !== 'all') return;
     if (this.#countIfExcused(event)) return;
     const where = event.offset === null ? '' : ` at offset ${event.offset}`;
-    const what = `${recordNameKey(event)} was acknowledged${where} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
+    const what = `${recordIdToString(event)} was acknowledged${where} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
     this.#violation('lost', log, what);
   }
 
@@ -195,9 +195,9 @@ class HistoryCheck {
    */
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
-    const key = partitionKey(event);
+    const key = formatTopicPartition(event);
     const snapshotAtAck = this.#history.inSync.findLast(
-      (fact) => partitionKey(fact) === key && fact.atMs <= event.atMs,
+      (fact) => formatTopicPartition(fact) === key && fact.atMs <= event.atMs,
     );
     return copies.every((copy) => (copy.leaderEpoch ?? Infinity) < (snapshotAtAck?.leaderEpoch ?? -1));
   }
@@ -225,7 +225,10 @@ class HistoryCheck {
       const record = event.offset === null ? undefined : epochs.get(event.offset);
       // Skip records whose leader epoch or acknowledging broker is unknown.
       if (record === undefined || record.leaderEpoch === null || event.leader === null) continue;
-      if (recordNameKey(record) !== recordNameKey(event) || this.#producers.get(event.producer)?.isIdempotent === true)
+      if (
+        recordIdToString(record) !== recordIdToString(event) ||
+        this.#producers.get(event.producer)?.isIdempotent === true
+      )
         continue;
       const known = leaders.get(record.leaderEpoch);
       if (known === undefined) leaders.set(record.leaderEpoch, event.leader);
@@ -241,10 +244,10 @@ class HistoryCheck {
 
   #checkReads(): void {
     const reads = this.#history.events.filter((event) => event.type === 'read');
-    for (const [key, events] of groupBy(reads, partitionKey)) {
+    for (const [key, events] of groupBy(reads, formatTopicPartition)) {
       const seen = new Map<number, Seen>();
       const log = this.#logs.get(key);
-      const final = new Map((log?.records ?? []).map((record) => [record.offset, recordNameKey(record)]));
+      const final = new Map((log?.records ?? []).map((record) => [record.offset, recordIdToString(record)]));
       const highWatermarks = new Map<string, number>();
       const lastStableOffsets = new Map<string, number>();
       for (const event of events) {
@@ -275,7 +278,7 @@ class HistoryCheck {
     let previous = -1;
     for (const record of event.records) {
       this.#counts.read++;
-      const name = recordNameKey(record);
+      const name = recordIdToString(record);
       if (record.offset <= previous) {
         this.#violation('read-out-of-order', event, `${event.reader} read offset ${record.offset} after ${previous}`);
       }
@@ -308,7 +311,7 @@ class HistoryCheck {
    */
   #checkNeverDecreases(
     event: HistoryEventOfType<'read'>,
-    rule: HistoryRule,
+    rule: DeliveryViolationKind,
     reported: number | null,
     known: Map<string, number>,
   ): void {
@@ -329,8 +332,8 @@ class HistoryCheck {
       (event) => event.type === 'committed' || event.type === 'committedRead',
     );
     const reads = this.#history.events.filter((event) => event.type === 'read');
-    const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${partitionKey(event)}`);
-    for (const [key, events] of groupBy(commits, (event) => `${event.group} ${partitionKey(event)}`)) {
+    const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${formatTopicPartition(event)}`);
+    for (const [key, events] of groupBy(commits, (event) => `${event.group} ${formatTopicPartition(event)}`)) {
       // Each OffsetCommit or OffsetFetch is compared only with commits that were acknowledged before it was sent.
       // Concurrent requests have no defined order.
       const acknowledged: HistoryEventOfType<'committed'>[] = [];
@@ -354,7 +357,7 @@ class HistoryCheck {
 
   /** Checks that a group received every record below its committed offset. */
   #checkGroupReads(commit: HistoryEventOfType<'committed'>, reads: readonly HistoryEventOfType<'read'>[]): void {
-    const log = this.#logs.get(partitionKey(commit));
+    const log = this.#logs.get(formatTopicPartition(commit));
     if (log === undefined) return;
     const given = new Set<number>();
     for (const event of reads) for (const record of event.records) given.add(record.offset);

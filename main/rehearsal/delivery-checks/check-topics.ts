@@ -5,7 +5,7 @@
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import {
-  partitionKey,
+  formatTopicPartition,
   type HistoryEventOfType,
   type FinalLog,
   type ClientHistory,
@@ -27,13 +27,13 @@ function checkLogStarts(history: ClientHistory, report: HistoryViolationCallback
   const deleted = new Map<string, HistoryEventOfType<'recordsDeleted'>[]>();
   for (const event of history.events) {
     if (event.type !== 'recordsDeleted') continue;
-    deleted.set(partitionKey(event), [...(deleted.get(partitionKey(event)) ?? []), event]);
+    deleted.set(formatTopicPartition(event), [...(deleted.get(formatTopicPartition(event)) ?? []), event]);
   }
   if (deleted.size === 0) return;
   for (const event of history.events) {
     if (event.type !== 'read' || typeof event.logStartOffset !== 'number') continue;
     const { logStartOffset, startMs = event.atMs } = event;
-    const bound = (deleted.get(partitionKey(event)) ?? []).find(
+    const bound = (deleted.get(formatTopicPartition(event)) ?? []).find(
       (each) => each.atMs < startMs && each.lowWatermark > logStartOffset && tookPartInDeletion(event, each, history),
     );
     if (bound === undefined) continue;
@@ -54,7 +54,7 @@ function tookPartInDeletion(
   { inSync }: ClientHistory,
 ): boolean {
   const snapshotAtDeletion = inSync.findLast(
-    (fact) => partitionKey(fact) === partitionKey(deleted) && fact.atMs <= deleted.startMs,
+    (fact) => formatTopicPartition(fact) === formatTopicPartition(deleted) && fact.atMs <= deleted.startMs,
   );
   if (snapshotAtDeletion === undefined || leader === null) return true;
   return (
@@ -71,7 +71,12 @@ function checkKeys(log: FinalLog, history: ClientHistory, report: HistoryViolati
   const latestAcknowledged = new Map<string, HistoryEventOfType<'acknowledged'>>();
   const acks = new Map(history.producers.map((each) => [each.producer, each.acks]));
   for (const event of history.events) {
-    if (event.type !== 'acknowledged' || event.key === undefined || partitionKey(event) !== partitionKey(log)) continue;
+    if (
+      event.type !== 'acknowledged' ||
+      event.key === undefined ||
+      formatTopicPartition(event) !== formatTopicPartition(log)
+    )
+      continue;
     if (event.offset === null || acks.get(event.producer) !== 'all') continue;
     if (event.offset > (latestAcknowledged.get(event.key)?.offset ?? -1)) latestAcknowledged.set(event.key, event);
   }
@@ -89,7 +94,7 @@ function checkOwners(history: ClientHistory, report: HistoryViolationCallback): 
   const owners = new Map<string, HistoryEventOfType<'owned'>>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
-    const key = `${event.group} ${partitionKey(event)} ${event.epoch}`;
+    const key = `${event.group} ${formatTopicPartition(event)} ${event.epoch}`;
     const known = owners.get(key);
     if (known === undefined) owners.set(key, event);
     if (known === undefined || known.member === event.member) continue;
@@ -123,7 +128,7 @@ function checkHolders(history: ClientHistory, report: HistoryViolationCallback):
   const owners = new Map<string, HistoryEventOfType<'owned'>[]>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
-    const key = `${event.group} ${partitionKey(event)}`;
+    const key = `${event.group} ${formatTopicPartition(event)}`;
     const before = owners.get(key) ?? [];
     // Ignore an assignment from an older epoch. It is a late response from a coordinator that was frozen.
     const isLate = event.epoch < (before.at(-1)?.epoch ?? 0) && !mayBeRecreated(event, history);
@@ -131,7 +136,9 @@ function checkHolders(history: ClientHistory, report: HistoryViolationCallback):
   }
   for (const event of history.events) {
     if (event.type !== 'held') continue;
-    const owner = owners.get(`${event.group} ${partitionKey(event)}`)?.findLast((each) => each.atMs <= event.startMs);
+    const owner = owners
+      .get(`${event.group} ${formatTopicPartition(event)}`)
+      ?.findLast((each) => each.atMs <= event.startMs);
     if (owner === undefined || owner.member === event.member || owner.coordinator !== event.coordinator) continue;
     const partition = history.groupPartitions?.get(event.group) ?? null;
     if (isLossPermitted({ topic: offsetsTopic, partition, atMs: owner.atMs }, history)) continue;

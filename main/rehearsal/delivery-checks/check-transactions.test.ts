@@ -6,10 +6,10 @@ import type {
   FinalLog,
   ClientHistory,
   HistoryEvent,
-  HistoryRule,
+  DeliveryViolationKind,
   StoredRecord,
   TransactionEvent,
-  TransactionRecord,
+  TransactionOutputRecord,
 } from './history.ts';
 
 const copier = { producer: 'copier', acks: 'all', isIdempotent: true } as const;
@@ -23,7 +23,7 @@ const stored = (offset: number, number: number, producer = 'copier'): StoredReco
   producer,
   leaderEpoch: 0,
 });
-const copy = (number: number, offset: number, partition = 0): TransactionRecord => ({
+const copy = (number: number, offset: number, partition = 0): TransactionOutputRecord => ({
   producer: 'copier',
   number,
   ...copies(partition),
@@ -31,7 +31,7 @@ const copy = (number: number, offset: number, partition = 0): TransactionRecord 
 });
 const transaction = (
   outcome: TransactionEvent['outcome'],
-  records: readonly TransactionRecord[],
+  records: readonly TransactionOutputRecord[],
   offset: number,
 ): TransactionEvent => ({
   type: 'transaction',
@@ -103,7 +103,7 @@ function history(
   return { ...facts, events: [...sent, ...events], logs: [inputs, ...logs] };
 }
 
-const rules = (each: ClientHistory): HistoryRule[] => checkHistory(each).violations.map(({ rule }) => rule);
+const rules = (each: ClientHistory): DeliveryViolationKind[] => checkHistory(each).violations.map(({ rule }) => rule);
 const sound = [
   transaction('committed', [copy(0, 0), copy(1, 1, 1)], 2),
   transaction('aborted', [copy(2, 2)], 3),
@@ -123,7 +123,7 @@ it('reports no violations for a valid history, and counts its transactions', () 
 describe('violations', () => {
   const [committedTransaction] = sound;
   const events = committedTransaction === undefined ? [] : [committedTransaction];
-  const breaches: [HistoryRule, string, ClientHistory][] = [
+  const breaches: [DeliveryViolationKind, string, ClientHistory][] = [
     ['transaction-torn', 'one of its partitions lacks it', history(events, [log(0, [stored(0, 0)]), log(1, [])])],
     [
       'transaction-torn',

@@ -5,13 +5,13 @@
 
 import { offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
 import {
-  recordNameKey,
-  partitionKey,
+  recordIdToString,
+  formatTopicPartition,
   type FinalLog,
   type ClientHistory,
   type HistoryViolationCallback,
   type TransactionEvent,
-  type TransactionRecord,
+  type TransactionOutputRecord,
 } from './history.ts';
 import { isLossPermitted, mayHaveLostRecords } from './loss-excuse.ts';
 
@@ -20,9 +20,9 @@ export function checkTransactions(history: ClientHistory, report: HistoryViolati
   const transactions = history.events.filter((event) => event.type === 'transaction');
   if (transactions.length === 0) return;
   const visible = new Set<string>();
-  for (const log of history.logs) for (const record of log.committed ?? []) visible.add(recordNameKey(record));
+  for (const log of history.logs) for (const record of log.committed ?? []) visible.add(recordIdToString(record));
   const logs = new Map(
-    history.logs.filter((log) => log.committed !== undefined).map((log) => [partitionKey(log), log]),
+    history.logs.filter((log) => log.committed !== undefined).map((log) => [formatTopicPartition(log), log]),
   );
   for (const each of transactions) checkOne(each, { history, logs, visible, report });
   checkReads(history, transactions, report);
@@ -41,13 +41,13 @@ type Facts = {
 
 function checkOne(event: TransactionEvent, { history, logs, visible, report }: Facts): void {
   // Ignore partitions whose committed records were not read back at the end of the run.
-  const records = event.records.filter((record) => logs.has(partitionKey(record)));
-  const shown = records.filter((record) => visible.has(recordNameKey(record)));
-  const missing = records.filter((record) => !visible.has(recordNameKey(record)));
+  const records = event.records.filter((record) => logs.has(formatTopicPartition(record)));
+  const shown = records.filter((record) => visible.has(recordIdToString(record)));
+  const missing = records.filter((record) => !visible.has(recordIdToString(record)));
   const [first] = shown;
   const [gone] = missing;
   if (event.outcome === 'aborted' && first !== undefined && !mayStayOpen(first.topic, history)) {
-    report('aborted-visible', first, `${recordNameKey(first)} of an uncommitted transaction is visible`);
+    report('aborted-visible', first, `${recordIdToString(first)} of an uncommitted transaction is visible`);
   }
   if (gone === undefined) return;
   const isExcused = missing.every(({ topic, partition }) =>
@@ -57,10 +57,10 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   // to commit.
   if (isExcused || mayHaveLostRecords(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
-    const what = `${recordNameKey(first)} is visible in ${partitionKey(first)}, but ${recordNameKey(gone)} of the same transaction is not`;
+    const what = `${recordIdToString(first)} is visible in ${formatTopicPartition(first)}, but ${recordIdToString(gone)} of the same transaction is not`;
     report('transaction-torn', gone, what);
   } else if (event.outcome === 'committed') {
-    report('transaction-lost', gone, `${recordNameKey(gone)} of a committed transaction is not visible`);
+    report('transaction-lost', gone, `${recordIdToString(gone)} of a committed transaction is not visible`);
   }
 }
 
@@ -101,13 +101,13 @@ function checkReads(
 ): void {
   const aborted = new Set<string>();
   for (const { outcome, records } of transactions) {
-    if (outcome === 'aborted') for (const record of records) aborted.add(recordNameKey(record));
+    if (outcome === 'aborted') for (const record of records) aborted.add(recordIdToString(record));
   }
   for (const event of history.events) {
     if (event.type !== 'read' || event.isolation !== 'read_committed') continue;
     for (const record of event.records) {
-      if (!aborted.has(recordNameKey(record)) || mayStayOpen(event.topic, history)) continue;
-      report('aborted-visible', event, `${event.reader} read ${recordNameKey(record)}, which was not committed`);
+      if (!aborted.has(recordIdToString(record)) || mayStayOpen(event.topic, history)) continue;
+      report('aborted-visible', event, `${event.reader} read ${recordIdToString(record)}, which was not committed`);
     }
   }
 }
@@ -123,28 +123,31 @@ function checkExactlyOnce(group: string, transactions: readonly TransactionEvent
   // Skip the check if records may have been lost. The offsets of lost records are reused, so an offset would no longer
   // identify one input record.
   if ([...topics, offsetsTopic, transactionsTopic].some((topic) => mayHaveLostRecords(topic, history))) return;
-  const copies = new Map<string, Map<number, TransactionRecord>>();
+  const copies = new Map<string, Map<number, TransactionOutputRecord>>();
   for (const record of records) {
-    if (!visible.has(recordNameKey(record))) continue;
-    const topicPartition = partitionKey(record.source);
-    const known = copies.get(topicPartition) ?? new Map<number, TransactionRecord>();
+    if (!visible.has(recordIdToString(record))) continue;
+    const topicPartition = formatTopicPartition(record.source);
+    const known = copies.get(topicPartition) ?? new Map<number, TransactionOutputRecord>();
     copies.set(topicPartition, known);
     const other = known.get(record.source.offset);
     if (other !== undefined) {
-      const what = `offset ${record.source.offset} of ${topicPartition} was copied as ${recordNameKey(other)} and as ${recordNameKey(record)}`;
+      const what = `offset ${record.source.offset} of ${topicPartition} was copied as ${recordIdToString(other)} and as ${recordIdToString(record)}`;
       report('copied-twice', record, what);
     }
     known.set(record.source.offset, record);
   }
   for (const log of history.logs) {
     const lastOffsetFetch = history.events.findLast(
-      (event) => event.type === 'committedRead' && event.group === group && partitionKey(event) === partitionKey(log),
+      (event) =>
+        event.type === 'committedRead' &&
+        event.group === group &&
+        formatTopicPartition(event) === formatTopicPartition(log),
     );
     if (lastOffsetFetch?.type !== 'committedRead') continue;
     checkOffsets(
       log,
       lastOffsetFetch.offset ?? 0,
-      copies.get(partitionKey(log)) ?? new Map<number, TransactionRecord>(),
+      copies.get(formatTopicPartition(log)) ?? new Map<number, TransactionOutputRecord>(),
       report,
     );
   }
@@ -153,7 +156,7 @@ function checkExactlyOnce(group: string, transactions: readonly TransactionEvent
 function checkOffsets(
   log: FinalLog,
   committed: number,
-  copies: ReadonlyMap<number, TransactionRecord>,
+  copies: ReadonlyMap<number, TransactionOutputRecord>,
   report: HistoryViolationCallback,
 ): void {
   for (const { offset } of log.records) {
@@ -163,7 +166,7 @@ function checkOffsets(
   }
   for (const [offset, copy] of copies) {
     if (offset < committed) continue;
-    const what = `offset ${offset} was copied as ${recordNameKey(copy)}, but the committed offset is ${committed}`;
+    const what = `offset ${offset} was copied as ${recordIdToString(copy)}, but the committed offset is ${committed}`;
     report('offsets-apart', log, what);
   }
 }

@@ -7,7 +7,7 @@ export type TopicPartition = { readonly topic: string; readonly partition: numbe
  * Identifies a record by the name of its producer and a number that increases with each record that the producer sends.
  * Both are stored at the start of the record's value.
  */
-export type RecordName = { readonly producer: string; readonly number: number };
+export type SentRecordId = { readonly producer: string; readonly number: number };
 
 export type ProducerDeliverySettings = {
   readonly producer: string;
@@ -17,8 +17,8 @@ export type ProducerDeliverySettings = {
 
 /** A request or response that a client observed. All times are on one clock that the clients of a run share. */
 export type HistoryEvent =
-  | (RecordName & TopicPartition & { readonly type: 'sent'; readonly atMs: number })
-  | (RecordName &
+  | (SentRecordId & TopicPartition & { readonly type: 'sent'; readonly atMs: number })
+  | (SentRecordId &
       TopicPartition & {
         readonly type: 'acknowledged';
         readonly atMs: number;
@@ -33,7 +33,7 @@ export type HistoryEvent =
         readonly leader: number | null;
         readonly key?: string;
       })
-  | (RecordName &
+  | (SentRecordId &
       TopicPartition & {
         readonly type: 'failed';
         readonly atMs: number;
@@ -117,7 +117,7 @@ export type HistoryEvent =
   | TransactionEvent;
 
 /** A record written in a transaction, with the position of its input record. */
-export type TransactionRecord = RecordName &
+export type TransactionOutputRecord = SentRecordId &
   TopicPartition & { readonly source: TopicPartition & { readonly offset: number } };
 
 /** A transaction that its producer has finished or abandoned. */
@@ -131,12 +131,12 @@ export type TransactionEvent = {
    * received no confirmation.
    */
   readonly outcome: 'committed' | 'aborted' | 'unknown';
-  readonly records: readonly TransactionRecord[];
+  readonly records: readonly TransactionOutputRecord[];
   readonly group: string;
   readonly offsets: readonly (TopicPartition & { readonly offset: number })[];
 };
 
-export type StoredRecord = RecordName & {
+export type StoredRecord = SentRecordId & {
   readonly offset: number;
   /** The epoch of the leader that wrote the record, or null if the library does not report it. */
   readonly leaderEpoch: number | null;
@@ -210,7 +210,7 @@ export type ClientHistory = {
   readonly groupPartitions?: ReadonlyMap<string, number>;
 };
 
-export type HistoryRule =
+export type DeliveryViolationKind =
   | 'lost'
   | 'duplicated'
   | 'reordered'
@@ -238,7 +238,7 @@ export type HistoryRule =
   | 'epoch-given-twice'
   | 'offsets-apart';
 
-export type HistoryViolation = TopicPartition & { readonly rule: HistoryRule; readonly message: string };
+export type HistoryViolation = TopicPartition & { readonly rule: DeliveryViolationKind; readonly message: string };
 
 export type HistoryCounts = {
   readonly sent: number;
@@ -281,7 +281,11 @@ export type HistoryCounts = {
 
 export type HistoryEventOfType<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 
-export type HistoryViolationCallback = (rule: HistoryRule, topicPartition: TopicPartition, message: string) => void;
+export type HistoryViolationCallback = (
+  rule: DeliveryViolationKind,
+  topicPartition: TopicPartition,
+  message: string,
+) => void;
 
 export type HistoryReport = {
   readonly counts: HistoryCounts;
@@ -290,15 +294,15 @@ export type HistoryReport = {
   readonly violationCount: number;
 };
 
-export const partitionKey = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
-export const recordNameKey = ({ producer, number }: RecordName): string => `${producer}#${number}`;
+export const formatTopicPartition = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
+export const recordIdToString = ({ producer, number }: SentRecordId): string => `${producer}#${number}`;
 
 /** Returns the prefix of a record's value that identifies it. `parseRecordName` parses it. */
-export function formatRecordName({ producer, number }: RecordName): string {
+export function formatRecordName({ producer, number }: SentRecordId): string {
   return `${producer}#${number};`;
 }
 
-export function parseRecordName(text: string): RecordName | null {
+export function parseRecordName(text: string): SentRecordId | null {
   const match = /^([^#;]+)#(\d+);/.exec(text);
   return match === null ? null : { producer: match[1] ?? '', number: Number(match[2]) };
 }

@@ -8,18 +8,18 @@ import type { FaultPeer } from '../../core/faults.ts';
 import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillAction, BrokerActionKind, DrillPlan, NetworkFaultPeer } from './drill-plan.ts';
-import { removeEarlierTopic } from './earlier-run.ts';
-import type { RunEnvironment } from './run-changes.ts';
+import { removeLeftoverDrillTopic } from './earlier-run.ts';
+import type { TrackedDrillEnvironment } from './run-changes.ts';
 import type { BrokerRole } from './roles.ts';
-import { disturbProgram } from './disturb-step.ts';
+import { injectFaultOnProgramRequest } from './disturb-step.ts';
 
 export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
 
 /** The actions that `performAction` handles. */
-export type DirectDrillAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' | 'measure' }>;
+export type ClusterOrClientAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' | 'measure' }>;
 
 export type ActionContext = {
-  readonly world: RunEnvironment;
+  readonly world: TrackedDrillEnvironment;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
   /**
@@ -29,7 +29,7 @@ export type ActionContext = {
   resolve(role: BrokerRole): number;
 };
 
-export async function performAction(action: DirectDrillAction, context: ActionContext): Promise<ActionResult> {
+export async function performAction(action: ClusterOrClientAction, context: ActionContext): Promise<ActionResult> {
   const { world, resolve } = context;
   switch (action.kind) {
     case 'broker': {
@@ -62,7 +62,11 @@ function peerOf(peer: NetworkFaultPeer, { resolve }: ActionContext): FaultPeer {
   return typeof peer === 'string' ? peer : resolve(peer);
 }
 
-async function actOnBroker(verb: BrokerActionKind, brokerId: number, { control }: RunEnvironment): Promise<void> {
+async function actOnBroker(
+  verb: BrokerActionKind,
+  brokerId: number,
+  { control }: TrackedDrillEnvironment,
+): Promise<void> {
   switch (verb) {
     case 'powerLoss':
       return control.powerLoss(brokerId);
@@ -78,7 +82,7 @@ async function actOnBroker(verb: BrokerActionKind, brokerId: number, { control }
   }
 }
 
-async function heal(brokerId: number | null, { control, own }: RunEnvironment): Promise<ActionResult> {
+async function heal(brokerId: number | null, { control, own }: TrackedDrillEnvironment): Promise<ActionResult> {
   const faults = control.listFaults().filter((each) => brokerId === null || each.fault.brokerId === brokerId);
   for (const { id } of faults) await control.clearFault(id);
   const frozen = own.frozen.filter((id) => (brokerId ?? id) === id);
@@ -86,7 +90,7 @@ async function heal(brokerId: number | null, { control, own }: RunEnvironment): 
   return { detail: `${faults.length + frozen.length} ended`, brokerId };
 }
 
-type LoadAction = Exclude<DirectDrillAction, { kind: 'broker' | 'fault' | 'dropMessages' | 'heal' }>;
+type LoadAction = Exclude<ClusterOrClientAction, { kind: 'broker' | 'fault' | 'dropMessages' | 'heal' }>;
 
 async function actOnLoad(action: LoadAction, { world, client, clients }: ActionContext): Promise<ActionResult> {
   const resultWithDetail = (detail: string): ActionResult => ({ detail, brokerId: null });
@@ -167,7 +171,7 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
       program.feed.flow();
       return 'processing records';
     case 'disturb':
-      return disturbProgram(program, action);
+      return injectFaultOnProgramRequest(program, action);
   }
 }
 
@@ -203,7 +207,7 @@ export async function createDrillTopics(
     const rest = world.own.brokerIds.filter((id) => id !== first && id !== without);
     const replicas = [...(first === null ? [] : [first]), ...rest].slice(0, topic.replicationFactor);
     const name = world.prefix + topic.name;
-    await removeEarlierTopic(client, world.runtime.clock, name);
+    await removeLeftoverDrillTopic(client, world.runtime.clock, name);
     const topicId = await createTopic(client, name, topic, isPlaced ? replicas : null);
     onMade(topicId);
     ids.set(topic.name, topicId);

@@ -4,7 +4,7 @@
 import type { ClusterView, JournalEvent, PartitionView } from '../../contract/views.ts';
 import { formatCount, formatDuration, plural } from '../timeline/format.ts';
 import type { PartitionName, WaitCondition } from './drill-plan.ts';
-import { resolveRole, type BrokerRole, type BrokerRoleContext } from './roles.ts';
+import { resolveRole, type BrokerRole, type BrokerLookupContext } from './roles.ts';
 
 /** A producer's counters and state, as read by `checkWaitCondition`. */
 export type ObservedProducerState = {
@@ -16,24 +16,24 @@ export type ObservedProducerState = {
   acknowledgedSince(sinceMs: number): boolean;
 };
 
-export type GroupCounts = { readonly consumed: number; lag(): number };
+export type ObservedGroupState = { readonly consumed: number; lag(): number };
 
 export type CopierCounts = { readonly copied: number; readonly fenced: number };
 
-export type ObservedRegistrarState = { readonly acknowledged: readonly unknown[] };
+export type ObservedSchemaRegistrations = { readonly acknowledged: readonly unknown[] };
 
 export type RunObservations = {
   readonly nowMs: number;
   readonly view: ClusterView;
-  readonly roles: BrokerRoleContext;
+  readonly roles: BrokerLookupContext;
   producer(name: string): ObservedProducerState | null;
-  group(name: string): GroupCounts | null;
+  group(name: string): ObservedGroupState | null;
   copier(name: string): CopierCounts | null;
-  registrar(name: string): ObservedRegistrarState | null;
+  registrar(name: string): ObservedSchemaRegistrations | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
   readonly lastFault: PreFaultSnapshot;
   /** The clients' counters at the start of the drill's current `wait` step. */
-  readonly baseline: WaitBaseline;
+  readonly baseline: ClientCounterSnapshot;
   /** Journal events since the last fault or repair, oldest first. */
   readonly events: readonly JournalEvent[];
 };
@@ -45,7 +45,7 @@ export type PreFaultSnapshot = {
   readonly quorumEpoch: number;
 };
 
-export type WaitBaseline = {
+export type ClientCounterSnapshot = {
   readonly acknowledged: number;
   readonly failed: number;
   readonly refused: number;
@@ -65,7 +65,7 @@ export function takePreFaultSnapshot(view: ClusterView, atMs: number): PreFaultS
  * A snapshot with all client counters at zero. Conditions that are checked against it count records from the start of
  * the run.
  */
-export const emptyWaitBaseline: WaitBaseline = {
+export const zeroClientCounters: ClientCounterSnapshot = {
   acknowledged: 0,
   failed: 0,
   refused: 0,
@@ -74,11 +74,11 @@ export const emptyWaitBaseline: WaitBaseline = {
   registered: 0,
 };
 
-export function captureWaitBaseline(
+export function captureClientCounters(
   wait: WaitCondition,
   facts: Pick<RunObservations, 'producer' | 'group' | 'copier' | 'registrar'>,
-): WaitBaseline {
-  if (!('by' in wait)) return emptyWaitBaseline;
+): ClientCounterSnapshot {
+  if (!('by' in wait)) return zeroClientCounters;
   const producer = facts.producer(wait.by);
   const group = facts.group(wait.by);
   return {

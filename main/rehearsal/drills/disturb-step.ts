@@ -3,14 +3,14 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ProgramUnderTest } from '../program/program-under-test.ts';
-import { runTrial } from '../program/trial.ts';
+import { runFaultTrial } from '../program/trial.ts';
 import type { DrillAction } from './drill-plan.ts';
 
 /**
  * Returns a summary of the records that were lost or duplicated. Throws ClusterError if an attempt was inconclusive, so
  * that the drill cannot pass without having tested anything.
  */
-export async function disturbProgram(
+export async function injectFaultOnProgramRequest(
   program: ProgramUnderTest,
   { moment, isAtStart, tries, until }: Extract<DrillAction, { kind: 'disturb' }>,
 ): Promise<string> {
@@ -19,7 +19,7 @@ export async function disturbProgram(
   await program.drain();
   let tried = 0;
   while (tried < tries && (until === null || total[until] === 0)) {
-    const { count, struckMs, stoodStill, isHealthy, doubt } = await runTrial(program, moment, isAtStart);
+    const { count, struckMs, stoodStill, isHealthy, doubt } = await runFaultTrial(program, moment, isAtStart);
     const { records, lost, twice } = count();
     const stalls = stoodStill || !isHealthy ? 1 : 0;
     program.standstills += stalls;

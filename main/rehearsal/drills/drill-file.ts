@@ -10,12 +10,12 @@ import {
   durationSchema,
   drillIdentifierSchema,
   brokerRoleSchema,
-  valueOrSettingsSchema,
+  scalarOrObjectSchema,
 } from './drill-values.ts';
-import { faultSteps, legacyFaultSteps } from './fault-steps.ts';
+import { faultSteps, legacyFaultStepSchemas } from './fault-steps.ts';
 import { portSchema } from '../../contract/program-settings.ts';
-import { disturbSchema, programSchema } from './program-schema.ts';
-import { causeKinds } from '../../contract/incident-views.ts';
+import { programFaultStepSchema, programSchema } from './program-schema.ts';
+import { incidentCauseKinds } from '../../contract/incident-views.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../../serde/yaml/yaml-file.ts';
 
@@ -160,7 +160,7 @@ const wait = v.strictObject({
 /** The actions that a drill step can perform. A step has exactly one action, plus the optional keys `as` and `note`. */
 const actions = {
   /** Waits until a condition is met or a duration has passed. */
-  wait: valueOrSettingsSchema(durationSchema, wait),
+  wait: scalarOrObjectSchema(durationSchema, wait),
   kill: brokerRoleSchema,
   stop: brokerRoleSchema,
   start: brokerRoleSchema,
@@ -173,7 +173,7 @@ const actions = {
    * Makes a broker hold back a protocol message. For compatibility with older files, a plain duration such as `hold:
    * 10s` means `wait: 10s`.
    */
-  hold: valueOrSettingsSchema(durationSchema, faultSteps.hold),
+  hold: scalarOrObjectSchema(durationSchema, faultSteps.hold),
   /** Drops the messages that are being held back by a `hold` step. */
   dropMessages: v.literal(true),
   powerLoss: brokerRoleSchema,
@@ -203,7 +203,7 @@ const actions = {
    * Injects a fault when a user's program sends a given Kafka request, then waits until the program processes records
    * again.
    */
-  disturb: disturbSchema,
+  disturb: programFaultStepSchema,
   killProgram: drillIdentifierSchema,
   /** Waits until the program processes new records from every partition. */
   programWorks: drillIdentifierSchema,
@@ -214,7 +214,7 @@ const actions = {
   electUnclean: partition,
 } as const;
 
-const allActions = { ...actions, ...legacyFaultSteps };
+const allActions = { ...actions, ...legacyFaultStepSchemas };
 const optionalActions = Object.fromEntries(
   Object.entries(allActions).map(([key, schema]) => [key, v.optional(schema as v.GenericSchema)]),
 ) as { [Key in keyof typeof allActions]: v.OptionalSchema<(typeof allActions)[Key], undefined> };
@@ -231,7 +231,7 @@ const step = v.strictObject({
  */
 const incident = v.strictObject({
   cause: v.strictObject({
-    kind: v.picklist(causeKinds),
+    kind: v.picklist(incidentCauseKinds),
     /**
      * The broker, topic or client that is at fault. If a list is given, any of its entries counts as a correct
      * diagnosis.
@@ -329,8 +329,8 @@ export const drillSchema = v.pipe(
 
 export type DrillFile = v.InferOutput<typeof drillSchema>;
 export type DrillFileStep = DrillFile['steps'][number];
-export type DrillFileWait = v.InferOutput<typeof wait>;
-export type ExpectationBound = v.InferOutput<typeof bound>;
+export type DrillFileWaitCondition = v.InferOutput<typeof wait>;
+export type ExpectedValueOrRange = v.InferOutput<typeof bound>;
 
 /** The names of all step actions, except legacy ones. */
 export const actionNames = Object.keys(actions);
@@ -346,7 +346,7 @@ export class DrillFileError extends InvalidFileError {
 }
 
 /** The location of a value in a drill file, such as `['steps', 3, 'kill']`. */
-export type DrillValuePath = YamlPath;
+export type DrillFileYamlPath = YamlPath;
 
 /** Parses and validates a drill file. `where` names the file in errors. Throws DrillFileError. */
 export function parseDrillFile(source: string, where: string): ParsedYamlFile<DrillFile> {

@@ -15,16 +15,16 @@ import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import type { EarlierRunLookup } from './earlier-run.ts';
 import { needsTemporaryCluster, type TemporaryCluster, type TemporaryClusterFactory } from './fresh-cluster.ts';
-import { RunStore } from './run-store.ts';
+import { DrillRunStore } from './run-store.ts';
 import { CreatedTopicTracker } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
-import { readReportReplayScript } from './report/replay.ts';
+import { loadReplayPlayerScript } from './report/replay.ts';
 import { renderHtmlReport } from './report/html-report.ts';
 import { renderJunitReport } from './report/junit-report.ts';
 
-export type DrillHostOptions = {
+export type DrillServiceOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
   readonly catalogDirectory: string;
   readonly runsDirectory: string;
@@ -43,10 +43,10 @@ const seedsMax = 1_000_000;
 const recentIncidentsAvoided = 4;
 const choicesMax = 20;
 
-export class DrillHost {
-  readonly #options: DrillHostOptions;
+export class DrillService {
+  readonly #options: DrillServiceOptions;
   readonly #library: DrillLibrary;
-  readonly #runStore: RunStore;
+  readonly #runStore: DrillRunStore;
   /** Topics that drills created on the current cluster. */
   readonly #createdTopics: CreatedTopicTracker;
   readonly #quotas: QuotaChangeTracker;
@@ -56,12 +56,12 @@ export class DrillHost {
   /** The accumulated progress of the current run. */
   #progress: DrillProgress | null = null;
 
-  constructor(options: DrillHostOptions) {
+  constructor(options: DrillServiceOptions) {
     this.#options = options;
     const { runsDirectory, probesDirectory, catalogDirectory } = options;
     const { disk } = options.runtime;
     this.#library = new DrillLibrary(disk, catalogDirectory);
-    this.#runStore = new RunStore({ disk, runsDirectory, probesDirectory });
+    this.#runStore = new DrillRunStore({ disk, runsDirectory, probesDirectory });
     this.#createdTopics = new CreatedTopicTracker({ disk, directory: runsDirectory });
     this.#quotas = new QuotaChangeTracker({ disk, directory: runsDirectory });
   }
@@ -242,7 +242,7 @@ export class DrillHost {
       case 'html':
         return {
           fileName: `${runId}.html`,
-          text: renderHtmlReport(run, readReportReplayScript(runtime.disk, catalogDirectory)),
+          text: renderHtmlReport(run, loadReplayPlayerScript(runtime.disk, catalogDirectory)),
         };
       case 'json':
         return { fileName: `${runId}.json`, text: `${JSON.stringify(run, null, 1)}\n` };

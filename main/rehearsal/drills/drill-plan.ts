@@ -6,12 +6,12 @@ import type { ProgramPlan } from '../program/program-plan.ts';
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
 import type {
   CopierPlan,
-  GroupPlan,
+  ConsumerGroupPlan,
   ProducerKeyPlan,
   ProducerPlan,
   SchemaRegistrationPlan,
 } from '../clients/client-plans.ts';
-import type { ExpectationBound, DrillFile } from './drill-file.ts';
+import type { ExpectedValueOrRange, DrillFile } from './drill-file.ts';
 import type { BrokerRole } from './roles.ts';
 
 export type PartitionName = { readonly topic: string; readonly partition: number };
@@ -123,7 +123,7 @@ export type TopicPlan = {
   readonly exists?: boolean;
 };
 
-export type IncidentSignal = {
+export type IncidentSymptomPlan = {
   readonly when: WaitCondition;
   readonly sees: string;
   readonly screen: string;
@@ -138,7 +138,7 @@ export type IncidentPlan = {
   readonly at: readonly (BrokerRole | string)[];
   readonly why: string;
   readonly well: readonly WaitCondition[];
-  readonly signals: readonly IncidentSignal[];
+  readonly signals: readonly IncidentSymptomPlan[];
   readonly cure: readonly PlannedStep[];
 };
 
@@ -160,7 +160,7 @@ export type DrillPlan = {
   readonly configs: Readonly<Record<string, string>>;
   readonly topics: readonly TopicPlan[];
   readonly producers: readonly ProducerPlan[];
-  readonly groups: readonly GroupPlan[];
+  readonly groups: readonly ConsumerGroupPlan[];
   readonly copiers: readonly CopierPlan[];
   readonly programs: readonly ProgramPlan[];
   readonly registrars: readonly SchemaRegistrationPlan[];
@@ -168,6 +168,6 @@ export type DrillPlan = {
   readonly steps: readonly PlannedStep[];
   /** Null for an ordinary drill. */
   readonly incident: IncidentPlan | null;
-  readonly expectations: readonly { readonly measure: string; readonly bound: ExpectationBound }[];
+  readonly expectations: readonly { readonly measure: string; readonly bound: ExpectedValueOrRange }[];
   readonly source: string;
 };

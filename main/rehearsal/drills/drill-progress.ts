@@ -2,7 +2,7 @@
 
 import type { DrillProgress } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
-import { mergeClientMarks } from '../timeline/drill-marks.ts';
+import { mergeClientTimelineEvents } from '../timeline/drill-marks.ts';
 
 /** The maximum number of journal events in a progress update from a temporary cluster. The newest events are kept. */
 const temporaryClusterEventsMax = 300;
@@ -20,6 +20,6 @@ export function mergeDrillProgress(known: DrillProgress | null, added: DrillProg
     ...added,
     steps: [...known.steps.slice(0, from), ...added.steps],
     samples: [...known.samples, ...added.samples],
-    marks: mergeClientMarks(known.marks, added.marks),
+    marks: mergeClientTimelineEvents(known.marks, added.marks),
   };
 }

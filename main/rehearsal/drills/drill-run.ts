@@ -8,7 +8,7 @@ import { incidentCauses } from '../../contract/incident-views.ts';
 import type { ClusterDelta, ClusterView } from '../../contract/views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { RunNarrator } from '../timeline/run-narrator.ts';
+import { DrillCommentaryGenerator } from '../timeline/run-narrator.ts';
 import type { Random } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import { createDrillTopics, startDrillClients } from './actions.ts';
@@ -21,12 +21,12 @@ import type { DrillEnvironment } from '../drill-environment.ts';
 import { removeEarlierRunResources, type EarlierRunLookup } from './earlier-run.ts';
 import { fetchProducerQuota } from './drill-admin.ts';
 import { isCauseRemoved } from './incident-cause.ts';
-import { IncidentWatch } from './incident-watch.ts';
+import { IncidentMonitor } from './incident-watch.ts';
 import { OnCallSession } from '../incidents/on-call.ts';
 import { performRepair } from './repairs.ts';
 import { removeClientFreezeEvents } from '../incidents/incident-filter.ts';
-import { RunChangeTracker, type RunEnvironment } from './run-changes.ts';
-import { RunClock } from './run-clock.ts';
+import { DrillChangeTracker, type TrackedDrillEnvironment } from './run-changes.ts';
+import { DrillClock } from './run-clock.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
 import { stepKindOf, StepRunner } from './step-runner.ts';
@@ -92,16 +92,16 @@ class Aborted extends Error {
 
 export class DrillRun {
   readonly onCall: OnCallSession | null;
-  readonly #options: DrillRunOptions & { readonly world: RunEnvironment };
+  readonly #options: DrillRunOptions & { readonly world: TrackedDrillEnvironment };
   readonly #startedWallMs: number;
-  readonly #clock: RunClock;
+  readonly #clock: DrillClock;
   readonly #random: Random;
   readonly #client: ClusterClient;
   readonly #clients: DrillClients;
   readonly #steps: StepRunner;
-  readonly #incident: IncidentWatch | null;
+  readonly #incident: IncidentMonitor | null;
   readonly #recording: ClusterRecording;
-  readonly #narrator: RunNarrator;
+  readonly #narrator: DrillCommentaryGenerator;
   readonly #progress = new RunProgress();
   #isAborted = false;
   /** True once the run is only shutting down and computing its verdict. An abort is ignored from then on. */
@@ -110,19 +110,19 @@ export class DrillRun {
 
   constructor(options: DrillRunOptions) {
     const { seed, plan } = options;
-    const own = new RunChangeTracker(options.world, options.quotas);
+    const own = new DrillChangeTracker(options.world, options.quotas);
     const world = { ...options.world, control: own.control, own };
     this.#options = { ...options, world };
     this.#startedWallMs = world.runtime.clock.wallMs();
-    this.#clock = new RunClock(world.runtime.clock, () => this.#poll());
+    this.#clock = new DrillClock(world.runtime.clock, () => this.#poll());
     const { originMs } = this.#clock;
     this.#recording = new ClusterRecording(originMs);
     this.#random = seededRandom(seed, 'roles');
     const runtime = { ...world.runtime, random: seededRandom(seed, 'client') };
     this.#client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-drill' });
-    this.#narrator = new RunNarrator(listDisplayedTopics(plan, world.prefix));
+    this.#narrator = new DrillCommentaryGenerator(listDisplayedTopics(plan, world.prefix));
     this.#clients = new DrillClients(plan, world, seed, originMs);
-    this.#incident = plan.incident === null ? null : new IncidentWatch(plan.incident, originMs);
+    this.#incident = plan.incident === null ? null : new IncidentMonitor(plan.incident, originMs);
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
     this.#steps = new StepRunner({
       // In an on-call exercise, hide the injected faults from the UI, because the user's task is to find them.

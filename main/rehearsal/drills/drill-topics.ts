@@ -5,7 +5,7 @@ import { schemasTopic } from '../../core/internal-topics.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
 /** Returns a drill topic's name in the cluster by prepending `prefix`. The `_schemas` topic gets no prefix. */
-export function clusterTopicName(prefix: string, name: string): string {
+export function prefixedTopicName(prefix: string, name: string): string {
   return name === schemasTopic ? name : prefix + name;
 }
 

@@ -46,7 +46,7 @@ export function parseDurationMs(value: string | number): number {
  * Returns a schema that accepts either a single value or an object of settings. Unlike a plain union, it validates only
  * the form that was written, so its errors name the invalid setting.
  */
-export function valueOrSettingsSchema<Value extends v.GenericSchema, Settings extends v.GenericSchema>(
+export function scalarOrObjectSchema<Value extends v.GenericSchema, Settings extends v.GenericSchema>(
   value: Value,
   settings: Settings,
 ): v.UnionSchema<[Value, Settings], undefined> {

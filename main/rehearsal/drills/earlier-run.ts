@@ -7,7 +7,7 @@ import { readFirstMessages } from '../../cluster/messages/first-messages.ts';
 import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { parseCopyOrigin } from '../clients/copier.ts';
+import { parseSourcePartitionAndOffset } from '../clients/copier.ts';
 import { parseRecordName } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
@@ -24,7 +24,7 @@ export type EarlierRunLookup = {
  * Deletes the topic if it exists. To protect user data, it first reads the first record of each partition. Throws
  * ClusterError if that read fails, or if such a record was not written by a drill.
  */
-export async function removeEarlierTopic(client: ClusterClient, clock: Clock, name: string): Promise<void> {
+export async function removeLeftoverDrillTopic(client: ClusterClient, clock: Clock, name: string): Promise<void> {
   await client.refresh([name]);
   if (client.topic(name) === null) return;
   const messages = await readFirstMessages(client, clock, name);
@@ -94,5 +94,5 @@ async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: stri
 
 function isDrillRecord({ value }: RawMessageView): boolean {
   const text = Buffer.from(value ?? '', 'base64').toString('latin1');
-  return parseRecordName(text) !== null || parseCopyOrigin(text) !== null;
+  return parseRecordName(text) !== null || parseSourcePartitionAndOffset(text) !== null;
 }

@@ -9,7 +9,7 @@ import {
   parseDurationMs,
   signedDurationSchema,
   brokerRoleSchema,
-  valueOrSettingsSchema,
+  scalarOrObjectSchema,
 } from './drill-values.ts';
 
 /** A fault step of a drill file, before its broker roles (such as "leader of orders-0") are resolved. */
@@ -47,7 +47,7 @@ export const faultSteps = Object.fromEntries(
 const renamed = (schema: StepSchema, currentName: string): StepSchema =>
   v.pipe(schema, v.description(`Former name of ${currentName}`));
 
-export const legacyFaultSteps = {
+export const legacyFaultStepSchemas = {
   fullDisk: renamed(faultSteps.diskFull, 'diskFull'),
   skewClock: renamed(faultSteps.clockSkew, 'clockSkew'),
   holdMessage: renamed(
@@ -60,7 +60,7 @@ export const legacyFaultSteps = {
 };
 
 /** Lists a step's settings, other than its target, for docs/FAULTS.md. */
-export function faultStepSettingsText(kind: FaultKind): string {
+export function formatFaultStepSettings(kind: FaultKind): string {
   return Object.values(faultKindDefinition(kind).amounts)
     .map(({ setting }) => `\`${setting}\``)
     .join(' ');
@@ -89,7 +89,7 @@ function stepSchema(kind: FaultKind): StepSchema {
     brokerRoleSchema,
     v.transform((broker) => toStep(kind, { of: broker })),
   );
-  return valueOrSettingsSchema(shortForm, settings);
+  return scalarOrObjectSchema(shortForm, settings);
 }
 
 /** Returns the schemas of a fault step's settings as they are written in YAML, for example a duration as `10s`. */

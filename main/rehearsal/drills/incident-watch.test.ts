@@ -4,10 +4,10 @@
 import { expect, test } from 'vitest';
 import { areClientsHealthy } from '../../contract/incident-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { emptyWaitBaseline, type RunObservations } from './conditions.ts';
+import { zeroClientCounters, type RunObservations } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
-import { IncidentWatch } from './incident-watch.ts';
-import { RunClock } from './run-clock.ts';
+import { IncidentMonitor } from './incident-watch.ts';
+import { DrillClock } from './run-clock.ts';
 
 const plan: IncidentPlan = {
   cause: 'topic-setting',
@@ -59,7 +59,7 @@ function factsAt(nowMs: number, seconds: number, scenario: Scenario): RunObserva
     copier: () => null,
     registrar: () => null,
     lastFault: { atMs: 0, leaders: new Map(), quorumEpoch: 0 },
-    baseline: emptyWaitBaseline,
+    baseline: zeroClientCounters,
     events: [],
   };
 }
@@ -68,10 +68,10 @@ async function close(scenario: Scenario) {
   const { isRepairing = () => false, isCauseRemoved = false } = scenario;
   const world = new SimulatedWorld({ seed: 1 });
   const seconds = (): number => (clock.elapsedMs - closedAtMs) / 1000;
-  const clock: RunClock = new RunClock(world.runtimeFor(1).clock, () =>
+  const clock: DrillClock = new DrillClock(world.runtimeFor(1).clock, () =>
     watch.observe(factsAt(clock.nowMs, seconds(), scenario)),
   );
-  const watch = new IncidentWatch(plan, clock.originMs);
+  const watch = new IncidentMonitor(plan, clock.originMs);
   watch.broke(clock.originMs, ['payments']);
   await world.settle(clock.pause(closedAtMs));
   await world.settle(

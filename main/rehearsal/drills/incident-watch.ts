@@ -9,7 +9,7 @@ import {
 } from '../../contract/incident-views.ts';
 import { checkWaitCondition, type RunObservations } from './conditions.ts';
 import type { IncidentPlan, WaitCondition } from './drill-plan.ts';
-import type { RunClock } from './run-clock.ts';
+import type { DrillClock } from './run-clock.ts';
 import { SymptomTracker } from '../incidents/symptoms.ts';
 
 /** Stop waiting for the clients to recover if consumer lag has not reached a new low for this long. */
@@ -27,7 +27,7 @@ const closingMsMax = 120_000;
  */
 const workingMs = 2500;
 
-export class IncidentWatch {
+export class IncidentMonitor {
   readonly #plan: IncidentPlan;
   readonly #originMs: number;
   readonly #symptoms = new SymptomTracker();
@@ -74,7 +74,7 @@ export class IncidentWatch {
    * progress.
    */
   async untilDecided(
-    clock: RunClock,
+    clock: DrillClock,
     isRepairing: () => boolean,
     isCauseRemoved: () => Promise<boolean>,
   ): Promise<void> {
@@ -91,7 +91,7 @@ export class IncidentWatch {
    * Waits until the clients have recovered or have stopped improving. A fixed delay would not work, because repair
    * times and backlog sizes vary.
    */
-  async #untilHealthyOrStalled(clock: RunClock, isRepairing: () => boolean): Promise<void> {
+  async #untilHealthyOrStalled(clock: DrillClock, isRepairing: () => boolean): Promise<void> {
     const sinceMs = this.#faultAtMs ?? Infinity;
     let progressMs = clock.nowMs;
     let lowestSeverity = Infinity;
@@ -114,7 +114,7 @@ export class IncidentWatch {
    * Resolves to true once the producers' new records are acknowledged and the groups are consuming. Resolves to false
    * if a record fails or the wait times out.
    */
-  async #untilWorking(clock: RunClock): Promise<boolean> {
+  async #untilWorking(clock: DrillClock): Promise<boolean> {
     const { well } = this.#plan;
     const sinceMs = clock.nowMs;
     const counts = (read: (wait: WaitCondition) => number | undefined) => well.map((wait) => read(wait) ?? 0);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isValidMeasureName } from './measures.ts';
+import { isValidDrillMetricName } from './measures.ts';
 
 test.each([
   ['lost', true],
@@ -8,5 +8,5 @@ test.each([
   ['lost.checkout.x', false],
   ['elections.checkout', false],
 ])('isValidMeasureName(%s) is %s', (name, isValid) => {
-  expect(isValidMeasureName(name, ['checkout'])).toBe(isValid);
+  expect(isValidDrillMetricName(name, ['checkout'])).toBe(isValid);
 });

@@ -62,12 +62,12 @@ const perRun = [
   'repairMs',
 ] as const;
 
-export const measureNames: readonly string[] = [...perClient, ...perRun];
+export const drillMetricNames: readonly string[] = [...perClient, ...perRun];
 
 /** Whether `name` is a known metric, either alone (`lost`) or followed by one of `clients` (`lost.my-producer`). */
-export function isValidMeasureName(name: string, clients: readonly string[]): boolean {
+export function isValidDrillMetricName(name: string, clients: readonly string[]): boolean {
   const [measure = '', client, extra] = name.split('.');
   if (extra !== undefined) return false;
-  if (client === undefined) return measureNames.includes(measure);
+  if (client === undefined) return drillMetricNames.includes(measure);
   return (perClient as readonly string[]).includes(measure) && clients.includes(client);
 }

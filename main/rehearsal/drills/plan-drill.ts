@@ -1,10 +1,10 @@
 // Converts a drill file into an executable plan: durations in milliseconds, one action per step, and validated names.
 
 import { incidentCauses } from '../../contract/incident-views.ts';
-import { DrillFileError, parseDrillFile, type DrillValuePath, type DrillFileWait } from './drill-file.ts';
+import { DrillFileError, parseDrillFile, type DrillFileYamlPath, type DrillFileWaitCondition } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
 import { DrillNameValidator, type DrillProblemReporter } from './planning/drill-names.ts';
-import { planCopiers, planGroups, planProducers, planPrograms, planTopics } from './planning/load.ts';
+import { buildCopierPlans, planGroups, planProducers, buildProgramPlans, planTopics } from './planning/load.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning/planning.ts';
 import { planSteps } from './planning/steps.ts';
 import { planWait } from './planning/waits.ts';
@@ -37,8 +37,8 @@ export function planDrill(text: string, where: string): DrillPlan {
     topics: planTopics(planning),
     producers: planProducers(planning),
     groups: planGroups(planning),
-    copiers: planCopiers(planning),
-    programs: planPrograms(planning),
+    copiers: buildCopierPlans(planning),
+    programs: buildProgramPlans(planning),
     registrars: Object.entries(registrars).map(([key, each]) => ({ ...each, name: key })),
     questions: predict,
     // Convert `steps` before `incident`: a step can define an alias for a broker, and `incident` may use that alias.
@@ -57,7 +57,7 @@ function planIncident(planning: PlanningContext): IncidentPlan | null {
   const { incident } = planning.file;
   if (incident === undefined) return null;
   const { cause, why, signals } = incident;
-  const conditions = (waits: readonly DrillFileWait[], path: DrillValuePath) =>
+  const conditions = (waits: readonly DrillFileWaitCondition[], path: DrillFileYamlPath) =>
     waits.flatMap((wait, index) => planWait(wait, [...path, index], planning)?.wait ?? []);
   return {
     cause: cause.kind,

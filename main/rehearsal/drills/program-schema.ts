@@ -56,7 +56,7 @@ export const programSchema = v.strictObject({
   restarts: v.optional(v.boolean(), true),
 });
 
-export const disturbSchema = v.strictObject({
+export const programFaultStepSchema = v.strictObject({
   program: text,
   by: v.picklist(probeFaultKinds),
   when: v.picklist(['before', 'after']),

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { generateRebalanceLabDrill, rebalanceDrillName, rebalanceEvents } from '../labs/models/rebalance-lab.ts';
+import { generateRebalanceComparisonDrill, rebalanceDrillName, rebalanceEvents } from '../labs/models/rebalance-lab.ts';
 import { planDrill } from './plan-drill.ts';
 
 test.each(rebalanceEvents)(
   'the rebalance lab’s drill for "$title" is valid and has a group for each rebalance protocol',
   (event) => {
-    const plan = planDrill(generateRebalanceLabDrill(event), 'the lab');
+    const plan = planDrill(generateRebalanceComparisonDrill(event), 'the lab');
     expect(plan.name).toBe(rebalanceDrillName(event.name));
     expect(plan.groups.map(({ protocol, assignor }) => [protocol, assignor])).toEqual([
       ['classic', 'range'],

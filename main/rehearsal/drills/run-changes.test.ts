@@ -6,7 +6,7 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 import type { BrokerView, Fault } from '../../contract/views.ts';
 import { QuotaChangeTracker } from './changed-quotas.ts';
 import { fetchProducerQuota, setQuota } from './drill-admin.ts';
-import { RunChangeTracker } from './run-changes.ts';
+import { DrillChangeTracker } from './run-changes.ts';
 
 type Process = BrokerView['process'];
 
@@ -40,7 +40,7 @@ test("restore() undoes the run's own changes and keeps the user's changes", asyn
   await world.settle(setQuota(client, 'checkout', 5000));
 
   const brokers = () => [...processes].map(([id, process]) => ({ id, process }));
-  const own = new RunChangeTracker({ control, view: () => ({ brokers: brokers() }) });
+  const own = new DrillChangeTracker({ control, view: () => ({ brokers: brokers() }) });
   expect(own.brokerIds).toEqual([1, 2, 3, 4]);
   await own.control.addFault(slowDisk(1, 20));
   await own.control.kill(2);
@@ -68,7 +68,7 @@ test('cleanup after an interrupted run keeps a quota that the user has changed i
   const client = new ClusterClient({ runtime: world.runtimeFor(200), bootstrap, clientId: 'test' });
   const quotas = new QuotaChangeTracker();
   const control = { listFaults: () => [] } as unknown as ClusterControl;
-  const run = () => new RunChangeTracker({ control, view: () => ({ brokers: [] }) }, quotas);
+  const run = () => new DrillChangeTracker({ control, view: () => ({ brokers: [] }) }, quotas);
   const unfinished = run();
   for (const id of ['checkout', 'support', 'billing']) await world.settle(unfinished.setQuota(client, id, 100));
   for (const id of ['checkout', 'support']) await world.settle(setQuota(client, id, 5000));
@@ -104,7 +104,7 @@ function votersUnderControl() {
     addFault: () => Promise.reject(new Error('nobody clears it any more')),
     listFaults: () => [],
   } as unknown as ClusterControl;
-  const own = new RunChangeTracker({
+  const own = new DrillChangeTracker({
     control,
     view: () => ({ brokers: [...processes].map(([id, process]) => ({ id, process })) }),
   });

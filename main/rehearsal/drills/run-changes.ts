@@ -13,7 +13,7 @@ import type { DrillEnvironment } from '../drill-environment.ts';
 type Broker = Pick<BrokerView, 'id' | 'process'>;
 type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: readonly Broker[] } };
 
-export class RunChangeTracker {
+export class DrillChangeTracker {
   /**
    * A ClusterControl that tracks the run's changes. Its `listFaults` and `clearFaults` cover only this run's faults.
    */
@@ -158,7 +158,7 @@ export class RunChangeTracker {
 }
 
 /** The drill's environment, plus the tracker that undoes the run's changes. */
-export type RunEnvironment = DrillEnvironment & { readonly own: RunChangeTracker };
+export type TrackedDrillEnvironment = DrillEnvironment & { readonly own: DrillChangeTracker };
 
 function isDown(process: Broker['process']): boolean {
   return process === 'stopped' || process === 'killed' || process === 'crashed';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { RunClock } from './run-clock.ts';
+import { DrillClock } from './run-clock.ts';
 
 test('a wait polls repeatedly, and fails if the poll callback throws', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   let pollCount = 0;
-  const clock = new RunClock(world.runtimeFor(1).clock, () => {
+  const clock = new DrillClock(world.runtimeFor(1).clock, () => {
     pollCount += 1;
     if (pollCount === 10) throw new Error('the run was stopped');
   });
@@ -17,7 +17,7 @@ test('a wait polls repeatedly, and fails if the poll callback throws', async () 
 
 test('until() returns true when the condition is met and false on timeout', async () => {
   const world = new SimulatedWorld({ seed: 1 });
-  const clock = new RunClock(world.runtimeFor(1).clock, () => undefined);
+  const clock = new DrillClock(world.runtimeFor(1).clock, () => undefined);
   expect(await world.settle(clock.until(() => clock.elapsedMs >= 60, 1000))).toBe(true);
   expect(clock.elapsedMs).toBe(60);
   expect(await world.settle(clock.until(() => false, 1000))).toBe(false);

@@ -6,7 +6,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 
 const pollIntervalMs = 20;
 
-export class RunClock {
+export class DrillClock {
   readonly originMs: number;
   readonly #clock: Clock;
   readonly #poll: () => void;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { RunStore } from './run-store.ts';
+import { DrillRunStore } from './run-store.ts';
 
 const run = (runId: string, startedWallMs: number) =>
   ({
@@ -26,7 +26,7 @@ test('a run that cannot be saved to a full disk stays readable in memory until t
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };
-  const runs = new RunStore(options);
+  const runs = new DrillRunStore(options);
   runs.keep(run('full-disk-1', 1));
   const room = world.disk(1).capacityBytes;
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
@@ -36,18 +36,18 @@ test('a run that cannot be saved to a full disk stays readable in memory until t
   world.disk(1).capacityBytes = room;
   runs.keep(run('full-disk-3', 3));
   expect(runs.list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);
-  expect(new RunStore(options).list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);
+  expect(new DrillRunStore(options).list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);
 });
 
 test('does not delete an older run when the new one cannot be saved', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };
-  const runs = new RunStore(options);
+  const runs = new DrillRunStore(options);
   for (let number = 1; number <= 45; number++) runs.keep(run(`full-disk-${number}`, number));
-  const kept = new RunStore(options).list();
+  const kept = new DrillRunStore(options).list();
   expect(kept).toHaveLength(40);
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
   runs.keep(run('full-disk-46', 46));
-  expect(new RunStore(options).list()).toEqual(kept);
+  expect(new DrillRunStore(options).list()).toEqual(kept);
 });

@@ -9,15 +9,15 @@ import { isProbeTrialRunId, runFileExtension, parseRunFile, serializeRun } from 
 /** The oldest runs beyond this limit are deleted. */
 const runsKeptMax = 40;
 
-export type RunStoreOptions = {
+export type DrillRunStoreOptions = {
   readonly disk: Disk;
   readonly runsDirectory: string;
   /** The directory that holds the saved fault tests of users' programs. */
   readonly probesDirectory: string;
 };
 
-export class RunStore {
-  readonly #options: RunStoreOptions;
+export class DrillRunStore {
+  readonly #options: DrillRunStoreOptions;
   /** The summaries of the saved runs, newest first. Null until the directory has been read. */
   #summaries: DrillRunSummary[] | null = null;
   /**
@@ -28,7 +28,7 @@ export class RunStore {
   /** The latest run, if saving it to disk failed. It stays readable from memory until the next run ends. */
   #unwritten: DrillRunRecord | null = null;
 
-  constructor(options: RunStoreOptions) {
+  constructor(options: DrillRunStoreOptions) {
     this.#options = options;
   }
 

@@ -5,15 +5,15 @@ import { readFinalLogs } from '../clients/read-back.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillPlan } from './drill-plan.ts';
-import type { RunEnvironment } from './run-changes.ts';
-import type { RunClock } from './run-clock.ts';
+import type { TrackedDrillEnvironment } from './run-changes.ts';
+import type { DrillClock } from './run-clock.ts';
 
 export type FinishRunOptions = {
   readonly plan: DrillPlan;
-  readonly world: RunEnvironment;
+  readonly world: TrackedDrillEnvironment;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
-  readonly clock: RunClock;
+  readonly clock: DrillClock;
 };
 
 const drainMs = 30_000;

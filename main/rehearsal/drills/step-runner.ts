@@ -8,25 +8,25 @@ import type { Random } from '../../runtime/runtime.ts';
 import { performAction, type ActionResult } from './actions.ts';
 import type { ClusterRecording } from './cluster-recording.ts';
 import {
-  captureWaitBaseline,
+  captureClientCounters,
   checkWaitCondition,
-  emptyWaitBaseline,
+  zeroClientCounters,
   takePreFaultSnapshot,
   type RunObservations,
   type PreFaultSnapshot,
 } from './conditions.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillAction, WaitWithTimeout } from './drill-plan.ts';
-import { clusterTopicName } from './drill-topics.ts';
-import type { RunEnvironment } from './run-changes.ts';
-import { resolveRole, roleText, type BrokerRole, type BrokerRoleContext } from './roles.ts';
-import type { RunClock } from './run-clock.ts';
+import { prefixedTopicName } from './drill-topics.ts';
+import type { TrackedDrillEnvironment } from './run-changes.ts';
+import { resolveRole, roleText, type BrokerRole, type BrokerLookupContext } from './roles.ts';
+import type { DrillClock } from './run-clock.ts';
 
 export type StepRunnerOptions = {
-  readonly world: RunEnvironment;
+  readonly world: TrackedDrillEnvironment;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
-  readonly clock: RunClock;
+  readonly clock: DrillClock;
   readonly random: Random;
   readonly recording: ClusterRecording;
 };
@@ -92,7 +92,7 @@ export class StepRunner {
 
   /** Resolves with a description of the observed state. Throws on timeout. */
   async #wait({ wait, withinMs }: WaitWithTimeout): Promise<string> {
-    const baseline = captureWaitBaseline(wait, this.#clientFacts);
+    const baseline = captureClientCounters(wait, this.#clientFacts);
     let seen = '';
     const isMet = () => {
       const now = checkWaitCondition(wait, this.facts(baseline));
@@ -110,13 +110,13 @@ export class StepRunner {
     throw new ClusterError('NO_SUCH_ROLE', `${roleText(role)}: ${broker}`);
   }
 
-  #roles(): BrokerRoleContext {
+  #roles(): BrokerLookupContext {
     const { world, random } = this.#options;
     return {
       view: world.view(),
       remembered: this.#brokerAliases,
       random,
-      topicName: (name) => clusterTopicName(world.prefix, name),
+      topicName: (name) => prefixedTopicName(world.prefix, name),
       groupName: (name) => world.prefix + name,
     };
   }
@@ -129,7 +129,7 @@ export class StepRunner {
   };
 
   /** Returns the current state of the cluster and the clients, for checking wait conditions. */
-  facts(baseline: RunObservations['baseline'] = emptyWaitBaseline): RunObservations {
+  facts(baseline: RunObservations['baseline'] = zeroClientCounters): RunObservations {
     const { clock, recording } = this.#options;
     const roles = this.#roles();
     return {

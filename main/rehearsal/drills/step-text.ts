@@ -3,7 +3,7 @@
 import { faultKindDefinition, formatFaultDuration } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';
 import type { DrillAction, NetworkFaultPeer, WaitWithTimeout, WaitCondition } from './drill-plan.ts';
-import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { roleText } from './roles.ts';
 
 /** The timeout of a wait without `within`. */
@@ -94,7 +94,7 @@ function loadText(action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broke
     case 'thawCopier':
       return `Resume the frozen process of ${action.copier}`;
     case 'disturb':
-      return `${action.program}: ${describeProbeTrial(action.moment)}`;
+      return `${action.program}: ${describeInjectedFault(action.moment)}`;
     case 'killProgram':
       return `Kill and restart ${action.program}`;
     case 'programWorks':

@@ -3,7 +3,7 @@
 import {
   areClientsHealthy,
   incidentCauses,
-  formatCauseOrRepair,
+  formatIncidentChoice,
   incidentRepairs,
   type IncidentReport,
 } from '../../contract/incident-views.ts';
@@ -18,7 +18,7 @@ export function incidentText(report: IncidentReport): string {
   const recoveryText = isInTime ? 'before clients were affected' : after(wellAtMs);
   const lesson = incidentLessonText(report);
   const lines = [
-    `Cause: ${formatCauseOrRepair(incidentCauses[cause], at)}`,
+    `Cause: ${formatIncidentChoice(incidentCauses[cause], at)}`,
     `  ${why}`,
     `  Fix: ${cure}`,
     ...(lesson === null ? [] : [`  ${lesson}`]),
@@ -27,11 +27,11 @@ export function incidentText(report: IncidentReport): string {
   ];
   if (onCall !== null) {
     const diagnosisLines = onCall.diagnoses.map(
-      (each) => `${after(each.atMs)} ${formatCauseOrRepair(incidentCauses[each.cause], [each.place])}`,
+      (each) => `${after(each.atMs)} ${formatIncidentChoice(incidentCauses[each.cause], [each.place])}`,
     );
     const done = onCall.repairs.map((each) => {
       const refusal = each.refusal === null ? '' : ` (failed: ${each.refusal})`;
-      return `${after(each.atMs)} ${formatCauseOrRepair(incidentRepairs[each.repair], [each.place])}${refusal}`;
+      return `${after(each.atMs)} ${formatIncidentChoice(incidentRepairs[each.repair], [each.place])}${refusal}`;
     });
     lines.push(`noticed           ${after(onCall.noticedAtMs)}`, `correct diagnosis ${after(onCall.diagnosedAtMs)}`);
     lines.push(

@@ -2,7 +2,7 @@
 // broker. Each limit is an ordinary injected fault, which the user can see and clear.
 
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
-import type { KeyLabBrokers } from '../../contract/lab-views.ts';
+import type { KeySkewLabBrokers } from '../../contract/lab-views.ts';
 import { computeLinkCondition } from '../../core/link-conditions.ts';
 
 export type FaultInjector = Pick<ClusterControl, 'addFault' | 'clearFault' | 'listFaults'>;
@@ -15,7 +15,7 @@ export class BrokerBandwidthLimiter {
     this.#control = control;
   }
 
-  async limit({ ids, bytesPerSecond }: KeyLabBrokers): Promise<void> {
+  async limit({ ids, bytesPerSecond }: KeySkewLabBrokers): Promise<void> {
     for (const brokerId of ids) {
       const fault = { kind: 'bandwidth', brokerId, peer: 'clients', direction: 'out', bytesPerSecond } as const;
       this.#faultIds.add((await this.#control.addFault(fault)).id);

@@ -2,7 +2,13 @@
 // slow consumers. It samples the load twice per second while the user tries fixes, and removes everything at the end.
 
 import { errorMessage } from '../../core/error-message.ts';
-import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, KeyLabLayout } from '../../contract/lab-views.ts';
+import type {
+  KeySkewLabTuningChange,
+  KeySkewLabRunView,
+  KeySkewLabSample,
+  KeySkewLabSetup,
+  KeySkewLabTuning,
+} from '../../contract/lab-views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
@@ -15,14 +21,14 @@ import type { HistoryEvent } from '../delivery-checks/history.ts';
 import { BrokerBandwidthLimiter, type FaultInjector } from './broker-links.ts';
 import { increasePartitionCount, removeGroup, removeTopic } from './lab-admin.ts';
 import { SlidingWindowRates } from './rates.ts';
-import { StreamProducer } from './stream-producer.ts';
+import { KeyDistributionProducer } from './stream-producer.ts';
 
-export type KeyLabRunOptions = {
+export type KeySkewLabRunOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly control: FaultInjector;
-  readonly setup: KeyLabSetup;
-  onView(view: KeyLabRunView): void;
+  readonly setup: KeySkewLabSetup;
+  onView(view: KeySkewLabRunView): void;
 };
 
 const topic = 'highwater-lab-keys';
@@ -40,8 +46,8 @@ const endDelayMs = 4000;
  */
 const sessionTimeoutMs = 15_000;
 
-export class KeyLabRun {
-  readonly #options: KeyLabRunOptions;
+export class KeySkewLabRun {
+  readonly #options: KeySkewLabRunOptions;
   readonly #client: ClusterClient;
   readonly #group: ConsumerGroupWorkload;
   readonly #history: HistoryEvent[] = [];
@@ -55,19 +61,23 @@ export class KeyLabRun {
   readonly #working = new SlidingWindowRates(ratesMs);
   readonly #fetching = new SlidingWindowRates(ratesMs);
   readonly #links: BrokerBandwidthLimiter;
-  #producer: StreamProducer | null = null;
-  #layout: KeyLabLayout;
-  #state: KeyLabRunView['state'] = 'preparing';
-  #samples: readonly KeyLabSample[] = [];
-  #changes: readonly KeyLabChange[] = [];
+  #producer: KeyDistributionProducer | null = null;
+  #layout: KeySkewLabTuning;
+  #state: KeySkewLabRunView['state'] = 'preparing';
+  #samples: readonly KeySkewLabSample[] = [];
+  #changes: readonly KeySkewLabTuningChange[] = [];
   /** The last measurement, which stays visible after the clients have stopped. */
-  #measured: Pick<KeyLabRunView, 'partitions' | 'members' | 'brokers'> = { partitions: [], members: [], brokers: [] };
+  #measured: Pick<KeySkewLabRunView, 'partitions' | 'members' | 'brokers'> = {
+    partitions: [],
+    members: [],
+    brokers: [],
+  };
   #failed = 0;
   #maxLag = 0;
   #problem: string | null = null;
   #changing: Promise<void> = Promise.resolve();
 
-  constructor(options: KeyLabRunOptions) {
+  constructor(options: KeySkewLabRunOptions) {
     this.#options = options;
     const { runtime, bootstrap, setup } = options;
     this.#layout = setup.layout;
@@ -101,7 +111,7 @@ export class KeyLabRun {
   }
 
   /** Returns the run's current state, including every load sample taken so far. */
-  view(): KeyLabRunView {
+  view(): KeySkewLabRunView {
     return this.#view(this.#samples);
   }
 
@@ -134,7 +144,7 @@ export class KeyLabRun {
    * Applies a new layout of partitions, consumers and keys. Throws ClusterError if the layout has fewer partitions,
    * because Kafka cannot remove partitions.
    */
-  async change(layout: KeyLabLayout): Promise<void> {
+  async change(layout: KeySkewLabTuning): Promise<void> {
     if (this.#state !== 'running') throw new ClusterError('NOT_RUNNING', 'the lab is not running', 'start it first');
     if (layout.partitions < this.#layout.partitions) {
       throw new ClusterError(
@@ -184,7 +194,7 @@ export class KeyLabRun {
 
   async #startProducer(): Promise<void> {
     const { runtime, bootstrap, setup } = this.#options;
-    this.#producer = new StreamProducer({
+    this.#producer = new KeyDistributionProducer({
       runtime,
       bootstrap,
       topic,
@@ -202,7 +212,7 @@ export class KeyLabRun {
     await this.#producer.start();
   }
 
-  async #apply(layout: KeyLabLayout): Promise<void> {
+  async #apply(layout: KeySkewLabTuning): Promise<void> {
     const before = this.#layout;
     if (layout.partitions > before.partitions) {
       const brokerIds = this.#options.setup.brokers?.ids ?? null;
@@ -263,7 +273,7 @@ export class KeyLabRun {
     );
     this.#measure();
     const sentByBroker = Object.fromEntries(this.#measured.brokers.map((each) => [each.id, each.bytesPerSecond]));
-    const sample: KeyLabSample = { atMs, lag, lagByMember, sentByBroker };
+    const sample: KeySkewLabSample = { atMs, lag, lagByMember, sentByBroker };
     this.#samples = [...this.#samples, sample];
     this.#publish([sample]);
     // Refresh the leaders for the next sample. If that fails, keep the last known ones.
@@ -298,11 +308,11 @@ export class KeyLabRun {
     return this.#elapsedMs > last.atMs + last.drainedMs + endDelayMs;
   }
 
-  #publish(samples: readonly KeyLabSample[]): void {
+  #publish(samples: readonly KeySkewLabSample[]): void {
     this.#options.onView(this.#view(samples));
   }
 
-  #view(samples: readonly KeyLabSample[]): KeyLabRunView {
+  #view(samples: readonly KeySkewLabSample[]): KeySkewLabRunView {
     return {
       state: this.#state,
       topic,

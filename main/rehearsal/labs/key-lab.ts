@@ -1,19 +1,19 @@
 // Implements the key-skew lab's endpoints. Allows one run at a time and keeps the results of the last one.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
-import type { KeyLabRunView } from '../../contract/lab-views.ts';
+import type { KeySkewLabRunView } from '../../contract/lab-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { KeyLabRun, type KeyLabRunOptions } from './key-lab-run.ts';
+import { KeySkewLabRun, type KeySkewLabRunOptions } from './key-lab-run.ts';
 
 type LabEndpoint = Extract<keyof EndpointHandlers, `labs.${string}Keys` | 'labs.keys'>;
 
-export class KeyLab {
-  readonly #options: Omit<KeyLabRunOptions, 'setup'>;
-  #run: KeyLabRun | null = null;
+export class KeySkewLabService {
+  readonly #options: Omit<KeySkewLabRunOptions, 'setup'>;
+  #run: KeySkewLabRun | null = null;
   /** Resolves when the active run has ended. Null if no run is active. */
   #done: Promise<void> | null = null;
 
-  constructor(options: Omit<KeyLabRunOptions, 'setup'>) {
+  constructor(options: Omit<KeySkewLabRunOptions, 'setup'>) {
     this.#options = options;
   }
 
@@ -22,7 +22,7 @@ export class KeyLab {
       'labs.runKeys': (setup) => {
         if (this.#done !== null)
           throw new ClusterError('LAB_RUNNING', 'the lab is already running', 'stop that run first');
-        this.#run = new KeyLabRun({ ...this.#options, setup });
+        this.#run = new KeySkewLabRun({ ...this.#options, setup });
         this.#done = this.#run.run().finally(() => (this.#done = null));
         return null;
       },
@@ -34,7 +34,7 @@ export class KeyLab {
         this.#run?.end();
         return null;
       },
-      'labs.keys': (): KeyLabRunView | null => this.#run?.view() ?? null,
+      'labs.keys': (): KeySkewLabRunView | null => this.#run?.view() ?? null,
     };
   }
 

@@ -1,21 +1,21 @@
 // Sends records at a steady rate with keys drawn from a distribution, and reports each record's partition and offset.
 // Its settings are based on the Java producer's defaults.
 
-import type { KeyLabSetup, KeyLabLayout } from '../../contract/lab-views.ts';
+import type { KeySkewLabSetup, KeySkewLabTuning } from '../../contract/lab-views.ts';
 import { expandCompositeKeys } from './models/key-load.ts';
-import { createWeightedKeyPicker, expandKeyStream } from './models/key-stream.ts';
+import { createWeightedKeyPicker, expandKeyDistribution } from './models/key-stream.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { BatchingProducer } from '../clients/client-producer.ts';
 import { formatRecordName } from '../delivery-checks/history.ts';
 import { findProducerPreset, presets } from '../clients/producer-presets.ts';
 
-export type StreamProducerOptions = {
+export type KeyDistributionProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topic: string;
-  readonly setup: KeyLabSetup;
-  readonly layout: KeyLabLayout;
+  readonly setup: KeySkewLabSetup;
+  readonly layout: KeySkewLabTuning;
   /** Called when a record is acknowledged or has failed. `offset` is null if it failed. */
   settled(partition: number, offset: number | null): void;
 };
@@ -29,8 +29,8 @@ const closeMs = 10_000;
  */
 const limitedLinkBatchSize = 65_536;
 
-export class StreamProducer {
-  readonly #options: StreamProducerOptions;
+export class KeyDistributionProducer {
+  readonly #options: KeyDistributionProducerOptions;
   readonly #producer: BatchingProducer;
   readonly #nextKey: () => Buffer | null;
   #timer: Timer | null = null;
@@ -38,14 +38,14 @@ export class StreamProducer {
   #recordsDue = 0;
   #lastTickMs = 0;
 
-  constructor(options: StreamProducerOptions) {
+  constructor(options: KeyDistributionProducerOptions) {
     this.#options = options;
     const { runtime, bootstrap, setup, layout } = options;
     const defaults = (findProducerPreset('kafka-defaults') ?? presets[0])?.settings;
     if (defaults === undefined) throw new Error('there is no preset');
     const settings = setup.brokers === undefined ? defaults : { ...defaults, batchSize: limitedLinkBatchSize };
     this.#producer = new BatchingProducer({ runtime, bootstrap, clientId: 'lab-shop', settings });
-    const pick = createWeightedKeyPicker(expandCompositeKeys(setup, expandKeyStream(setup.stream), layout));
+    const pick = createWeightedKeyPicker(expandCompositeKeys(setup, expandKeyDistribution(setup.stream), layout));
     this.#nextKey = layout.keying.kind === 'none' ? () => null : () => Buffer.from(pick(runtime.random.next()));
   }
 

@@ -15,7 +15,7 @@ import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 
 /** `NONE` on success, otherwise an error name, such as a Kafka error or `UNREACHABLE`. */
-export type ProbeResponse = string;
+export type ProbeErrorName = string;
 
 /** How long a write may wait for its replicas. */
 const writeTimeoutMs = 3000;
@@ -46,7 +46,7 @@ export type PartitionsOfLeader = {
 };
 
 /** Requests the first offset of each partition from the leader. Returns the responses by `topic-partition`. */
-export function probeReads(client: ClusterClient, led: PartitionsOfLeader): Promise<Map<string, ProbeResponse>> {
+export function probeReads(client: ClusterClient, led: PartitionsOfLeader): Promise<Map<string, ProbeErrorName>> {
   return collectResponses(led, async () => {
     const topics = byTopic(led).map(([name, indexes]) => ({
       name,
@@ -68,7 +68,7 @@ export function probeWrites(
   client: ClusterClient,
   led: PartitionsOfLeader,
   timestamp: number,
-): Promise<Map<string, ProbeResponse>> {
+): Promise<Map<string, ProbeErrorName>> {
   return collectResponses(led, async () => {
     // The record has a key, because a compacted topic rejects records without one.
     const records = buildBatch({}, [{ key: probeKey, value: probeKey, timestamp }]);
@@ -88,7 +88,7 @@ export function probeWrites(
 }
 
 /** Commits offset 0 of the topic's first partition for a group that has no members. */
-export function probeCommit(client: ClusterClient, groupId: string, topic: string): Promise<ProbeResponse> {
+export function probeCommit(client: ClusterClient, groupId: string, topic: string): Promise<ProbeErrorName> {
   return toResponse(async () => {
     await client.refresh([topic]);
     const partitions = [{ partitionIndex: 0, committedOffset: 0, committedMetadata: '' }];
@@ -105,7 +105,7 @@ export function probeCommit(client: ClusterClient, groupId: string, topic: strin
 }
 
 /** Initializes a transactional producer, which the coordinator records in `__transaction_state`. */
-export function probeTransaction(client: ClusterClient, transactionalId: string): Promise<ProbeResponse> {
+export function probeTransaction(client: ClusterClient, transactionalId: string): Promise<ProbeErrorName> {
   return toResponse(async () => {
     await client.refresh([]);
     const found = await client.sendToAny(findCoordinatorApi, {
@@ -130,8 +130,8 @@ function byTopic({ partitions }: PartitionsOfLeader): [string, number[]][] {
 async function collectResponses(
   { leader, partitions }: PartitionsOfLeader,
   send: () => Promise<readonly (readonly [name: string, errorCode: number])[]>,
-): Promise<Map<string, ProbeResponse>> {
-  const forAll = (response: ProbeResponse) =>
+): Promise<Map<string, ProbeErrorName>> {
+  const forAll = (response: ProbeErrorName) =>
     new Map(partitions.map(({ topic, partition }) => [`${topic}-${partition}`, response]));
   if (leader < 0) return forAll('LEADER_NOT_AVAILABLE');
   try {
@@ -141,11 +141,11 @@ async function collectResponses(
   }
 }
 
-function toResponse(send: () => Promise<number>): Promise<ProbeResponse> {
+function toResponse(send: () => Promise<number>): Promise<ProbeErrorName> {
   return send().then(errorName, describeFailure);
 }
 
-function describeFailure(error: unknown): ProbeResponse {
+function describeFailure(error: unknown): ProbeErrorName {
   if (error instanceof NetworkError) return error.code === 'timeout' ? 'REQUEST_TIMED_OUT' : 'UNREACHABLE';
   if (error instanceof ClusterError) return error.code === 'CLUSTER_UNREACHABLE' ? 'UNREACHABLE' : error.code;
   throw error;

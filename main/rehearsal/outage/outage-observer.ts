@@ -20,7 +20,7 @@ import {
   probeTransaction,
   probeWrites,
   type PartitionsOfLeader,
-  type ProbeResponse,
+  type ProbeErrorName,
 } from './availability-probes.ts';
 
 export type OutageObserverOptions = {
@@ -37,15 +37,15 @@ export type OutageObserverOptions = {
 export type OutageObservation = {
   readonly isQuorumLost: boolean;
   /** The partitions that cannot be read, by `topic-partition`, with the response to the attempt. */
-  readonly unreadable: ReadonlyMap<string, ProbeResponse>;
+  readonly unreadable: ReadonlyMap<string, ProbeErrorName>;
   /** The partitions that can be read but not written with acks=all. */
-  readonly unwritable: ReadonlyMap<string, ProbeResponse>;
+  readonly unwritable: ReadonlyMap<string, ProbeErrorName>;
   /** The groups that cannot commit. */
-  readonly cannotCommit: ReadonlyMap<string, ProbeResponse>;
+  readonly cannotCommit: ReadonlyMap<string, ProbeErrorName>;
 };
 
 type Partition = PartitionsOfLeader['partitions'][number];
-type Responses = Map<string, ProbeResponse>;
+type Responses = Map<string, ProbeErrorName>;
 
 /** The quorum counts as lost when it has had no leader for this long. An election takes a fraction of this time. */
 const quorumTimeoutMs = 10_000;
@@ -63,7 +63,7 @@ const connectionsMax = 64;
  * Errors that indicate a failover in progress. While they occur, the availability checks are repeated, because the
  * outcome may still change.
  */
-const transientResponses: ReadonlySet<ProbeResponse> = new Set([
+const transientResponses: ReadonlySet<ProbeErrorName> = new Set([
   'COORDINATOR_LOAD_IN_PROGRESS',
   'NOT_LEADER_OR_FOLLOWER',
   'OFFSET_NOT_AVAILABLE',
@@ -209,7 +209,7 @@ export class OutageObserver {
    * Tests writes to a partition of an internal topic. Clients cannot produce to it directly, so this sends a request
    * that makes the partition's coordinator write a record.
    */
-  #probeCoordinator(client: ClusterClient, { topic, partition }: Partition): Promise<ProbeResponse> {
+  #probeCoordinator(client: ClusterClient, { topic, partition }: Partition): Promise<ProbeErrorName> {
     const id = findCoordinatorKeyForPartition(partition, this.#partitionCount(topic));
     return topic === offsetsTopic ? probeCommit(client, id, offsetsTopic) : probeTransaction(client, id);
   }
@@ -233,7 +233,7 @@ export class OutageObserver {
   async #each<Item>(
     items: readonly Item[],
     keyOf: (item: Item) => string,
-    probe: (client: ClusterClient, item: Item) => Promise<ProbeResponse>,
+    probe: (client: ClusterClient, item: Item) => Promise<ProbeErrorName>,
   ): Promise<Responses> {
     const failures: Responses = new Map();
     const queue = items.values();
@@ -279,7 +279,7 @@ export class OutageObserver {
 
 type Failures = Omit<OutageObservation, 'isQuorumLost'>;
 
-function listResponses({ unreadable, unwritable, cannotCommit }: Failures): ProbeResponse[] {
+function listResponses({ unreadable, unwritable, cannotCommit }: Failures): ProbeErrorName[] {
   return [...unreadable.values(), ...unwritable.values(), ...cannotCommit.values()];
 }
 

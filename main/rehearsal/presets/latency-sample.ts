@@ -2,7 +2,7 @@
 
 const latenciesMax = 200_000;
 
-export class LatencySample {
+export class LatencyRecorder {
   readonly #values = new Float64Array(latenciesMax);
   #count = 0;
 
@@ -10,7 +10,7 @@ export class LatencySample {
     if (this.#count < latenciesMax) this.#values[this.#count++] = ms;
   }
 
-  addAll(other: LatencySample): void {
+  addAll(other: LatencyRecorder): void {
     for (const ms of other.#values.subarray(0, other.#count)) this.add(ms);
   }
 

@@ -2,9 +2,9 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import type {
-  PresetBenchmarkView,
+  ProducerBenchmarkView,
   ProducerPresetView,
-  PresetBenchmarkPhase,
+  ProducerBenchmarkPhase,
   PresetBenchmarkResult,
 } from '../../contract/producer-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -13,7 +13,7 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { PresetTrial } from './preset-trial.ts';
+import { ProducerPresetBenchmark } from './preset-trial.ts';
 import {
   explainSetting,
   findProducerPreset,
@@ -23,11 +23,11 @@ import {
   type ProducerSettingName,
 } from '../clients/producer-presets.ts';
 
-export type PresetMeasurementsOptions = {
+export type PresetBenchmarkServiceOptions = {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly control: Pick<ClusterControl, 'kill' | 'start'>;
-  onChange(view: PresetBenchmarkView): void;
+  onChange(view: ProducerBenchmarkView): void;
 };
 
 type ProducerHandlers = Pick<
@@ -40,15 +40,15 @@ const defaultSeconds = 3;
 const rounds = 3;
 const roundMsMin = 300;
 
-export class PresetMeasurements {
-  readonly #options: PresetMeasurementsOptions;
+export class PresetBenchmarkService {
+  readonly #options: PresetBenchmarkServiceOptions;
   readonly #results = new Map<string, PresetBenchmarkResult>();
   #waiting: ProducerPreset[] = [];
-  #current: PresetBenchmarkView['current'] = null;
+  #current: ProducerBenchmarkView['current'] = null;
   #problem: string | null = null;
   #abort: AbortController | null = null;
 
-  constructor(options: PresetMeasurementsOptions) {
+  constructor(options: PresetBenchmarkServiceOptions) {
     this.#options = options;
   }
 
@@ -110,11 +110,11 @@ export class PresetMeasurements {
       }
       let round = 0;
       const trials = this.#waiting.map((preset) => {
-        const onPhase = (phase: PresetBenchmarkPhase) => {
+        const onPhase = (phase: ProducerBenchmarkPhase) => {
           this.#current = { preset: preset.name, phase, round };
           this.#changed();
         };
-        return new PresetTrial({
+        return new ProducerPresetBenchmark({
           runtime,
           client,
           bootstrap,
@@ -127,7 +127,10 @@ export class PresetMeasurements {
         });
       });
       /** Runs `act` for one preset after another and saves each result. Stops early if the measurement is cancelled. */
-      const runSequentially = async (order: readonly PresetTrial[], act: (trial: PresetTrial) => Promise<void>) => {
+      const runSequentially = async (
+        order: readonly ProducerPresetBenchmark[],
+        act: (trial: ProducerPresetBenchmark) => Promise<void>,
+      ) => {
         this.#waiting = order.map(({ preset }) => preset);
         for (const trial of order) {
           this.#waiting = this.#waiting.slice(1);
@@ -155,7 +158,7 @@ export class PresetMeasurements {
     }
   }
 
-  #view(): PresetBenchmarkView {
+  #view(): ProducerBenchmarkView {
     return {
       isRunning: this.#abort !== null,
       current: this.#current,

@@ -2,9 +2,9 @@
 // it also kills a leader under load and then reads the topic back to check every record.
 
 import type {
-  PresetBenchmarkPhase,
+  ProducerBenchmarkPhase,
   PresetBenchmarkResult,
-  PresetBenchmarkRound,
+  ProducerBenchmarkRound,
 } from '../../contract/producer-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
@@ -13,18 +13,18 @@ import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
 import { pause } from '../../runtime/pause.ts';
 import { readTopic } from '../clients/read-topic.ts';
 import { RecordLedger } from '../delivery-checks/record-ledger.ts';
-import { LatencySample } from './latency-sample.ts';
+import { LatencyRecorder } from './latency-sample.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
 import { parseRecordNumber, BenchmarkLoadGenerator, type BenchmarkLoadOptions } from './trial-load.ts';
 import { createTrialTopic, deleteTrialTopic, minInSyncReplicas, benchmarkPartitionCount } from './trial-topic.ts';
 
-export type PresetTrialOptions = BenchmarkLoadOptions & {
+export type ProducerPresetBenchmarkOptions = BenchmarkLoadOptions & {
   readonly client: ClusterClient;
   readonly control: Pick<ClusterControl, 'kill' | 'start'>;
   readonly seconds: number;
   readonly withKill: boolean;
   readonly replicationFactor: number;
-  onPhase(phase: PresetBenchmarkPhase): void;
+  onPhase(phase: ProducerBenchmarkPhase): void;
 };
 
 const warmUpMs = 700;
@@ -45,15 +45,15 @@ const summed = ['acknowledged', 'batches', 'requests', 'uncompressedBytes', 'com
  * Benchmarks one producer preset (a named set of producer settings) on its own topic. The work is split into rounds, so
  * that several presets can be interleaved.
  */
-export class PresetTrial {
-  readonly #options: PresetTrialOptions;
+export class ProducerPresetBenchmark {
+  readonly #options: ProducerPresetBenchmarkOptions;
   readonly #topic: string;
-  readonly #rounds: PresetBenchmarkRound[] = [];
-  readonly #latencies = new LatencySample();
+  readonly #rounds: ProducerBenchmarkRound[] = [];
+  readonly #latencies = new LatencyRecorder();
   readonly #sums = { acknowledged: 0, batches: 0, requests: 0, uncompressedBytes: 0, compressedBytes: 0 };
   #kill: PresetBenchmarkResult['kill'] = null;
 
-  constructor(options: PresetTrialOptions) {
+  constructor(options: ProducerPresetBenchmarkOptions) {
     this.#options = options;
     this.#topic = `highwater-trial-${options.preset.name}`;
   }
@@ -128,9 +128,9 @@ export class PresetTrial {
     return ((after.acknowledged - before.acknowledged) * 1000) / tookMs;
   }
 
-  async #measureLatency(forMs: number): Promise<LatencySample> {
+  async #measureLatency(forMs: number): Promise<LatencyRecorder> {
     this.#options.onPhase('latency');
-    const latencies = new LatencySample();
+    const latencies = new LatencyRecorder();
     const load = await BenchmarkLoadGenerator.start(this.#options, this.#topic, { latencies });
     const { clock } = this.#options.runtime;
     await load.sendAtRate(latencyRatePerSecond, clock.monotonicMs() + forMs);
@@ -146,7 +146,9 @@ export function medianOf(values: readonly number[]): number {
 }
 
 /** Kills a leader under load. Uses a fresh topic, so that all its records belong to this run. */
-async function measureKill(options: PresetTrialOptions): Promise<NonNullable<PresetBenchmarkResult['kill']>> {
+async function measureKill(
+  options: ProducerPresetBenchmarkOptions,
+): Promise<NonNullable<PresetBenchmarkResult['kill']>> {
   options.onPhase('kill');
   const { client, control, runtime, replicationFactor } = options;
   const { clock } = runtime;

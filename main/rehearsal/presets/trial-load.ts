@@ -6,7 +6,7 @@ import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { BatchingProducer, type SendOutcome } from '../clients/client-producer.ts';
 import type { RecordLedger } from '../delivery-checks/record-ledger.ts';
-import type { LatencySample } from './latency-sample.ts';
+import type { LatencyRecorder } from './latency-sample.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
 
 export type BenchmarkLoadOptions = {
@@ -18,7 +18,7 @@ export type BenchmarkLoadOptions = {
 };
 
 /** Optional recorders for each record's latency and outcome. */
-export type BenchmarkRecorders = { readonly latencies?: LatencySample; readonly ledger?: RecordLedger };
+export type BenchmarkRecorders = { readonly latencies?: LatencyRecorder; readonly ledger?: RecordLedger };
 
 const tickMs = 5;
 const burstRecords = 500;
@@ -31,7 +31,7 @@ export class BenchmarkLoadGenerator {
   readonly producer: BatchingProducer;
   readonly #options: BenchmarkLoadOptions;
   readonly #topic: string;
-  readonly #latencies: LatencySample | null;
+  readonly #latencies: LatencyRecorder | null;
   readonly #ledger: RecordLedger | null;
   readonly #filler: string;
   #sent = 0;

@@ -4,7 +4,7 @@
 import type { ProbeFinding } from '../../contract/probe-views.ts';
 import { capitalize } from '../timeline/format.ts';
 
-export type ProbeFailureCause =
+export type ProgramFailureCause =
   | 'commits-first'
   | 'goes-on-after-errors'
   | 'starts-at-end'
@@ -18,7 +18,7 @@ export type ProbeFailureCause =
   | 'unknown-loss';
 
 /** The properties of a program that determine which advice applies to it. */
-export type ProgramTraits = {
+export type TestedProgramTraits = {
   /**
    * Strings that may name the program's client library or framework: the client software names, the client ids, the
    * command line and the program's output.
@@ -40,7 +40,7 @@ type Context = {
    * without any fault.
    */
   readonly when: string | null;
-  readonly traits: ProgramTraits;
+  readonly traits: TestedProgramTraits;
   readonly lastWords: string | null;
 };
 
@@ -155,7 +155,7 @@ const endOnFailure: ByLibrary = {
   other: 'Exit the process when its consumer or producer fails permanently, so that it is restarted.',
 };
 
-const texts: Readonly<Record<ProbeFailureCause, (context: Context) => Omit<ProbeFinding, 'cause' | 'moments'>>> = {
+const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<ProbeFinding, 'cause' | 'moments'>>> = {
   'commits-first': ({ when, traits }) => ({
     title: 'It commits before it writes',
     why:
@@ -218,11 +218,14 @@ const texts: Readonly<Record<ProbeFailureCause, (context: Context) => Omit<Probe
   }),
 };
 
-export function explainCause(cause: ProbeFailureCause, context: Context): Omit<ProbeFinding, 'cause' | 'moments'> {
+export function explainCause(cause: ProgramFailureCause, context: Context): Omit<ProbeFinding, 'cause' | 'moments'> {
   return texts[cause](context);
 }
 
-function pick(advice: ByLibrary, { hints, hasExternalSink, usesShareGroup, onlyProduces }: ProgramTraits): string {
+function pick(
+  advice: ByLibrary,
+  { hints, hasExternalSink, usesShareGroup, onlyProduces }: TestedProgramTraits,
+): string {
   const text = hints.join(' ').toLowerCase();
   const candidates = [
     usesShareGroup ? advice.share : undefined,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
-import type { ProgramTrialResult } from '../program/trial.ts';
-import { combineAttempts, needsAnotherAttempt, type TrialAttemptContext } from './attempts.ts';
+import type { FaultTrialResult } from '../program/trial.ts';
+import { combineAttempts, needsAnotherAttempt, type TrialRepeatCriteria } from './attempts.ts';
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
-const context: TrialAttemptContext = {
+const context: TrialRepeatCriteria = {
   promise: 'at-least-once',
   commitsEarly: false,
   commits: [],
@@ -15,7 +15,7 @@ const context: TrialAttemptContext = {
   knownCauses: new Set(),
 };
 const counts = { records: 9, lost: [], twice: [], waiting: 0, outOfOrder: 0, slowestMs: 5 };
-const sound: ProgramTrialResult = {
+const sound: FaultTrialResult = {
   struckMs: 1,
   lastMs: 1,
   stoodStill: false,
@@ -30,7 +30,7 @@ const sound: ProgramTrialResult = {
 const lost = [{ id: 'r1', partition: 0, offset: 1, copies: 0, handledMs: null }];
 const losing = { ...sound, count: () => ({ ...counts, lost }) };
 const stalled = { ...sound, stoodStill: true };
-const outcomeOf = (...attempts: ProgramTrialResult[]) => combineAttempts(killed, attempts, context, 0).outcome;
+const outcomeOf = (...attempts: FaultTrialResult[]) => combineAttempts(killed, attempts, context, 0).outcome;
 
 test('tests a crash after OffsetCommit twice, or more often if the program is suspected of committing too early', () => {
   expect(needsAnotherAttempt(killed, [sound], context)).toBe(true);

@@ -2,11 +2,11 @@
 
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { meetsGuarantee } from '../program/judge.ts';
-import type { ProgramTrialResult } from '../program/trial.ts';
+import type { FaultTrialResult } from '../program/trial.ts';
 import { diagnoseCause, type ProbeEvidence } from './explain.ts';
 import { isRequiredTrial } from './moments.ts';
 
-export type TrialAttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
+export type TrialRepeatCriteria = Omit<ProbeEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
   /**
    * Whether the number of output records varies between input records, as with a filter. Faults are then repeated more
@@ -40,8 +40,8 @@ const confirmingFailures = 2;
 
 export function needsAnotherAttempt(
   moment: ProbeMoment,
-  attempts: readonly ProgramTrialResult[],
-  context: TrialAttemptContext,
+  attempts: readonly FaultTrialResult[],
+  context: TrialRepeatCriteria,
 ): boolean {
   const last = attempts.at(-1);
   if (last === undefined) return true;
@@ -65,8 +65,8 @@ export function needsAnotherAttempt(
 
 export function combineAttempts(
   moment: ProbeMoment,
-  attempts: readonly ProgramTrialResult[],
-  context: TrialAttemptContext,
+  attempts: readonly FaultTrialResult[],
+  context: TrialRepeatCriteria,
   elapsedMs: number,
 ): ProbeMomentResult {
   const { promise } = context;
@@ -111,8 +111,8 @@ export function combineAttempts(
 
 function findDoubt(
   moment: ProbeMoment,
-  attempts: readonly ProgramTrialResult[],
-  context: TrialAttemptContext,
+  attempts: readonly FaultTrialResult[],
+  context: TrialRepeatCriteria,
 ): string | null {
   const doubt = attempts.find((attempt) => attempt.doubt !== null)?.doubt ?? null;
   if (doubt !== null) return doubt;
@@ -125,7 +125,7 @@ function findDoubt(
   return null;
 }
 
-function violates(attempt: ProgramTrialResult, promise: DeliveryGuarantee): boolean {
+function violates(attempt: FaultTrialResult, promise: DeliveryGuarantee): boolean {
   return !meetsGuarantee(promise, attempt.count());
 }
 

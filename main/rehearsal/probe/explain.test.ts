@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
-import { commit } from '../program/evidence.test-kit.ts';
-import { explainCause, type ProgramTraits } from './advice.ts';
+import { buildObservedCommit } from '../program/evidence.test-kit.ts';
+import { explainCause, type TestedProgramTraits } from './advice.ts';
 import { buildFindings, diagnoseCause, type ProbeEvidence } from './explain.ts';
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
@@ -11,7 +11,7 @@ const lost = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
   diagnoseCause({ moment, stoodStill: false, lost: [missing] }, { ...evidence, ...change });
 const twice = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
   diagnoseCause({ moment, stoodStill: false, lost: [] }, { ...evidence, ...change });
-const traits: ProgramTraits = {
+const traits: TestedProgramTraits = {
   hints: ['librdkafka'],
   hasExternalSink: false,
   usesShareGroup: false,
@@ -19,26 +19,26 @@ const traits: ProgramTraits = {
 };
 
 test('the cause is "commits-first" if a lost record\'s offset was committed before the program was killed', () => {
-  expect(lost(killed, { commits: [commit(99, 6), commit(400, 9)] })).toBe('commits-first');
+  expect(lost(killed, { commits: [buildObservedCommit(99, 6), buildObservedCommit(400, 9)] })).toBe('commits-first');
 });
 
 test('the cause is "commits-first" if a share consumer acknowledged a lost record before being killed', () => {
   const moment = { ...killed, api: 'ShareAcknowledge' };
-  expect(lost(moment, { commits: [commit(99, 6, { firstOffset: 5 })] })).toBe('commits-first');
+  expect(lost(moment, { commits: [buildObservedCommit(99, 6, { firstOffset: 5 })] })).toBe('commits-first');
 });
 
 test('the cause is "starts-at-end" if a record was lost in a partition that had no committed offset', () => {
-  expect(lost(killed, { commits: [commit(400, 9)] })).toBe('starts-at-end');
+  expect(lost(killed, { commits: [buildObservedCommit(400, 9)] })).toBe('starts-at-end');
 });
 
 test('the cause is "unknown-loss" if the program\'s commits do not explain a lost record', () => {
   expect(lost(killed, { commits: [] })).toBe('unknown-loss');
-  expect(lost(killed, { commits: [commit(50, 3), commit(400, 9)] })).toBe('unknown-loss');
+  expect(lost(killed, { commits: [buildObservedCommit(50, 3), buildObservedCommit(400, 9)] })).toBe('unknown-loss');
 });
 
 test('the cause is "goes-on-after-errors" if the program committed an offset after a failed write', () => {
   const failing: ProbeMoment = { disturbance: 'refuse', api: 'Produce', when: 'before' };
-  expect(lost(failing, { commits: [commit(12_000, 6)] })).toBe('goes-on-after-errors');
+  expect(lost(failing, { commits: [buildObservedCommit(12_000, 6)] })).toBe('goes-on-after-errors');
 });
 
 test('the cause is "weak-acks" if a write with acks=1 is lost when the leader dies', () => {
@@ -57,7 +57,7 @@ test('buildFindings reports a program that commits offsets before writing its ou
   expect(buildFindings([], traits, false)).toEqual([]);
 });
 
-test.each<[Partial<ProgramTraits>, string]>([
+test.each<[Partial<TestedProgramTraits>, string]>([
   [{}, 'producer.flush()'],
   [{ hasExternalSink: true }, 'database transaction'],
   [{ usesShareGroup: true }, 'acknowledge()'],

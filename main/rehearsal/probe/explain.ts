@@ -4,8 +4,8 @@
 import type { ProbeFinding, ProbeMoment, ProbeMomentResult, RecordOutcome } from '../../contract/probe-views.ts';
 import { findFirstCommit, type ObservedCommit } from '../program/observed-commits.ts';
 import type { ProducerSettings } from '../program/request-log.ts';
-import { describeProbeTrial } from '../timeline/probe-words.ts';
-import { explainCause, type ProbeFailureCause, type ProgramTraits } from './advice.ts';
+import { describeInjectedFault } from '../timeline/probe-words.ts';
+import { explainCause, type ProgramFailureCause, type TestedProgramTraits } from './advice.ts';
 
 export type ProbeEvidence = {
   /** Whether the program committed input offsets before writing the corresponding output, in the run without faults. */
@@ -28,11 +28,11 @@ type Broken = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
 /** Record timestamps have a resolution of one millisecond. */
 const clockGrainMs = 1;
 
-export function hasWeakAcks(producers: readonly ProducerSettings[]): boolean {
+export function hasProducerWithoutAcksAll(producers: readonly ProducerSettings[]): boolean {
   return producers.some(({ acks }) => acks !== -1);
 }
 
-export function diagnoseCause({ moment, stoodStill, lost }: Broken, evidence: ProbeEvidence): ProbeFailureCause {
+export function diagnoseCause({ moment, stoodStill, lost }: Broken, evidence: ProbeEvidence): ProgramFailureCause {
   const [missing] = lost;
   if (missing !== undefined) return causeOfLoss(moment, missing, evidence);
   const usesTransactions = evidence.commits.some(({ isTransactional }) => isTransactional);
@@ -42,10 +42,10 @@ export function diagnoseCause({ moment, stoodStill, lost }: Broken, evidence: Pr
   return usesTransactions ? 'not-fenced' : 'two-writes';
 }
 
-function causeOfLoss(moment: ProbeMoment, record: RecordOutcome, evidence: ProbeEvidence): ProbeFailureCause {
+function causeOfLoss(moment: ProbeMoment, record: RecordOutcome, evidence: ProbeEvidence): ProgramFailureCause {
   const { commitsEarly, commits, producers, lastMs } = evidence;
   const { disturbance, api } = moment;
-  if (['unreplicated', 'broker'].includes(disturbance) && hasWeakAcks(producers)) return 'weak-acks';
+  if (['unreplicated', 'broker'].includes(disturbance) && hasProducerWithoutAcksAll(producers)) return 'weak-acks';
   // With acks=0 the program cannot notice that a write has failed.
   if (api === 'Produce' && producers.some(({ acks }) => acks === 0)) return 'weak-acks';
   if (disturbance === 'poison') return commitsEarly ? 'commits-first' : 'drops-batch';
@@ -72,13 +72,13 @@ function hasDied({ disturbance }: ProbeMoment): boolean {
  */
 export function buildFindings(
   moments: readonly ProbeMomentResult[],
-  traits: ProgramTraits,
+  traits: TestedProgramTraits,
   hasUnsafeOrder: boolean,
 ): readonly ProbeFinding[] {
-  const byCause = new Map<ProbeFailureCause, number[]>();
+  const byCause = new Map<ProgramFailureCause, number[]>();
   moments.forEach(({ outcome, cause }, index) => {
     if (outcome !== 'broken' || cause === null) return;
-    const name = cause as ProbeFailureCause;
+    const name = cause as ProgramFailureCause;
     byCause.set(name, [...(byCause.get(name) ?? []), index]);
   });
   if (hasUnsafeOrder && !byCause.has('commits-first')) byCause.set('commits-first', []);
@@ -86,7 +86,7 @@ export function buildFindings(
   const found = [...byCause].map(([cause, all]): ProbeFinding => {
     const indexes = all.toSorted((a, b) => rate(b) - rate(a));
     const first = moments[indexes[0] ?? -1];
-    const when = first === undefined ? null : describeProbeTrial(first.moment);
+    const when = first === undefined ? null : describeInjectedFault(first.moment);
     return { cause, moments: indexes, ...explainCause(cause, { when, traits, lastWords: first?.lastWords ?? null }) };
   });
   return found.sort((a, b) => b.moments.length - a.moments.length);

@@ -3,10 +3,10 @@
 
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
-import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { capitalize } from '../timeline/format.ts';
 import { estimateFailureRate } from './explain.ts';
-import { programDrillEntry, type ProgramPlan } from '../program/program-plan.ts';
+import { buildProgramDrillEntry, type ProgramPlan } from '../program/program-plan.ts';
 
 export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
   'at-least-once': { recordsLost: 0, standstills: 0 },
@@ -57,7 +57,7 @@ export function generateDrillForProbeTrial(
   const finding = report.findings.find(({ moments }) => moments.includes(index));
   const kept = `The program keeps ${report.promise} at this moment.`;
   return formatDrill(plan, partitions, {
-    title: capitalize(describeProbeTrial(found.moment)),
+    title: capitalize(describeInjectedFault(found.moment)),
     teaches: finding === undefined ? kept : `${finding.title}.`,
     story: finding === undefined ? kept : `${finding.why} ${finding.advice}`,
     steps: [{ disturb: { ...disturbStep(plan.name, found, report), ...repetitionOf(found, report.promise) } }],
@@ -76,7 +76,7 @@ function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...
       ...texts,
       ...(port === null ? {} : { cluster: { port } }),
       topics: Object.fromEntries([...inputs, ...outputs].map((each) => [each, topic])),
-      programs: { [name]: programDrillEntry(plan) },
+      programs: { [name]: buildProgramDrillEntry(plan) },
       steps,
       expect,
     },

@@ -15,11 +15,11 @@ import type { ClusterView } from '../../contract/views.ts';
 import { ClusterRecording } from '../drills/cluster-recording.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import { findElections } from '../drills/verdict/elections.ts';
-import { findClientGaps } from '../timeline/client-gaps.ts';
-import { describeTrialImpact, describeProbeTrial } from '../timeline/probe-words.ts';
+import { findClientInterruptions } from '../timeline/client-gaps.ts';
+import { describeTrialImpact, describeInjectedFault } from '../timeline/probe-words.ts';
 import { capitalize } from '../timeline/format.ts';
 import { expectationsByGuarantee } from './found-drill.ts';
-import type { ProbeObserver } from './probe-run.ts';
+import type { ProbeRunListener } from './probe-run.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import type { ProgramUnderTest } from '../program/program-under-test.ts';
 
@@ -43,7 +43,7 @@ type Recording = {
 const sampleMs = 100;
 const marksMax = 2000;
 
-export class ProbeTrialRecorder implements ProbeObserver {
+export class ProbeTrialRecorder implements ProbeRunListener {
   readonly #options: ProbeTrialRecorderOptions;
   #recording: Recording | null = null;
 
@@ -108,7 +108,7 @@ export class ProbeTrialRecorder implements ProbeObserver {
     const verdict = this.#judge(result, { recording, steps, topics });
     keep({
       drill: 'probe',
-      title: capitalize(describeProbeTrial(result.moment)),
+      title: capitalize(describeInjectedFault(result.moment)),
       seed: 0,
       state: verdict.passed ? 'passed' : 'failed',
       startedWallMs,
@@ -188,7 +188,7 @@ export class ProbeTrialRecorder implements ProbeObserver {
 function stepsOf(result: ProbeMomentResult, struckAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
   const disturbance: DrillStepRecord = {
     index: 0,
-    text: capitalize(describeProbeTrial(result.moment)),
+    text: capitalize(describeInjectedFault(result.moment)),
     kind: 'fault',
     startMs: struckAtMs ?? elapsedMs,
     endMs: struckAtMs ?? elapsedMs,
@@ -213,7 +213,7 @@ function stepsOf(result: ProbeMomentResult, struckAtMs: number | null, elapsedMs
 /** Returns the periods in which the program had a backlog but produced no results. */
 function gapsOf({ name, from }: ProgramPlan, samples: readonly DrillSample[]): ClientOutage[] {
   const endMs = samples.at(-1)?.atMs ?? 0;
-  return findClientGaps('reads', [name], { samples, gaps: null }).map(({ fromMs, toMs }) => ({
+  return findClientInterruptions('reads', [name], { samples, gaps: null }).map(({ fromMs, toMs }) => ({
     client: name,
     kind: 'reads',
     partition: from,

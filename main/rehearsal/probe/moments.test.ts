@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
-import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { listProbeTrials } from './moments.ts';
 
 const step = (api: string, phase: ApiUsageSummary['phase'] = 'work'): ApiUsageSummary => ({
@@ -20,13 +20,13 @@ test('lists each fault once, starting with those that kill the program just afte
   ];
   const features = { steps, promise: 'at-least-once', canFreeze: true, hasWeakAcks: false } as const;
   const moments = listProbeTrials(features);
-  expect(moments.slice(0, 4).map(describeProbeTrial)).toEqual([
+  expect(moments.slice(0, 4).map(describeInjectedFault)).toEqual([
     'killed after it committed its offsets',
     'killed after it wrote a result',
     'killed before it commits its offsets',
     'killed before it writes a result',
   ]);
-  const texts = moments.map(describeProbeTrial);
+  const texts = moments.map(describeInjectedFault);
   expect(new Set(texts).size).toBe(texts.length);
   expect(texts).toContain('killed after it joined its group');
   expect(texts.join()).not.toContain('Metadata');
@@ -40,7 +40,7 @@ test('lists each fault once, starting with those that kill the program just afte
   // On a platform that cannot freeze processes, the freeze trials must be omitted rather than counted as passed.
   expect(
     listProbeTrials({ ...features, canFreeze: false })
-      .map(describeProbeTrial)
+      .map(describeInjectedFault)
       .join(),
   ).not.toContain('frozen');
 });

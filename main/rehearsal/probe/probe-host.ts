@@ -13,11 +13,11 @@ import { ProbeStore } from './probe-store.ts';
 import { probeTrialRunId } from '../drills/run-file.ts';
 import { ProbeTrialRecorder } from './moment-recorder.ts';
 import { ProbeRun } from './probe-run.ts';
-import { createProbeTopics, probeClusterRequirements } from './probe-topics.ts';
+import { createProbeTopics, buildProbeClusterRequirements } from './probe-topics.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../program/program-plan.ts';
 import { renderProbeReportHtml } from './report-html.ts';
 
-export type ProbeHostOptions = {
+export type ProbeServiceOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'disk'>;
   /** The directory of saved reports and runs. */
   readonly directory: string;
@@ -42,8 +42,8 @@ const settingNames: Readonly<Record<string, string>> = {
   match: 'the id expression',
 };
 
-export class ProbeHost {
-  readonly #options: ProbeHostOptions;
+export class ProbeService {
+  readonly #options: ProbeServiceOptions;
   readonly #store: ProbeStore;
   #view: ProbeView | null = null;
   #run: ProbeRun | null = null;
@@ -51,7 +51,7 @@ export class ProbeHost {
   #nextPush: Timer | null = null;
   #done: Promise<void> = Promise.resolve();
 
-  constructor(options: ProbeHostOptions) {
+  constructor(options: ProbeServiceOptions) {
     this.#options = options;
     this.#store = new ProbeStore(options.runtime.disk, options.directory);
   }
@@ -120,7 +120,7 @@ export class ProbeHost {
   }
 
   async #probe(probeId: string, plan: ProgramPlan, { partitions, promise, forMs }: Start): Promise<void> {
-    const { world, close } = await this.#options.openCluster(probeClusterRequirements(plan));
+    const { world, close } = await this.#options.openCluster(buildProbeClusterRequirements(plan));
     try {
       await createProbeTopics(world, plan, partitions);
       let count = 0;

@@ -15,15 +15,15 @@ import { autoCommitDelayThresholdMs } from '../program/patience.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { ProgramUnderTest, type ProbeEnvironment } from '../program/program-under-test.ts';
 import type { ProducerSettings } from '../program/request-log.ts';
-import { runTrial, type ProgramTrialResult } from '../program/trial.ts';
-import { describeProbeTrial } from '../timeline/probe-words.ts';
-import type { ProgramTraits } from './advice.ts';
-import { combineAttempts, needsAnotherAttempt, type TrialAttemptContext } from './attempts.ts';
-import { buildFindings, hasWeakAcks } from './explain.ts';
+import { runFaultTrial, type FaultTrialResult } from '../program/trial.ts';
+import { describeInjectedFault } from '../timeline/probe-words.ts';
+import type { TestedProgramTraits } from './advice.ts';
+import { combineAttempts, needsAnotherAttempt, type TrialRepeatCriteria } from './attempts.ts';
+import { buildFindings, hasProducerWithoutAcksAll } from './explain.ts';
 import { listProbeTrials } from './moments.ts';
 import { findFirstCommit } from '../program/observed-commits.ts';
 import { buildLostRecordHistory } from './record-story.ts';
-import { explainNoFaultInjected, explainInconclusiveProbe } from './untried.ts';
+import { explainWhyNoFaultInjected, explainInconclusiveProbe } from './untried.ts';
 
 export type ProbeRunOptions = {
   readonly world: ProbeEnvironment;
@@ -36,11 +36,11 @@ export type ProbeRunOptions = {
   readonly onProgress?: (progress: ProbeProgress) => void;
   readonly onResult?: (result: ProbeMomentResult) => void;
   readonly onOutput?: (instance: string, text: string, kind: 'output' | 'life') => void;
-  readonly observer?: ProbeObserver;
+  readonly observer?: ProbeRunListener;
 };
 
 /** Receives callbacks while a probe runs. */
-export type ProbeObserver = {
+export type ProbeRunListener = {
   trying(): void;
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
@@ -51,7 +51,7 @@ export type ProbeObserver = {
   tried(result: ProbeMomentResult, struckMs: number | null): void;
 };
 
-type Trial = { readonly attempts: readonly ProgramTrialResult[]; readonly result: ProbeMomentResult };
+type Trial = { readonly attempts: readonly FaultTrialResult[]; readonly result: ProbeMomentResult };
 
 /**
  * The number of initial output lines that are searched for the name of a framework. Frameworks usually print their name
@@ -135,9 +135,11 @@ export class ProbeRun {
       steps: this.#apiUsage,
       promise,
       canFreeze: world.programs.canFreeze,
-      hasWeakAcks: hasWeakAcks(this.#producers),
+      hasWeakAcks: hasProducerWithoutAcksAll(this.#producers),
     });
-    this.#remainingTrials = this.#possibleMoments.filter((moment) => describeProbeTrial(moment).includes(only ?? ''));
+    this.#remainingTrials = this.#possibleMoments.filter((moment) =>
+      describeInjectedFault(moment).includes(only ?? ''),
+    );
   }
 
   async #tryAll(): Promise<void> {
@@ -147,13 +149,15 @@ export class ProbeRun {
       [moment] = this.#remainingTrials
     ) {
       const { length } = this.#trials;
-      this.#reportProgress(length, length + this.#remainingTrials.length, describeProbeTrial(moment));
+      this.#reportProgress(length, length + this.#remainingTrials.length, describeInjectedFault(moment));
       const trial = await this.#try(moment);
       this.#trials.push(trial);
       this.#remainingTrials = this.#remainingTrials.slice(1);
       this.#options.onResult?.(trial.result);
       if (trial.attempts.some(({ isHealthy }) => !isHealthy)) {
-        throw new Error(`the program did not resume after "${describeProbeTrial(moment)}", even when it was restarted`);
+        throw new Error(
+          `the program did not resume after "${describeInjectedFault(moment)}", even when it was restarted`,
+        );
       }
       // If the program commits offsets before it writes its output, kill it to find out whether that loses records,
       // even if the user did not select that fault.
@@ -164,10 +168,10 @@ export class ProbeRun {
   async #try(moment: ProbeMoment): Promise<Trial> {
     const startMs = this.#elapsedMs;
     const isAtStart = this.#apiUsage.find(({ api }) => api === moment.api)?.phase === 'start';
-    const attempts: ProgramTrialResult[] = [];
+    const attempts: FaultTrialResult[] = [];
     this.#options.observer?.trying();
     while (needsAnotherAttempt(moment, attempts, this.#context)) {
-      const attempt = await runTrial(this.#program, moment, isAtStart);
+      const attempt = await runFaultTrial(this.#program, moment, isAtStart);
       attempts.push(attempt);
       this.#recoversCommitted ||= attempt.hasRecoveredCommitted;
     }
@@ -207,7 +211,7 @@ export class ProbeRun {
     return 'its committed offsets move backwards, so a worker may commit past a record that another has not finished';
   }
 
-  get #context(): TrialAttemptContext {
+  get #context(): TrialRepeatCriteria {
     const { conversation, baseline } = this.#program;
     return {
       promise: this.#options.promise,
@@ -240,7 +244,7 @@ export class ProbeRun {
         : { ...combineAttempts(result.moment, attempts, context, result.elapsedMs), ...this.#storyOf(attempts) },
     );
     const clients = clientsOf(conversation.clients, plan.command);
-    const traits: ProgramTraits = {
+    const traits: TestedProgramTraits = {
       hints: [...clients, ...conversation.clientIds, ...plan.command, ...this.#firstLines],
       hasExternalSink: plan.outputs.length === 0,
       usesShareGroup: [...conversation.groups.values()].includes('share'),
@@ -250,7 +254,7 @@ export class ProbeRun {
     // The program might save its input elsewhere and recover it after a restart.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
     const coverage = { results: moments, left: this.#remainingTrials, isAborted: this.#isAborted };
-    const failure = error ?? explainNoFaultInjected({ ...coverage, only, heard: this.#possibleMoments });
+    const failure = error ?? explainWhyNoFaultInjected({ ...coverage, only, heard: this.#possibleMoments });
     const gap = explainInconclusiveProbe({ ...coverage, promise, isSelection: only !== null });
     const undecided = failure === null ? (gap ?? this.#backwardCommitsReason) : null;
     const outcome = findings.length > 0 ? 'broken' : failure === null && undecided === null ? 'passed' : 'undecided';
@@ -276,7 +280,7 @@ export class ProbeRun {
     };
   }
 
-  #storyOf(attempts: readonly ProgramTrialResult[]): Pick<ProbeMomentResult, 'story'> {
+  #storyOf(attempts: readonly FaultTrialResult[]): Pick<ProbeMomentResult, 'story'> {
     const { feed, conversation } = this.#program;
     const [story] = attempts.flatMap(
       ({ count, lastMs }) =>

@@ -22,7 +22,7 @@ const listOffsetsTimeoutMs = 5000;
  * Describes the temporary cluster on which a user's program is tested. It has no schema registry, because one is
  * started later if the program needs it.
  */
-export function probeClusterRequirements({ port }: ProgramPlan): ClusterRequirements {
+export function buildProbeClusterRequirements({ port }: ProgramPlan): ClusterRequirements {
   return { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false, port: port ?? undefined };
 }
 

@@ -6,13 +6,13 @@ import { renderReportPage, formatReportTime } from '../report-page.ts';
 import { describeInputRecord, describeProbeTopics } from '../timeline/probe-topic-words.ts';
 import { formatDuration, plural } from '../timeline/format.ts';
 import {
-  describeResultCount,
+  describeOutputRecordCount,
   describeTrialImpact,
-  describeProbeTrial,
-  requestText,
-  disturbanceLabel,
+  describeInjectedFault,
+  describeRequestPurpose,
+  formatInjectedFaultLabel,
   probeVerdictText,
-  probeVerdictTitle,
+  formatProbeReportTitle,
 } from '../timeline/probe-words.ts';
 import { renderLostRecordHistory, lostRecordHistoryCss } from './story-html.ts';
 
@@ -28,7 +28,7 @@ table.list{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums
 
 export function renderProbeReportHtml(report: ProbeReport): string {
   const { command, conversation, findings, passed, failure, startedWallMs, elapsedMs } = report;
-  const title = probeVerdictTitle(report);
+  const title = formatProbeReportTitle(report);
   const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>${text(describeProbeTopics(report))} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
 ${findings.map((finding) => findingHtml(finding, report)).join('\n')}
@@ -42,7 +42,9 @@ ${untriedHtml(report)}`;
 
 function findingHtml({ title, why, advice, moments }: ProbeFinding, report: ProbeReport): string {
   const examples = report.moments[moments[0] ?? -1]?.examples.slice(0, 3);
-  const ids = examples?.map((example) => `${describeInputRecord(example, report)}: ${describeResultCount(example)}`);
+  const ids = examples?.map(
+    (example) => `${describeInputRecord(example, report)}: ${describeOutputRecordCount(example)}`,
+  );
   return `<div class="finding"><b>${text(title)}</b><p>${text(why)}</p><p><b>Fix:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
 }
 
@@ -57,7 +59,7 @@ function storyHtml({ findings, moments }: ProbeReport): string {
 function untriedHtml({ notTried }: ProbeReport): string {
   if (notTried.length === 0) return '';
   const rows = notTried.map(
-    (moment) => `<tr><td>${text(describeProbeTrial(moment))}</td><td>${text(moment.api)}</td></tr>`,
+    (moment) => `<tr><td>${text(describeInjectedFault(moment))}</td><td>${text(moment.api)}</td></tr>`,
   );
   return `<h2>Moments not tried</h2><p class="soft">The probe ended before ${plural(notTried.length, 'moment')}. To try one, pass its name to <code>--only</code>, or allow more time with <code>--for</code>.</p><table class="list"><tr><th>moment</th><th>request</th></tr>${rows.join('')}</table>`;
 }
@@ -92,16 +94,16 @@ function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeMoment
         const kind = outcome === 'broken' ? 'broken' : outcome === 'sound' ? '' : 'none';
         const cost = outcome === 'broken' ? `: ${describeTrialImpact(result).split(', slowest')[0] ?? ''}` : '';
         const sign = outcome === 'broken' ? '✗' : outcome === 'sound' ? '✓' : '·';
-        return `<span class="mark ${kind}" title="${text(describeProbeTrial(moment))}">${sign} ${text(disturbanceLabel(moment) + cost)}</span>`;
+        return `<span class="mark ${kind}" title="${text(describeInjectedFault(moment))}">${sign} ${text(formatInjectedFaultLabel(moment) + cost)}</span>`;
       })
       .join('');
-  return `<tr><td class="who">${text(requestText(api))}<br><span class="soft">${text(api)}, ${plural(count, 'request')}</span></td><td class="wire">${arrows}</td><td class="marks"><div>${marks('before')}</div><div>${marks('after')}</div></td></tr>`;
+  return `<tr><td class="who">${text(describeRequestPurpose(api))}<br><span class="soft">${text(api)}, ${plural(count, 'request')}</span></td><td class="wire">${arrows}</td><td class="marks"><div>${marks('before')}</div><div>${marks('after')}</div></td></tr>`;
 }
 
 function listHtml({ moments }: ProbeReport): string {
   const rows = moments.map(
     (result) =>
-      `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(describeProbeTrial(result.moment))}</td><td>${result.records}</td><td>${text(describeTrialImpact(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
+      `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(describeInjectedFault(result.moment))}</td><td>${result.records}</td><td>${text(describeTrialImpact(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
   );
   return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>effect</th><th>duration</th></tr>${rows.join('')}</table>`;
 }

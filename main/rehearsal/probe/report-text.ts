@@ -3,9 +3,9 @@
 import type { ApiUsageSummary, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from '../timeline/format.ts';
 import {
-  describeResultCount,
+  describeOutputRecordCount,
   describeTrialImpact,
-  describeProbeTrial,
+  describeInjectedFault,
   probeVerdictText,
 } from '../timeline/probe-words.ts';
 
@@ -19,7 +19,7 @@ export function probeReportText(report: ProbeReport): string {
   if (failure !== null) parts.push(`The probe failed: ${failure}`);
   for (const { title, why, advice, moments: indexes } of findings) {
     const example = moments[indexes[0] ?? -1]?.examples.slice(0, examplesShown) ?? [];
-    const ids = example.map((each) => `${each.id} (${describeResultCount(each)})`);
+    const ids = example.map((each) => `${each.id} (${describeOutputRecordCount(each)})`);
     parts.push([title, `  ${why}`, `  ${advice}`, ...(ids.length === 0 ? [] : [`  ${ids.join(', ')}`])].join('\n'));
   }
   if (moments.length > 0) parts.push(probeVerdictText(report));
@@ -28,7 +28,7 @@ export function probeReportText(report: ProbeReport): string {
 
 export function formatTrialResultLine(result: ProbeMomentResult): string {
   const at = formatDuration(result.elapsedMs).padStart(6);
-  return `${marks[result.outcome]} ${at}  ${describeProbeTrial(result.moment).padEnd(56)} ${describeTrialImpact(result)}`.trimEnd();
+  return `${marks[result.outcome]} ${at}  ${describeInjectedFault(result.moment).padEnd(56)} ${describeTrialImpact(result)}`.trimEnd();
 }
 
 function conversationText(steps: readonly ApiUsageSummary[]): string {

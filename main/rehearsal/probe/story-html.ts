@@ -3,7 +3,7 @@
 import type { LostRecordHistory, ProbeMoment } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
 import { formatDuration } from '../timeline/format.ts';
-import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { describeInjectedFault } from '../timeline/probe-words.ts';
 
 type StoryStep = {
   readonly title: string;
@@ -41,7 +41,7 @@ function listSteps(story: LostRecordHistory, moment: ProbeMoment): readonly Stor
   ): StoryStep => ({ title, detail, afterMs, kind });
   const fault = step(
     moment.disturbance === 'kill' ? 'Killed' : 'Disturbed',
-    describeProbeTrial(moment),
+    describeInjectedFault(moment),
     disturbedAfterMs,
     'fault',
   );

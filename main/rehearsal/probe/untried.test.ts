@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import {
-  explainNoFaultInjected,
+  explainWhyNoFaultInjected,
   explainInconclusiveProbe,
   type ProbeCoverage,
-  type ProbeEvidenceGaps,
+  type InconclusiveProbeInput,
 } from './untried.ts';
 
 const moment: ProbeMoment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
@@ -26,7 +26,7 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
   ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
 ])('explainNoFaultInjected returns the expected reason, or null, for %s', (_what, change, reason) => {
-  const explanation = explainNoFaultInjected({ ...nothing, ...change });
+  const explanation = explainWhyNoFaultInjected({ ...nothing, ...change });
   if (reason === null) expect(explanation).toBeNull();
   else expect(explanation).toMatch(reason);
 });
@@ -35,7 +35,7 @@ const join: ProbeMoment = { disturbance: 'join', when: 'before', api: 'OffsetCom
 const passed = { moment, outcome: 'sound' } as const;
 const noSecond = { moment: join, outcome: 'undecided', note: 'an instance exited' } as const;
 
-test.each<[string, Partial<ProbeEvidenceGaps>, RegExp | null]>([
+test.each<[string, Partial<InconclusiveProbeInput>, RegExp | null]>([
   ['all decisive moments are sound', { left: [join] }, null],
   ['time runs out before a decisive moment', { left: [{ ...moment, when: 'before' }] }, /1 decisive moment left/],
   ['a decisive moment is not reached', { results: [{ moment, outcome: 'not reached' }] }, /was not reached/],

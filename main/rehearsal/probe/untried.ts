@@ -2,7 +2,7 @@
 // missing.
 
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
-import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { isRequiredTrial } from './moments.ts';
 
 export type ProbeCoverage = {
@@ -15,17 +15,17 @@ export type ProbeCoverage = {
 };
 
 /** Returns the reason why the probe never injected a fault into the program, or null if it injected at least one. */
-export function explainNoFaultInjected({ results, left, only, isAborted, heard }: ProbeCoverage): string | null {
+export function explainWhyNoFaultInjected({ results, left, only, isAborted, heard }: ProbeCoverage): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';
   if (results.length > 0) return 'the program repeated none of its requests, so it was not disturbed';
   if (left.length > 0) return 'time ran out before the program was disturbed: increase --for';
   if (only === null || heard.length === 0) return 'the program sent no request at which it could be disturbed';
-  const known = heard.map((moment) => `  ${describeProbeTrial(moment)}`).join('\n');
+  const known = heard.map((moment) => `  ${describeInjectedFault(moment)}`).join('\n');
   return `no moment matches "${only}"; there are:\n${known}`;
 }
 
-export type ProbeEvidenceGaps = {
+export type InconclusiveProbeInput = {
   readonly results: readonly Pick<ProbeMomentResult, 'moment' | 'outcome' | 'note'>[];
   readonly left: readonly ProbeMoment[];
   readonly promise: DeliveryGuarantee;
@@ -47,7 +47,7 @@ export function explainInconclusiveProbe({
   promise,
   isSelection,
   isAborted,
-}: ProbeEvidenceGaps): string | null {
+}: InconclusiveProbeInput): string | null {
   const decisive = results.filter(({ moment }) => isRequiredTrial(moment, promise));
   const missed = left.filter((moment) => isSelection || isRequiredTrial(moment, promise)).length;
   if (missed > 0) {
@@ -61,5 +61,5 @@ export function explainInconclusiveProbe({
     return outcome === 'not reached' && isRequiredTrial(moment, promise);
   });
   if (open === undefined) return null;
-  return `"${describeProbeTrial(open.moment)}" ${open.outcome === 'undecided' ? `was inconclusive: ${open.note}` : 'was not reached'}`;
+  return `"${describeInjectedFault(open.moment)}" ${open.outcome === 'undecided' ? `was inconclusive: ${open.note}` : 'was not reached'}`;
 }

@@ -1,77 +1,100 @@
 import { expect, test } from 'vitest';
 import {
   chooseRecordsToResend,
-  commitsOutOfOrder,
-  findEarlyCommits,
+  hasOutOfOrderCommits,
+  findCommitsBeforeOutput,
   learnOutputPatterns,
-  measureTimes,
+  measureProgramTimings,
 } from './baseline.ts';
-import { commit, record } from './evidence.test-kit.ts';
+import { buildObservedCommit, buildRecordEvidence } from './evidence.test-kit.ts';
 import { countRecordsToWrite } from './feed-pace.ts';
 import { deriveProgramTimeouts } from './patience.ts';
 
 const one = ['invoices'];
 
 test('chooseRecordsToResend picks records for a repeatability check only if the output count varies between input records', () => {
-  expect(chooseRecordsToResend([record(1, one), record(2, one)])).toEqual([]);
-  expect(chooseRecordsToResend([record(1, one), record(2, [])])).toHaveLength(2);
+  expect(chooseRecordsToResend([buildRecordEvidence(1, one), buildRecordEvidence(2, one)])).toEqual([]);
+  expect(chooseRecordsToResend([buildRecordEvidence(1, one), buildRecordEvidence(2, [])])).toHaveLength(2);
 });
 
 test('learnOutputPatterns recognizes a filter if each input record yields the same output count when sent again', () => {
   const learned = learnOutputPatterns([
-    record(1, one, { control: record(8, one) }),
-    record(2, [], { control: record(9, []) }),
+    buildRecordEvidence(1, one, { control: buildRecordEvidence(8, one) }),
+    buildRecordEvidence(2, [], { control: buildRecordEvidence(9, []) }),
   ]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]]), new Map()], irregularity: null });
 });
 
 test('learnOutputPatterns reports inconsistent behavior if the same input yields no output once and one output later', () => {
-  const { irregularity } = learnOutputPatterns([record(1, one), record(2, [], { control: record(9, one) })]);
+  const { irregularity } = learnOutputPatterns([
+    buildRecordEvidence(1, one),
+    buildRecordEvidence(2, [], { control: buildRecordEvidence(9, one) }),
+  ]);
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
 test('learnOutputPatterns expects one output per record if a duplicate output at startup does not recur', () => {
-  const learned = learnOutputPatterns([record(1, [...one, ...one], { control: record(9, one) })]);
+  const learned = learnOutputPatterns([
+    buildRecordEvidence(1, [...one, ...one], { control: buildRecordEvidence(9, one) }),
+  ]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]])], irregularity: null });
 });
 
-const written = [10, 20, 30].map((absentUntilMs, offset) => ({ ...record(offset, one), absentUntilMs }));
+const written = [10, 20, 30].map((absentUntilMs, offset) => ({ ...buildRecordEvidence(offset, one), absentUntilMs }));
 
 test('findEarlyCommits finds the records committed before their output was written, even if other records were not', () => {
-  const early = findEarlyCommits(written, [commit(5, 1), commit(15, 2), commit(35, 3)]);
+  const early = findCommitsBeforeOutput(written, [
+    buildObservedCommit(5, 1),
+    buildObservedCommit(15, 2),
+    buildObservedCommit(35, 3),
+  ]);
   expect(early.map(({ id }) => id)).toEqual(['r0', 'r1']);
 });
 
 test.each([
-  ['commits that follow their results', [commit(11, 1), commit(21, 2), commit(31, 3)]],
-  ['a single early commit', [commit(5, 1), commit(21, 2), commit(31, 3)]],
-  ['commits in transactions', [5, 15, 25].map((atMs, index) => commit(atMs, index + 1, { isTransactional: true }))],
-  ['share acknowledgements of other records', [commit(5, 3, { firstOffset: 2 }), commit(25, 2)]],
-  ['the commits of a faster second group', [commit(1, 1), commit(2, 3), commit(35, 3, { group: 'slow' })]],
+  [
+    'commits that follow their results',
+    [buildObservedCommit(11, 1), buildObservedCommit(21, 2), buildObservedCommit(31, 3)],
+  ],
+  ['a single early commit', [buildObservedCommit(5, 1), buildObservedCommit(21, 2), buildObservedCommit(31, 3)]],
+  [
+    'commits in transactions',
+    [5, 15, 25].map((atMs, index) => buildObservedCommit(atMs, index + 1, { isTransactional: true })),
+  ],
+  [
+    'share acknowledgements of other records',
+    [buildObservedCommit(5, 3, { firstOffset: 2 }), buildObservedCommit(25, 2)],
+  ],
+  [
+    'the commits of a faster second group',
+    [buildObservedCommit(1, 1), buildObservedCommit(2, 3), buildObservedCommit(35, 3, { group: 'slow' })],
+  ],
 ])('findEarlyCommits reports no commit-before-write problem for %s', (_what, commits) => {
-  expect(findEarlyCommits(written, commits)).toEqual([]);
+  expect(findCommitsBeforeOutput(written, commits)).toEqual([]);
 });
 
 test('commitsOutOfOrder detects committed offsets that repeatedly move backwards', () => {
-  const commits = (...offsets: number[]) => offsets.map((offset, index) => commit(index, offset));
-  expect(commitsOutOfOrder(commits(2, 1, 4, 3))).toBe(true);
-  expect(commitsOutOfOrder(commits(1, 2, 2, 4))).toBe(false);
+  const commits = (...offsets: number[]) => offsets.map((offset, index) => buildObservedCommit(index, offset));
+  expect(hasOutOfOrderCommits(commits(2, 1, 4, 3))).toBe(true);
+  expect(hasOutOfOrderCommits(commits(1, 2, 2, 4))).toBe(false);
 });
 
 test('deriveProgramTimeouts allows more time for a program that is slow to start', () => {
-  const patience = deriveProgramTimeouts(measureTimes([record(1, one)], [], 18_000));
+  const patience = deriveProgramTimeouts(measureProgramTimings([buildRecordEvidence(1, one)], [], 18_000));
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
 test('deriveProgramTimeouts holds back Produce requests long enough for a timer-based offset commit to overtake them', () => {
   const overtakeMs = (committedMs: number): number =>
-    deriveProgramTimeouts(measureTimes([record(1, one)], [commit(committedMs, 2)], 1000)).overtakeMs;
+    deriveProgramTimeouts(
+      measureProgramTimings([buildRecordEvidence(1, one)], [buildObservedCommit(committedMs, 2)], 1000),
+    ).overtakeMs;
   expect(overtakeMs(1010)).toBeLessThan(1000);
   expect(overtakeMs(3000)).toBeGreaterThan(5000);
 });
 
 test('countRecordsToWrite gives a slow program no new record until the program has processed an earlier one', () => {
-  const records = [1, 2].map((number) => ({ ...record(number, []), number }));
+  const records = [1, 2].map((number) => ({ ...buildRecordEvidence(number, []), number }));
   const input = { records, nowMs: 3000, progressMs: 2500, isConnected: true, paceMs: 1000, idleMs: 5000 };
   const place = { topic: 'orders', partition: 0 };
   expect(countRecordsToWrite(place, { ...input, isReached: () => false })).toBe(0);

@@ -1,11 +1,11 @@
 // Analyzes how a user's program behaves without faults: how many output records ("results") each input record has, how
 // long processing takes, and whether offsets are committed before the output exists.
 
-import { countByTopic, handlingMs, isSamePattern, lacksResults } from './judge.ts';
-import type { RecordEvidence, ResultCounts } from './judge.ts';
+import { countByTopic, computeFirstOutputLatencyMs, hasSameOutputCounts, isOutputMissing } from './judge.ts';
+import type { InputRecordWithOutput, OutputCountsByTopic } from './judge.ts';
 import { findFirstCommit, type ObservedCommit } from './observed-commits.ts';
 
-export type ProgramTimes = {
+export type ProgramTimings = {
   /** The time from starting the tested program until it writes its first output record. */
   readonly startMs: number;
   /** The longest time from sending an input record until the program writes the first output for that record. */
@@ -39,11 +39,11 @@ const earlyCommitsMin = 2;
  * is deliberate (a filter) or random. Returns a few records for each output count, or none if all inputs had the same
  * count.
  */
-export function chooseRecordsToResend(records: readonly RecordEvidence[]): readonly RecordEvidence[] {
+export function chooseRecordsToResend(records: readonly InputRecordWithOutput[]): readonly InputRecordWithOutput[] {
   const patterns = distinct(records.map(({ results }) => countByTopic(results)));
   if (patterns.length <= 1) return [];
   return patterns.flatMap((pattern) =>
-    records.filter(({ results }) => isSamePattern(countByTopic(results), pattern)).slice(0, controlsPerPattern),
+    records.filter(({ results }) => hasSameOutputCounts(countByTopic(results), pattern)).slice(0, controlsPerPattern),
   );
 }
 
@@ -52,14 +52,14 @@ export function chooseRecordsToResend(records: readonly RecordEvidence[]): reado
  * example, has two patterns: one record or none. `irregularity` is set if the counts are not repeatable, in which case
  * missing output does not prove a loss.
  */
-export function learnOutputPatterns(records: readonly RecordEvidence[]): {
-  readonly patterns: readonly ResultCounts[];
+export function learnOutputPatterns(records: readonly InputRecordWithOutput[]): {
+  readonly patterns: readonly OutputCountsByTopic[];
   readonly irregularity: string | null;
 } {
   const controlled = records.flatMap(({ control, ...record }) => (control === null ? [] : [{ record, control }]));
   const odd = controlled.find(
     ({ record, control }) =>
-      lacksResults(countByTopic(record.results), countByTopic(control.results)) ||
+      isOutputMissing(countByTopic(record.results), countByTopic(control.results)) ||
       (control.results.length === 0 && record.results.length > 0),
   );
   // Prefer the output counts of the records that were sent a second time (`control`). A rebalance at startup may have
@@ -72,11 +72,11 @@ export function learnOutputPatterns(records: readonly RecordEvidence[]): {
   return { patterns, irregularity: `${record.id} and ${control.id} differ only in their ids, but had ${counts}` };
 }
 
-export function measureTimes(
-  records: readonly RecordEvidence[],
+export function measureProgramTimings(
+  records: readonly InputRecordWithOutput[],
   commits: readonly ObservedCommit[],
   startMs: number,
-): ProgramTimes {
+): ProgramTimings {
   const times = records.flatMap(({ results }) => results[0]?.atMs ?? []).sort((a, b) => a - b);
   const gaps = times.slice(1).map((atMs, index) => atMs - (times[index] ?? atMs));
   const commitDelays = records.map((record) => {
@@ -85,7 +85,7 @@ export function measureTimes(
   });
   return {
     startMs,
-    handlingMs: Math.max(0, ...records.map((record) => handlingMs(record) ?? 0)),
+    handlingMs: Math.max(0, ...records.map((record) => computeFirstOutputLatencyMs(record) ?? 0)),
     paceMs: gaps.sort((a, b) => a - b)[Math.floor(gaps.length / 2)] ?? 0,
     commitDelayMs: Math.max(0, ...commitDelays),
   };
@@ -96,8 +96,10 @@ export function measureTimes(
  * `absentUntilMs`). Returns none if fewer than `earlyCommitsMin` commits did this. Transactional commits are ignored,
  * because they take effect together with the output.
  */
-export function findEarlyCommits(
-  records: readonly (Pick<RecordEvidence, 'id' | 'topic' | 'partition' | 'offset'> & { absentUntilMs: number })[],
+export function findCommitsBeforeOutput(
+  records: readonly (Pick<InputRecordWithOutput, 'id' | 'topic' | 'partition' | 'offset'> & {
+    absentUntilMs: number;
+  })[],
   commits: readonly ObservedCommit[],
 ): readonly EarlyCommit[] {
   const early = records.flatMap((record) => {
@@ -113,7 +115,7 @@ export function findEarlyCommits(
  * Whether the committed offsets repeatedly move backwards. This happens when concurrent workers each commit the offset
  * of their own record, which can skip a record that another worker is still processing.
  */
-export function commitsOutOfOrder(commits: readonly ObservedCommit[]): boolean {
+export function hasOutOfOrderCommits(commits: readonly ObservedCommit[]): boolean {
   const latest = new Map<string, number>();
   let regressions = 0;
   for (const { group, topic, partition, firstOffset, offset } of commits.toSorted((a, b) => a.atMs - b.atMs)) {
@@ -127,6 +129,6 @@ export function commitsOutOfOrder(commits: readonly ObservedCommit[]): boolean {
   return regressions >= earlyCommitsMin;
 }
 
-function distinct(patterns: readonly ResultCounts[]): readonly ResultCounts[] {
-  return patterns.filter((one, index) => patterns.findIndex((other) => isSamePattern(one, other)) === index);
+function distinct(patterns: readonly OutputCountsByTopic[]): readonly OutputCountsByTopic[] {
+  return patterns.filter((one, index) => patterns.findIndex((other) => hasSameOutputCounts(one, other)) === index);
 }

@@ -9,7 +9,7 @@ import type { RequestLog } from './request-log.ts';
 
 type Position = { readonly topic: string; readonly partition: number; readonly offset: number };
 
-export class CommittedPositions {
+export class CommittedOffsetTracker {
   readonly #client: ClusterClient;
   readonly #coordinators: GroupCoordinatorClient;
   readonly #requests: Pick<RequestLog, 'groups' | 'readers'>;

@@ -57,7 +57,7 @@ const groupErrorCodes = { error: 'COORDINATOR_LOAD_IN_PROGRESS', fatal: 'UNKNOWN
  * null if that fails, usually because no such request arrived. `isAtStart` means that the program sends the request
  * only at startup.
  */
-export async function injectDisturbance(
+export async function injectProgramFault(
   program: ProgramUnderTest,
   moment: ProbeMoment,
   isAtStart: boolean,

@@ -1,14 +1,14 @@
 // Builds input records and commits as test data for the code that detects lost and duplicated records.
 
-import type { RecordEvidence } from './judge.ts';
+import type { InputRecordWithOutput } from './judge.ts';
 import type { ObservedCommit } from './observed-commits.ts';
 
 /** Builds the observations for a fully processed input record that has one output record in each of `topics`. */
-export function record(
+export function buildRecordEvidence(
   offset: number,
   topics: readonly (string | null)[],
-  change: Partial<RecordEvidence> = {},
-): RecordEvidence {
+  change: Partial<InputRecordWithOutput> = {},
+): InputRecordWithOutput {
   return {
     id: `r${offset}`,
     topic: 'orders',
@@ -22,7 +22,11 @@ export function record(
   };
 }
 
-export function commit(atMs: number, offset: number, change: Partial<ObservedCommit> = {}): ObservedCommit {
+export function buildObservedCommit(
+  atMs: number,
+  offset: number,
+  change: Partial<ObservedCommit> = {},
+): ObservedCommit {
   return {
     atMs,
     group: 'billing',

@@ -18,7 +18,7 @@ export type RecordPacingInput = {
 
 const burst = 3;
 /** If a program needs longer than this per record, records are written one at a time instead of in bursts. */
-export const slowPaceMs = 400;
+export const slowProcessingThresholdMs = 400;
 /**
  * A partition with a backlog still gets new records after `starvedPeriods * idleMs` without any, even if the program is
  * busy with other partitions.
@@ -29,7 +29,7 @@ export function countRecordsToWrite(inputPartition: InputPartition, input: Recor
   const { records, isReached, nowMs, progressMs, isConnected, paceMs, idleMs } = input;
   const own = records.filter((record) => inputPartitionName(record) === inputPartitionName(inputPartition));
   const backlog = own.length - 1 - own.findLastIndex(isReached);
-  const size = paceMs > slowPaceMs ? 1 : burst;
+  const size = paceMs > slowProcessingThresholdMs ? 1 : burst;
   if (backlog <= size) return size;
   // A record that the program filtered out has no output, so it counts as backlog until its offset is committed. Write
   // more records anyway if the program is idle.

@@ -1,15 +1,15 @@
 // Runs the user-supplied commands that support a test of the user's program: `reset` clears its state, `send` gives it
 // a record, and `check` lists the records that it has processed.
 
-import type { Program, Programs } from '../../runtime/programs.ts';
+import type { Program, ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { exitText } from './instances.ts';
 import { buildCommand, type PlaceholderValues } from './placeholders.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
-export type HelperCommandsOptions = {
+export type HelperCommandRunnerOptions = {
   readonly clock: Clock;
-  readonly programs: Programs;
+  readonly programs: ProgramLauncher;
   readonly plan: Pick<ProgramPlan, 'env' | 'directory'>;
   /**
    * Returns the values to substitute for placeholders such as `{bootstrap}` and `{port}`, taken from the program's
@@ -30,12 +30,12 @@ const linesQuoted = 3;
 /** The exit codes with which a shell reports a command that is not executable or not found. */
 const missingCodes = [126, 127];
 
-export class HelperCommands {
-  readonly #options: HelperCommandsOptions;
+export class HelperCommandRunner {
+  readonly #options: HelperCommandRunnerOptions;
   readonly #running = new Map<Program, Promise<CommandOutcome>>();
   #isStopped = false;
 
-  constructor(options: HelperCommandsOptions) {
+  constructor(options: HelperCommandRunnerOptions) {
     this.#options = options;
   }
 

@@ -3,7 +3,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createValueGenerator } from '../../serde/generator/value-generator.ts';
-import { isObject, JsonNumber, JsonProblem, parseJson, type Json } from '../../serde/json/json-tree.ts';
+import { isObject, JsonNumber, JsonParseError, parseJson, type Json } from '../../serde/json/json-tree.ts';
 import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
 import { addConfluentFraming } from '../../serde/schemas/framing.ts';
 import { createMessageWriter } from '../../serde/schemas/message-writer.ts';
@@ -26,7 +26,7 @@ function fill(template: string, { id, number, partition }: RecordIdentity): stri
   return fillPlaceholders(template, { id, number: String(number), partition: String(partition) });
 }
 
-export function recordTexts({ record, key, ids }: Templates, identity: RecordIdentity): RecordTexts {
+export function fillRecordTemplates({ record, key, ids }: Templates, identity: RecordIdentity): RecordTexts {
   const template = record === defaultRecordTemplate && ids === 'integer' ? record.replace('"{id}"', '{id}') : record;
   return { key: fill(key, identity), value: fill(template, identity) };
 }
@@ -39,7 +39,7 @@ export function createRecordEncoder(
   const encodeKey = createPartEncoder(schemas?.key ?? null, false);
   const encodeValue = createPartEncoder(schemas?.value ?? null, plan.record === defaultRecordTemplate);
   return (identity) => {
-    const { key, value } = recordTexts(plan, identity);
+    const { key, value } = fillRecordTemplates(plan, identity);
     const headers = Object.entries(plan.headers).map(([name, template]) => ({
       key: name,
       value: Buffer.from(fill(template, identity)),
@@ -96,7 +96,7 @@ function parseOrText(text: string): Json {
   try {
     return parseJson(text);
   } catch (error) {
-    if (error instanceof JsonProblem) return text;
+    if (error instanceof JsonParseError) return text;
     throw error;
   }
 }

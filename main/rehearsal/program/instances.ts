@@ -1,14 +1,14 @@
 // Manages the processes of a user's program. Starts, kills and freezes them, and restarts those that exit, like a
 // service manager.
 
-import type { Program, ProgramExit, Programs } from '../../runtime/programs.ts';
+import type { Program, ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { buildCommand, type PlaceholderValues } from './placeholders.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
 export type ProgramInstancesOptions = {
   readonly clock: Clock;
-  readonly programs: Programs;
+  readonly programs: ProgramLauncher;
   readonly plan: ProgramPlan;
   /**
    * Returns the values to substitute for placeholders such as `{bootstrap}` and `{port}` in the command of the given

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { record } from './evidence.test-kit.ts';
-import { countByTopic, countOutcomes, judgeRecord, meetsGuarantee, type OutputCheckRules } from './judge.ts';
+import { buildRecordEvidence } from './evidence.test-kit.ts';
+import { countByTopic, countOutcomes, judgeRecord, meetsGuarantee, type ExpectedOutputRules } from './judge.ts';
 
 type Topics = readonly (string | null)[];
 
-const rules = (...patterns: Topics[]): OutputCheckRules => ({
-  patterns: patterns.map((topics) => countByTopic(record(0, topics).results)),
+const rules = (...patterns: Topics[]): ExpectedOutputRules => ({
+  patterns: patterns.map((topics) => countByTopic(buildRecordEvidence(0, topics).results)),
   countsDuplicates: true,
 });
 const one = ['invoices'];
@@ -28,27 +28,34 @@ test.each<[string, Topics[], Topics, Topics, string, number]>([
   ['a varying fan-out hides no loss', [one, two], one, two, 'lost', 0],
   ['a varying fan-out hides no duplicate', [one, two], two, one, 'handled', 1],
 ])('judgeRecord: %s', (_title, patterns, actual, control, state, duplicates) => {
-  const verdict = judgeRecord(record(1, actual, { control: record(9, control) }), rules(...patterns));
+  const verdict = judgeRecord(
+    buildRecordEvidence(1, actual, { control: buildRecordEvidence(9, control) }),
+    rules(...patterns),
+  );
   expect(verdict).toMatchObject({ state, duplicates });
 });
 
 test('an input record with no output counts as waiting, not lost, until the program commits past it', () => {
-  const counts = countOutcomes([record(1, [], { isFinished: false })], rules(one), new Map());
+  const counts = countOutcomes([buildRecordEvidence(1, [], { isFinished: false })], rules(one), new Map());
   expect(counts).toMatchObject({ lost: [], waiting: 1 });
 });
 
 test('judgeRecord requests a resend of an input record with no output before it reports a loss', () => {
-  expect(judgeRecord(record(1, []), rules(one)).state).toBe('needs control');
-  const control = record(9, [], { isFinished: false });
-  expect(judgeRecord(record(1, [], { control }), rules(one)).state).toBe('waiting');
+  expect(judgeRecord(buildRecordEvidence(1, []), rules(one)).state).toBe('needs control');
+  const control = buildRecordEvidence(9, [], { isFinished: false });
+  expect(judgeRecord(buildRecordEvidence(1, [], { control }), rules(one)).state).toBe('waiting');
 });
 
 test('an input record counts as handled once all its output is written, even before its offset is committed', () => {
-  expect(judgeRecord(record(1, one, { isFinished: false }), rules(one, [])).state).toBe('handled');
+  expect(judgeRecord(buildRecordEvidence(1, one, { isFinished: false }), rules(one, [])).state).toBe('handled');
 });
 
 test('counts an input record with no output as lost, unless the broker never acknowledged that input', () => {
-  const records = [record(10, one), record(2, [], { control: record(9, one) }), record(3, [], { offset: null })];
+  const records = [
+    buildRecordEvidence(10, one),
+    buildRecordEvidence(2, [], { control: buildRecordEvidence(9, one) }),
+    buildRecordEvidence(3, [], { offset: null }),
+  ];
   const counts = countOutcomes(records, rules(one), new Map());
   expect(counts).toMatchObject({ records: 3, lost: [{ id: 'r2', copies: 0, expected: 1 }], twice: [], slowestMs: 10 });
   expect(meetsGuarantee('at-least-once', counts)).toBe(false);
@@ -61,12 +68,12 @@ test('a record counted after an earlier fault is reported again only if it has g
     ['r2', 0],
     ['r3', 0],
   ]);
-  const control = record(9, one);
+  const control = buildRecordEvidence(9, one);
   const records = [
-    record(1, two, { control }),
-    record(2, two, { control }),
-    record(3, [], { control }),
-    record(4, one),
+    buildRecordEvidence(1, two, { control }),
+    buildRecordEvidence(2, two, { control }),
+    buildRecordEvidence(3, [], { control }),
+    buildRecordEvidence(4, one),
   ];
   const counts = countOutcomes(records, rules(one), before);
   expect(counts).toMatchObject({ records: 1, lost: [], twice: [{ id: 'r2', copies: 2 }] });
@@ -75,6 +82,6 @@ test('a record counted after an earlier fault is reported again only if it has g
 });
 
 test('counts results that are out of order within a partition', () => {
-  const records = [record(7, one), record(5, one), record(6, one)];
+  const records = [buildRecordEvidence(7, one), buildRecordEvidence(5, one), buildRecordEvidence(6, one)];
   expect(countOutcomes(records, rules(one), new Map()).outOfOrder).toBe(2);
 });

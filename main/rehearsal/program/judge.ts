@@ -15,7 +15,7 @@ export type OutputRecordPosition = {
   readonly atMs: number;
 };
 
-export type RecordEvidence = {
+export type InputRecordWithOutput = {
   readonly id: string;
   readonly topic: string;
   readonly partition: number;
@@ -35,21 +35,21 @@ export type RecordEvidence = {
    * been read.
    */
   readonly isFinished: boolean;
-  readonly control: RecordEvidence | null;
+  readonly control: InputRecordWithOutput | null;
 };
 
 /**
  * Maps each output topic to the number of records that one input record produced in it. Output to other systems, such
  * as a database, is counted under null.
  */
-export type ResultCounts = ReadonlyMap<string | null, number>;
+export type OutputCountsByTopic = ReadonlyMap<string | null, number>;
 
-export type OutputCheckRules = {
+export type ExpectedOutputRules = {
   /**
    * The normal outcomes for an input record, as seen in the run without faults. For example, a filter has two: one
    * record in the output topic, or none.
    */
-  readonly patterns: readonly ResultCounts[];
+  readonly patterns: readonly OutputCountsByTopic[];
   /**
    * Whether duplicates must be counted exactly. If extra output could be either a duplicate or normal fan-out, the
    * input record is sent again to find out.
@@ -61,7 +61,7 @@ export type RecordVerdict =
   | { readonly state: 'waiting' | 'needs control' }
   | { readonly state: 'handled' | 'lost'; readonly expected: number; readonly duplicates: number };
 
-export type OutcomeCounts = {
+export type DeliveryOutcomeCounts = {
   readonly records: number;
   readonly lost: readonly RecordOutcome[];
   readonly twice: readonly RecordOutcome[];
@@ -71,7 +71,7 @@ export type OutcomeCounts = {
   readonly slowestMs: number | null;
 };
 
-export function judgeRecord(record: RecordEvidence, rules: OutputCheckRules): RecordVerdict {
+export function judgeRecord(record: InputRecordWithOutput, rules: ExpectedOutputRules): RecordVerdict {
   const actual = countByTopic(record.results);
   if (record.offset === null && actual.size === 0) return { state: 'handled', expected: 0, duplicates: 0 };
   const complete = findCompletePattern(actual, rules.patterns);
@@ -93,10 +93,10 @@ export function judgeRecord(record: RecordEvidence, rules: OutputCheckRules): Re
  * earlier trials, so `before` maps their ids to their duplicate counts so far, and only new duplicates are counted.
  */
 export function countOutcomes(
-  records: readonly RecordEvidence[],
-  rules: OutputCheckRules,
+  records: readonly InputRecordWithOutput[],
+  rules: ExpectedOutputRules,
   before: ReadonlyMap<string, number>,
-): OutcomeCounts {
+): DeliveryOutcomeCounts {
   const lost: RecordOutcome[] = [];
   const twice: RecordOutcome[] = [];
   let waiting = 0;
@@ -111,26 +111,26 @@ export function countOutcomes(
     if (verdict.duplicates > (known ?? 0)) twice.push(describeRecord(record, verdict.expected));
   }
   const own = records.filter(({ id }) => !before.has(id));
-  const times = own.flatMap((record) => handlingMs(record) ?? []);
+  const times = own.flatMap((record) => computeFirstOutputLatencyMs(record) ?? []);
   const slowestMs = times.length === 0 ? null : Math.max(...times);
   return { records: own.length, lost, twice, waiting, slowestMs, outOfOrder: countOutOfOrder(own) };
 }
 
 export function meetsGuarantee(
   promise: DeliveryGuarantee,
-  { lost, twice }: Pick<OutcomeCounts, 'lost' | 'twice'>,
+  { lost, twice }: Pick<DeliveryOutcomeCounts, 'lost' | 'twice'>,
 ): boolean {
   if (promise !== 'at-most-once' && lost.length > 0) return false;
   return promise === 'at-least-once' || twice.length === 0;
 }
 
-export function countByTopic(results: readonly OutputRecordPosition[]): ResultCounts {
+export function countByTopic(results: readonly OutputRecordPosition[]): OutputCountsByTopic {
   const counts = new Map<string | null, number>();
   for (const { topic } of results) counts.set(topic, (counts.get(topic) ?? 0) + 1);
   return counts;
 }
 
-export function isSamePattern(one: ResultCounts, other: ResultCounts): boolean {
+export function hasSameOutputCounts(one: OutputCountsByTopic, other: OutputCountsByTopic): boolean {
   return covers(one, other) && covers(other, one);
 }
 
@@ -138,17 +138,17 @@ export function isSamePattern(one: ResultCounts, other: ResultCounts): boolean {
  * Whether some of a record's expected output is missing. A record with output in an unexpected topic, such as a
  * dead-letter topic, counts as diverted rather than lost.
  */
-export function lacksResults(actual: ResultCounts, expected: ResultCounts): boolean {
+export function isOutputMissing(actual: OutputCountsByTopic, expected: OutputCountsByTopic): boolean {
   const isDiverted = [...actual.keys()].some((topic) => !expected.has(topic));
   return !isDiverted && !covers(actual, expected);
 }
 
 /** Returns the time from writing the record to its first result, or null if it has none. */
-export function handlingMs({ results: [first], sentMs }: RecordEvidence): number | null {
+export function computeFirstOutputLatencyMs({ results: [first], sentMs }: InputRecordWithOutput): number | null {
   return first === undefined ? null : Math.max(0, first.atMs - sentMs);
 }
 
-function covers(more: ResultCounts, fewer: ResultCounts): boolean {
+function covers(more: OutputCountsByTopic, fewer: OutputCountsByTopic): boolean {
   return [...fewer].every(([topic, count]) => (more.get(topic) ?? 0) >= count);
 }
 
@@ -157,38 +157,49 @@ function covers(more: ResultCounts, fewer: ResultCounts): boolean {
  * reaches or exceeds, or null. Empty patterns and subsets of another are skipped: if records normally produce one or
  * two outputs, seeing one does not prove that the output is complete.
  */
-function findCompletePattern(actual: ResultCounts, patterns: readonly ResultCounts[]): ResultCounts | null {
-  const isPart = (pattern: ResultCounts): boolean =>
+function findCompletePattern(
+  actual: OutputCountsByTopic,
+  patterns: readonly OutputCountsByTopic[],
+): OutputCountsByTopic | null {
+  const isPart = (pattern: OutputCountsByTopic): boolean =>
     patterns.some((other) => covers(other, pattern) && !covers(pattern, other));
   return patterns.find((pattern) => pattern.size > 0 && covers(actual, pattern) && !isPart(pattern)) ?? null;
 }
 
-function mayHaveDuplicates(actual: ResultCounts, patterns: readonly ResultCounts[]): boolean {
+function mayHaveDuplicates(actual: OutputCountsByTopic, patterns: readonly OutputCountsByTopic[]): boolean {
   return patterns.some((pattern) => countDuplicates(actual, pattern) > 0);
 }
 
-function countDuplicates(actual: ResultCounts, expected: ResultCounts): number {
+function countDuplicates(actual: OutputCountsByTopic, expected: OutputCountsByTopic): number {
   return [...expected].reduce((sum, [topic, count]) => sum + Math.max(0, (actual.get(topic) ?? 0) - count), 0);
 }
 
-function compare(actual: ResultCounts, expected: ResultCounts): RecordVerdict {
+function compare(actual: OutputCountsByTopic, expected: OutputCountsByTopic): RecordVerdict {
   return {
-    state: lacksResults(actual, expected) ? 'lost' : 'handled',
+    state: isOutputMissing(actual, expected) ? 'lost' : 'handled',
     expected: [...expected.values()].reduce((sum, count) => sum + count, 0),
     duplicates: countDuplicates(actual, expected),
   };
 }
 
-function describeRecord(record: RecordEvidence, expected: number): RecordOutcome {
+function describeRecord(record: InputRecordWithOutput, expected: number): RecordOutcome {
   const { id, topic, partition, offset, results } = record;
-  return { id, topic, partition, offset, copies: results.length, expected, handledMs: handlingMs(record) };
+  return {
+    id,
+    topic,
+    partition,
+    offset,
+    copies: results.length,
+    expected,
+    handledMs: computeFirstOutputLatencyMs(record),
+  };
 }
 
 /**
  * Counts the input records whose output was written before that of an earlier record. Only records with the same input
  * partition and output partition are compared.
  */
-function countOutOfOrder(records: readonly RecordEvidence[]): number {
+function countOutOfOrder(records: readonly InputRecordWithOutput[]): number {
   const last = new Map<string, number>();
   let count = 0;
   for (const { topic, partition, results } of records) {

@@ -1,7 +1,7 @@
 // Diagnoses why a user's program did not start processing records.
 
 import { exitText } from './instances.ts';
-import type { ObservedProgram } from './observed-program.ts';
+import type { ProgramUnderTestContext } from './observed-program.ts';
 
 /** The program cannot be tested, for example because it does not start or its output cannot be found. */
 export class ProgramNotReadyError extends Error {
@@ -19,7 +19,7 @@ export class ProgramNotReadyError extends Error {
  * `commandFailure` describes a failed `send` or `check` command, if any.
  */
 export function explainNotReady(
-  { instances, plan, conversation, results }: ObservedProgram,
+  { instances, plan, conversation, results }: ProgramUnderTestContext,
   waitedMs: number,
   commandFailure: string | null,
 ): ProgramNotReadyError {

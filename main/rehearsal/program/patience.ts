@@ -1,7 +1,7 @@
 // Derives the time limits for waiting on a program from its speed in the run without faults, so that a slow program
 // gets more time.
 
-import type { ProgramTimes } from './baseline.ts';
+import type { ProgramTimings } from './baseline.ts';
 
 export type ProgramTimeouts = {
   /**
@@ -27,7 +27,12 @@ export type ProgramTimeouts = {
 };
 
 /** The estimates that are used until the program's real times have been measured. */
-export const assumedTimes: ProgramTimes = { startMs: 10_000, handlingMs: 2000, paceMs: 300, commitDelayMs: 5000 };
+export const defaultProgramTimes: ProgramTimings = {
+  startMs: 10_000,
+  handlingMs: 2000,
+  paceMs: 300,
+  commitDelayMs: 5000,
+};
 
 /** If a program commits a record at least this long after writing its output, it is assumed to commit on a timer. */
 export const autoCommitDelayThresholdMs = 400;
@@ -39,7 +44,7 @@ const usualCommitIntervalMs = 5000;
  */
 const overtakeMsMax = 45_000;
 
-export function deriveProgramTimeouts({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimes): ProgramTimeouts {
+export function deriveProgramTimeouts({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimings): ProgramTimeouts {
   const commitIntervalMs =
     commitDelayMs < autoCommitDelayThresholdMs ? 0 : Math.max(usualCommitIntervalMs, commitDelayMs);
   const workMs = 3 * handlingMs + 2 * commitDelayMs;

@@ -4,7 +4,7 @@ import { decodeWithSchema } from '../../serde/decoders/registry-decoder.ts';
 import type { InputSchema } from '../drill-environment.ts';
 import { createRecordEncoder } from './input-records.ts';
 import { buildCommand } from './placeholders.ts';
-import { createProgramPlan, type ProgramSettings } from './program-plan.ts';
+import { createProgramPlan, type ProgramUnderTestSettings } from './program-plan.ts';
 import { createRecordIds, type RecordIdSource } from './record-ids.ts';
 
 const noSettings = { env: {}, directory: null };
@@ -74,7 +74,12 @@ test('sequential record ids start at record-00001, and createRecordIds throws if
   expect(() => createRecordIds('sequential', 5, ['record-00007'])).toThrow('record-00007 from an earlier run');
 });
 
-function roundTrip(kind: InputSchema['kind'], text: string, settings: Partial<ProgramSettings>, id: string): unknown {
+function roundTrip(
+  kind: InputSchema['kind'],
+  text: string,
+  settings: Partial<ProgramUnderTestSettings>,
+  id: string,
+): unknown {
   const value = { subject: 'orders-value', id: 5, kind, text, message: null };
   const encode = createRecordEncoder(createProgramPlan('program', { ...settings, command: [] }), { key: null, value });
   return JSON.parse(decodeWithSchema({ ...value, version: 1 }, encode({ id, number: 3, partition: 0 }).value).text);

@@ -7,13 +7,13 @@ import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
 import { pause } from '../../runtime/pause.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
-import { HelperCommands } from './helper-commands.ts';
+import { HelperCommandRunner } from './helper-commands.ts';
 import { ProgramInstances, type ProgramInstancesOptions } from './instances.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { RecordFeed, type RecordFeedOptions } from './record-feed.ts';
-import { ProgramResults } from './results.ts';
+import { ProgramOutputCollector } from './results.ts';
 
-export type ProgramIoOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'beforeRestart'> & {
+export type ProgramHarnessOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'beforeRestart'> & {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'view' | 'programs' | 'programSetup'>;
   readonly plan: ProgramPlan;
   readonly client: ClusterClient;
@@ -28,16 +28,16 @@ const resetPollMs = 50;
  */
 const instancePorts = 8;
 
-export class ProgramIo {
+export class ProgramHarness {
   readonly instances: ProgramInstances;
   readonly feed: RecordFeed;
-  readonly results: ProgramResults;
-  readonly #options: ProgramIoOptions;
-  readonly #commands: HelperCommands;
+  readonly results: ProgramOutputCollector;
+  readonly #options: ProgramHarnessOptions;
+  readonly #commands: HelperCommandRunner;
   readonly #freePorts: FreePortAllocator;
   #ports: readonly number[] = [];
 
-  constructor(options: ProgramIoOptions) {
+  constructor(options: ProgramHarnessOptions) {
     this.#options = options;
     const { world, plan, client, countToWrite, onOutput, beforeRestart } = options;
     const { bootstrap, programs, programSetup } = world;
@@ -54,11 +54,23 @@ export class ProgramIo {
     };
     this.#freePorts = new FreePortAllocator(runtime);
     this.instances = new ProgramInstances({ clock, programs, plan, valuesOf, onOutput, beforeRestart });
-    const commands = new HelperCommands({ clock, programs, plan, values: () => valuesOf(this.instances.newestNumber) });
+    const commands = new HelperCommandRunner({
+      clock,
+      programs,
+      plan,
+      values: () => valuesOf(this.instances.newestNumber),
+    });
     this.#commands = commands;
     this.feed = new RecordFeed({ runtime, bootstrap, plan, commands, countToWrite });
     const findId = (text: string): string | null => this.feed.findId(text);
-    this.results = new ProgramResults({ client, clock, plan, commands, registry: programSetup.registry, findId });
+    this.results = new ProgramOutputCollector({
+      client,
+      clock,
+      plan,
+      commands,
+      registry: programSetup.registry,
+      findId,
+    });
   }
 
   /**

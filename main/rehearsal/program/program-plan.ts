@@ -68,13 +68,13 @@ type Topics = string | readonly string[];
 type PlainSetting = Exclude<keyof ProgramPlan, 'name' | 'command' | 'from' | 'to' | 'inputs' | 'outputs'>;
 
 /** A program's settings as the user gives them, before defaults are filled in. */
-export type ProgramSettings = {
+export type ProgramUnderTestSettings = {
   readonly command: readonly string[];
   readonly from?: Topics | undefined;
   readonly to?: Topics | null | undefined;
 } & { readonly [Setting in PlainSetting]?: ProgramPlan[Setting] | undefined };
 
-export function createProgramPlan(name: string, settings: ProgramSettings): ProgramPlan {
+export function createProgramPlan(name: string, settings: ProgramUnderTestSettings): ProgramPlan {
   const inputs = [...new Set([settings.from ?? []].flat())];
   const outputs = [...new Set([settings.to ?? []].flat())];
   return {
@@ -105,7 +105,7 @@ export function createProgramPlan(name: string, settings: ProgramSettings): Prog
 }
 
 /** Returns the program's entry in a drill file: every setting that is not a default, except the cluster's port. */
-export function programDrillEntry(plan: ProgramPlan): Readonly<Record<string, unknown>> {
+export function buildProgramDrillEntry(plan: ProgramPlan): Readonly<Record<string, unknown>> {
   const topics = (names: readonly string[]): Topics | undefined => (names.length > 1 ? names : names[0]);
   const defaults = new Map(Object.entries(createProgramPlan(plan.name, { command: [] })));
   const entry = { ...plan, from: topics(plan.inputs), to: topics(plan.outputs) };
@@ -116,8 +116,8 @@ export function programDrillEntry(plan: ProgramPlan): Readonly<Record<string, un
   return Object.fromEntries(Object.entries(entry).filter(isWritten));
 }
 
-export type ProgramSettingName = Exclude<keyof ProgramSettings, 'command'>;
-export type ProgramPlanProblem = {
+export type ProgramSettingName = Exclude<keyof ProgramUnderTestSettings, 'command'>;
+export type ProgramSettingProblem = {
   readonly code: string;
   readonly setting: ProgramSettingName;
   readonly message: string;
@@ -130,9 +130,9 @@ export type ProgramPlanProblem = {
 export function findPlanProblems(
   plan: ProgramPlan,
   nameOf: (setting: ProgramSettingName) => string,
-): readonly ProgramPlanProblem[] {
+): readonly ProgramSettingProblem[] {
   const { inputs, outputs, send, check, schema, message, match } = plan;
-  const problems: ProgramPlanProblem[] = [];
+  const problems: ProgramSettingProblem[] = [];
   const add = (code: string, setting: ProgramSettingName, text: string): void =>
     void problems.push({ code, setting, message: text });
   if (inputs.length === 0 && send === null) {

@@ -5,24 +5,24 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pause } from '../../runtime/pause.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
-import type { ProgramTimes } from './baseline.ts';
-import { CommittedPositions } from './committed-positions.ts';
+import type { ProgramTimings } from './baseline.ts';
+import { CommittedOffsetTracker } from './committed-positions.ts';
 import { countRecordsToWrite } from './feed-pace.ts';
 import type { ProgramInstances } from './instances.ts';
-import type { OutcomeCounts } from './judge.ts';
+import type { DeliveryOutcomeCounts } from './judge.ts';
 import { findProgramGroups, listGroupMembers, removeGroupMembers } from './members.ts';
 import { explainNotReady, ProgramNotReadyError } from './not-ready.ts';
-import type { Condition, ObservedProgram } from './observed-program.ts';
-import { assumedTimes, deriveProgramTimeouts, type ProgramTimeouts } from './patience.ts';
-import { ProgramIo } from './program-io.ts';
+import type { Condition, ProgramUnderTestContext } from './observed-program.ts';
+import { defaultProgramTimes, deriveProgramTimeouts, type ProgramTimeouts } from './patience.ts';
+import { ProgramHarness } from './program-io.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { inputPartitionName, probeClientId } from './record-feed.ts';
 import type { InputPartition, InputRecord, RecordFeed } from './record-feed.ts';
-import { RecordLedger } from './record-ledger.ts';
+import { InputRecordLedger } from './record-ledger.ts';
 import { RequestLog } from './request-log.ts';
-import type { ProgramResults } from './results.ts';
-import { waitUntilRecordsJudged } from './settling.ts';
-import { observeUndisturbed, type Baseline } from './undisturbed-run.ts';
+import type { ProgramOutputCollector } from './results.ts';
+import { waitForRecordOutcomes } from './settling.ts';
+import { measureProgramBaseline, type ProgramBaseline } from './undisturbed-run.ts';
 
 export type ProbeEnvironment = Pick<
   DrillEnvironment,
@@ -57,15 +57,15 @@ const stallPeriodsMax = 4;
  */
 const stateTopic = /^_|-changelog$/;
 
-export class ProgramUnderTest implements ObservedProgram {
+export class ProgramUnderTest implements ProgramUnderTestContext {
   readonly world: ProbeEnvironment;
   readonly plan: ProgramPlan;
   readonly feed: RecordFeed;
-  readonly results: ProgramResults;
+  readonly results: ProgramOutputCollector;
   readonly conversation: RequestLog;
   readonly instances: ProgramInstances;
-  readonly positions: CommittedPositions;
-  readonly ledger: RecordLedger;
+  readonly positions: CommittedOffsetTracker;
+  readonly ledger: InputRecordLedger;
   /** The wall-clock time at which the program's first output was seen, or Infinity until then. */
   workingMs = Infinity;
   /**
@@ -73,9 +73,9 @@ export class ProgramUnderTest implements ObservedProgram {
    * count.
    */
   standstills = 0;
-  times: ProgramTimes = assumedTimes;
+  times: ProgramTimings = defaultProgramTimes;
   /** The program's behavior without faults. Null until `start` has measured it. */
-  baseline: Baseline | null = null;
+  baseline: ProgramBaseline | null = null;
   /**
    * The input records written up to the last `start`, `drain` or `recover`. `counts()` checks these for losses and
    * duplicates.
@@ -83,7 +83,7 @@ export class ProgramUnderTest implements ObservedProgram {
   settledRecords: readonly InputRecord[] = [];
   readonly #options: ProgramUnderTestOptions;
   readonly #client: ClusterClient;
-  readonly #io: ProgramIo;
+  readonly #io: ProgramHarness;
   /** Groups that had members before the program started. */
   #earlierGroups: ReadonlySet<string> = new Set();
   #nextPositionsMs = 0;
@@ -96,7 +96,7 @@ export class ProgramUnderTest implements ObservedProgram {
     const runtime = { ...world.runtime, random: seededRandom(plan.name) };
     const client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: probeClientId });
     this.#client = client;
-    this.#io = new ProgramIo({
+    this.#io = new ProgramHarness({
       world,
       plan,
       client,
@@ -109,8 +109,14 @@ export class ProgramUnderTest implements ObservedProgram {
     this.results = results;
     this.instances = instances;
     this.conversation = new RequestLog(world.requests);
-    this.positions = new CommittedPositions(client, runtime.clock, this.conversation);
-    this.ledger = new RecordLedger({ plan, feed, results, requests: this.conversation, positions: this.positions });
+    this.positions = new CommittedOffsetTracker(client, runtime.clock, this.conversation);
+    this.ledger = new InputRecordLedger({
+      plan,
+      feed,
+      results,
+      requests: this.conversation,
+      positions: this.positions,
+    });
   }
 
   /** Whether the program has processed at least one record. */
@@ -139,7 +145,7 @@ export class ProgramUnderTest implements ObservedProgram {
    * Starts the program and measures its behavior without faults. Throws ProgramNotReadyError if it does not process
    * records.
    */
-  async start(onWorking: () => void = () => undefined): Promise<Baseline> {
+  async start(onWorking: () => void = () => undefined): Promise<ProgramBaseline> {
     const { instances, plan, results } = this;
     await this.#io.open(() => this.#options.onPoll?.(this));
     const { groups } = this.world.view();
@@ -156,7 +162,7 @@ export class ProgramUnderTest implements ObservedProgram {
       throw explainNotReady(this, startMsMax, this.#io.commandFailure);
     }
     onWorking();
-    const baseline = await observeUndisturbed(this, Math.max(0, this.workingMs - instances.startedMs));
+    const baseline = await measureProgramBaseline(this, Math.max(0, this.workingMs - instances.startedMs));
     if (baseline === null) throw new ProgramNotReadyError('the program stalled before it was disturbed', null);
     if (!this.#hasDeclaredResults) throw explainNotReady(this, startMsMax, this.#io.commandFailure);
     this.baseline = baseline;
@@ -173,7 +179,7 @@ export class ProgramUnderTest implements ObservedProgram {
   }
 
   /** Counts the lost and duplicated records among `settledRecords`. */
-  counts(): OutcomeCounts {
+  counts(): DeliveryOutcomeCounts {
     return this.ledger.count(this.settledRecords);
   }
 
@@ -226,12 +232,12 @@ export class ProgramUnderTest implements ObservedProgram {
     await this.feed.pause();
     const { records, rules } = this.ledger;
     this.settledRecords = records;
-    if (!(await waitUntilRecordsJudged(this, records, limitMs))) return false;
+    if (!(await waitForRecordOutcomes(this, records, limitMs))) return false;
     if (!rules.countsDuplicates) return true;
     const isQuiet = (): boolean =>
       !this.conversation.isWriting && this.#wallMs - this.results.lastSeenMs > quietMs + 2 * this.times.paceMs;
     await this.pollUntil(isQuiet, this.patience.reachMs);
-    return waitUntilRecordsJudged(this, records, limitMs);
+    return waitForRecordOutcomes(this, records, limitMs);
   }
 
   /**

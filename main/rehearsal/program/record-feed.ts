@@ -6,8 +6,8 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { BatchingProducer } from '../clients/client-producer.ts';
 import { findProducerPreset } from '../clients/producer-presets.ts';
 import type { InputSchemas } from '../drill-environment.ts';
-import type { HelperCommands } from './helper-commands.ts';
-import { createRecordEncoder, recordTexts, type EncodedRecord, type RecordIdentity } from './input-records.ts';
+import type { HelperCommandRunner } from './helper-commands.ts';
+import { createRecordEncoder, fillRecordTemplates, type EncodedRecord, type RecordIdentity } from './input-records.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { createRecordIds, type RecordIdSource } from './record-ids.ts';
 
@@ -33,7 +33,7 @@ export type RecordFeedOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly plan: ProgramPlan;
-  readonly commands: HelperCommands;
+  readonly commands: HelperCommandRunner;
   /** Returns how many records the partition may get now. */
   readonly countToWrite: (inputPartition: InputPartition) => number;
 };
@@ -209,7 +209,7 @@ export class RecordFeed {
     const number = repeatedNumber ?? this.#count;
     const record = { id, number, topic, partition, sentMs: runtime.clock.wallMs(), offset: null };
     this.#ids.set(id, id);
-    if (plan.key.includes('{id}')) this.#ids.set(recordTexts(plan, record).key, id);
+    if (plan.key.includes('{id}')) this.#ids.set(fillRecordTemplates(plan, record).key, id);
     return record;
   }
 
@@ -230,7 +230,7 @@ export class RecordFeed {
     const nowMs = runtime.clock.monotonicMs();
     if ([...this.#sends.values()].some((startMs) => nowMs - startMs < sendOverlapAfterMs)) return null;
     const record = this.#createRecord(inputPartition, number);
-    const { key, value } = recordTexts(plan, record);
+    const { key, value } = fillRecordTemplates(plan, record);
     const values = { id: record.id, number: String(record.number), key, record: value };
     const sending = commands.run(command, sendTimeoutMs, values).then(({ failure, isMissing }) => {
       this.#sends.delete(sending);

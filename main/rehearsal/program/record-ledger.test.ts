@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RecordLedger } from './record-ledger.ts';
+import { InputRecordLedger } from './record-ledger.ts';
 
 const input = { id: 'r1', number: 1, topic: 'orders', partition: 0, sentMs: 0, offset: 0 };
 
@@ -7,9 +7,9 @@ const input = { id: 'r1', number: 1, topic: 'orders', partition: 0, sentMs: 0, o
  * Returns a RecordLedger with one input record, which the program under test has forwarded to `topic`. The program also
  * reads that topic.
  */
-function forwardedTo(topic: string, committedTopics: readonly string[]): RecordLedger {
+function forwardedTo(topic: string, committedTopics: readonly string[]): InputRecordLedger {
   const copy = { topic, partition: 0, offset: 0, atMs: 1, absentUntilMs: 1, seenMs: 1, producerId: -1 };
-  return new RecordLedger({
+  return new InputRecordLedger({
     plan: { outputs: ['invoices'] },
     feed: { records: new Map([[input.id, input]]) },
     results: { copies: new Map([[input.id, [copy]]]) },

@@ -1,19 +1,19 @@
 // Collects what is known about each input record: when it was sent, its output, and whether it was committed.
 
-import type { CommittedPositions } from './committed-positions.ts';
+import type { CommittedOffsetTracker } from './committed-positions.ts';
 import { countOutcomes, judgeRecord } from './judge.ts';
-import type { OutputCheckRules, OutcomeCounts, RecordEvidence, RecordVerdict } from './judge.ts';
+import type { ExpectedOutputRules, DeliveryOutcomeCounts, InputRecordWithOutput, RecordVerdict } from './judge.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { inputPartitionName, type InputRecord, type RecordFeed } from './record-feed.ts';
 import type { RequestLog } from './request-log.ts';
-import type { ProgramResult, ProgramResults } from './results.ts';
+import type { ProgramOutputRecord, ProgramOutputCollector } from './results.ts';
 
-export type RecordLedgerOptions = {
+export type InputRecordLedgerOptions = {
   readonly plan: Pick<ProgramPlan, 'outputs'>;
   readonly feed: Pick<RecordFeed, 'records'>;
-  readonly results: Pick<ProgramResults, 'copies'>;
+  readonly results: Pick<ProgramOutputCollector, 'copies'>;
   readonly requests: Pick<RequestLog, 'readers'>;
-  readonly positions: Pick<CommittedPositions, 'isPast'>;
+  readonly positions: Pick<CommittedOffsetTracker, 'isPast'>;
 };
 
 /**
@@ -22,21 +22,21 @@ export type RecordLedgerOptions = {
  */
 const deadLetterName = /dead|(^|[._-])dl[qt]($|[._-])/i;
 
-export class RecordLedger {
-  rules: OutputCheckRules = { patterns: [], countsDuplicates: false };
+export class InputRecordLedger {
+  rules: ExpectedOutputRules = { patterns: [], countsDuplicates: false };
   /**
    * False if the program under test commits no offsets to Kafka. A record then counts as consumed once the program has
    * produced output for a later record of the same partition.
    */
   usesCommits = true;
-  readonly #options: RecordLedgerOptions;
+  readonly #options: InputRecordLedgerOptions;
   readonly #controls = new Map<string, InputRecord>();
   readonly #excluded = new Set<string>();
   readonly #finished = new Set<string>();
   /** The number of duplicates of each input record, by id, as of the latest call to `endTrial`. */
   #judged: ReadonlyMap<string, number> = new Map();
 
-  constructor(options: RecordLedgerOptions) {
+  constructor(options: InputRecordLedgerOptions) {
     this.#options = options;
   }
 
@@ -78,7 +78,7 @@ export class RecordLedger {
    * Returns the output that the program produced for an input record. Copies in intermediate topics that the program
    * also consumes, such as retry topics, are excluded.
    */
-  resultsOf({ id }: InputRecord): readonly ProgramResult[] {
+  resultsOf({ id }: InputRecord): readonly ProgramOutputRecord[] {
     const { plan, results } = this.#options;
     return (results.copies.get(id) ?? []).filter(
       ({ topic }) => topic === null || plan.outputs.includes(topic) || !this.#isReadAgain(topic),
@@ -103,12 +103,12 @@ export class RecordLedger {
         inputPartitionName(other) === inputPartitionName(record) && (other.offset ?? -1) > offset;
       return [...feed.records.values()].some((other) => isLater(other) && results.copies.has(other.id));
     }
-    const isPastCopy = (copy: ProgramResult): boolean =>
+    const isPastCopy = (copy: ProgramOutputRecord): boolean =>
       copy.topic === null || !this.#isReadAgain(copy.topic) || positions.isPast({ ...copy, topic: copy.topic });
     return positions.isPast({ topic, partition, offset }) && (results.copies.get(id) ?? []).every(isPastCopy);
   }
 
-  evidence(record: InputRecord): RecordEvidence {
+  evidence(record: InputRecord): InputRecordWithOutput {
     const control = this.controlOf(record);
     return {
       ...record,
@@ -123,7 +123,7 @@ export class RecordLedger {
   }
 
   /** Counts the outcomes of the records over the whole run. */
-  count(records: readonly InputRecord[]): OutcomeCounts {
+  count(records: readonly InputRecord[]): DeliveryOutcomeCounts {
     return this.#count(records, new Map());
   }
 
@@ -132,7 +132,7 @@ export class RecordLedger {
    * gives this trial's counts. That function rechecks any records reported as lost, because their output may arrive
    * late.
    */
-  endTrial(records: readonly InputRecord[]): () => OutcomeCounts {
+  endTrial(records: readonly InputRecord[]): () => DeliveryOutcomeCounts {
     const before = this.#judged;
     const counts = this.#count(records, before);
     const duplicatesOf = (verdict: RecordVerdict): number => ('duplicates' in verdict ? verdict.duplicates : 0);
@@ -141,7 +141,7 @@ export class RecordLedger {
     return () => ({ ...counts, lost: counts.lost.length === 0 ? [] : this.count(own).lost });
   }
 
-  #count(records: readonly InputRecord[], before: ReadonlyMap<string, number>): OutcomeCounts {
+  #count(records: readonly InputRecord[], before: ReadonlyMap<string, number>): DeliveryOutcomeCounts {
     const evidence = records.map((record) => this.evidence(record));
     return countOutcomes(evidence, this.rules, before);
   }

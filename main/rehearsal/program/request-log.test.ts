@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { MessageField, RequestsPush } from '../../contract/request-views.ts';
+import type { MessageField, RequestMonitorUpdate } from '../../contract/request-views.ts';
 import type { ClientRequestFeed } from '../drill-environment.ts';
 import { RequestLog } from './request-log.ts';
 
@@ -9,7 +9,7 @@ const list = (name: string, ...entry: MessageField[]) => field(name, '', [field(
 test('a commit shows that its group reads the topic, even if the group’s OffsetFetch was not reported', () => {
   const partitions = list('partitions', field('partitionIndex', '0'), field('committedOffset', '3'));
   const fields = [field('groupId', 'billing-retry'), list('topics', field('name', 'orders-retry'), partitions)];
-  const subscribers: ((push: RequestsPush) => void)[] = [];
+  const subscribers: ((push: RequestMonitorUpdate) => void)[] = [];
   const feed: ClientRequestFeed = {
     follow(receive) {
       subscribers.push(receive);

@@ -3,7 +3,7 @@
 // burst.
 
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
-import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
+import type { MessageField, RequestMonitorUpdate, RequestView } from '../../contract/request-views.ts';
 import type { ClientRequestFeed } from '../drill-environment.ts';
 import { extractCommits, fieldList, fieldValue, topicName, type ObservedCommit } from './observed-commits.ts';
 
@@ -93,7 +93,7 @@ export class RequestLog {
     );
   }
 
-  #note({ requests, clients }: RequestsPush): void {
+  #note({ requests, clients }: RequestMonitorUpdate): void {
     for (const { kind, software } of clients ?? []) {
       if (kind === 'client' && software !== null) this.#software.add(software);
     }

@@ -4,7 +4,7 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageProducer } from '../../cluster/messages/message-producer.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { ProgramResults } from './results.ts';
+import { ProgramOutputCollector } from './results.ts';
 
 test('matches an output record to its input when the id is at the end of a large value', async () => {
   // Load the codecs first, because the virtual clock would advance during the real time that this takes.
@@ -28,7 +28,7 @@ test('matches an output record to its input when the id is at the end of a large
   const written = await world.settle(new MessageProducer(client, runtime).many(how, [record], [0]));
   expect(written).toEqual([{ partition: 0, offset: 0 }]);
 
-  const results = new ProgramResults({
+  const results = new ProgramOutputCollector({
     client,
     clock: runtime.clock,
     plan: { outputs: [topic], match: 'value.orderId', check: null },

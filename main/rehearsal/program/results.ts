@@ -12,10 +12,10 @@ import type { RawMessageView, PartitionOffset } from '../../contract/endpoints/m
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
-import type { HelperCommands } from './helper-commands.ts';
+import type { HelperCommandRunner } from './helper-commands.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
-export type ProgramResult = {
+export type ProgramOutputRecord = {
   /** The output topic, or null if the output went to a system other than Kafka, such as a database. */
   readonly topic: string | null;
   /** The result's partition in the output topic, or −1 for a result outside Kafka. */
@@ -34,11 +34,11 @@ export type ProgramResult = {
   readonly producerId: number;
 };
 
-export type ProgramResultsOptions = {
+export type ProgramOutputCollectorOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
   readonly plan: Pick<ProgramPlan, 'outputs' | 'match' | 'check'>;
-  readonly commands: Pick<HelperCommands, 'run'>;
+  readonly commands: Pick<HelperCommandRunner, 'run'>;
   readonly registry: SchemaRegistryProvider;
   /** Returns the id of the input record that has this id or key, or null if there is none. */
   readonly findId: (text: string) => string | null;
@@ -60,12 +60,12 @@ const latest = -1;
 const checkEveryMs = 400;
 const checkMsMax = 15_000;
 
-export class ProgramResults {
+export class ProgramOutputCollector {
   /**
    * The program's output records by input record id, in the order in which they were read from topics or from the check
    * command.
    */
-  readonly copies = new Map<string, ProgramResult[]>();
+  readonly copies = new Map<string, ProgramOutputRecord[]>();
   /**
    * The record ids that were already in the external sink (as listed by `plan.check`) before the program under test
    * started.
@@ -75,7 +75,7 @@ export class ProgramResults {
   checkFailure: string | null = null;
   /** The wall-clock time at which the newest result was read. */
   lastSeenMs = 0;
-  readonly #options: ProgramResultsOptions;
+  readonly #options: ProgramOutputCollectorOptions;
   /** The topics to read: the configured output topics, plus any added with `watch`. */
   readonly #topics: Set<string>;
   readonly #reader: MessageReader;
@@ -90,7 +90,7 @@ export class ProgramResults {
   #checkedMs = 0;
 
   /** Throws FilterError if `match` is not a valid expression. */
-  constructor(options: ProgramResultsOptions) {
+  constructor(options: ProgramOutputCollectorOptions) {
     const { client, clock, registry, plan } = options;
     this.#options = options;
     this.#topics = new Set(plan.outputs);
@@ -260,7 +260,7 @@ export class ProgramResults {
     return [];
   }
 
-  #add(id: string, result: ProgramResult): void {
+  #add(id: string, result: ProgramOutputRecord): void {
     this.lastSeenMs = result.seenMs;
     const known = this.copies.get(id);
     if (known === undefined) this.copies.set(id, [result]);

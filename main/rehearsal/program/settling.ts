@@ -3,8 +3,8 @@
 // the program filters it out. Such a record is resent under a new id, and the output of that copy (the "control") shows
 // what to expect.
 
-import { slowPaceMs } from './feed-pace.ts';
-import type { ObservedProgram } from './observed-program.ts';
+import { slowProcessingThresholdMs } from './feed-pace.ts';
+import type { ProgramUnderTestContext } from './observed-program.ts';
 import { inputPartitionName, type InputRecord } from './record-feed.ts';
 
 /**
@@ -17,8 +17,8 @@ const fillerMax = 32;
  * Waits until the outcome of every record is known, and resends records where that is needed. Returns false if the
  * program stalls.
  */
-export async function waitUntilRecordsJudged(
-  program: ObservedProgram,
+export async function waitForRecordOutcomes(
+  program: ProgramUnderTestContext,
   records: readonly InputRecord[],
   limitMs?: number,
 ): Promise<boolean> {
@@ -29,8 +29,8 @@ export async function waitUntilRecordsJudged(
     const open = records.filter((record) => !('expected' in ledger.judge(record)));
     if (open.length === 0) return true;
     const uncontrolled = open.filter((record) => ledger.judge(record).state === 'needs control');
-    if (!(await resendRecordsForComparison(program, uncontrolled))) return false;
-    if (!(await waitUntilRecordsFinished(program, () => open.flatMap(findAwaited), limitMs))) return false;
+    if (!(await resendRecordsWithNewIds(program, uncontrolled))) return false;
+    if (!(await waitForFinalOutput(program, () => open.flatMap(findAwaited), limitMs))) return false;
   }
 }
 
@@ -38,8 +38,8 @@ export async function waitUntilRecordsJudged(
  * Sends each record again with the same record number and a new id. Returns false if a copy is not acknowledged in
  * time.
  */
-export async function resendRecordsForComparison(
-  program: ObservedProgram,
+export async function resendRecordsWithNewIds(
+  program: ProgramUnderTestContext,
   records: readonly InputRecord[],
 ): Promise<boolean> {
   for (const record of records) {
@@ -57,8 +57,8 @@ export async function resendRecordsForComparison(
  * Waits until `findAwaited` returns no records. Meanwhile, marks each awaited record as finished in the ledger once the
  * program has moved past it and the output topics have been read to the end. Returns false if the program stalls.
  */
-export function waitUntilRecordsFinished(
-  program: ObservedProgram,
+export function waitForFinalOutput(
+  program: ProgramUnderTestContext,
   findAwaited: () => readonly InputRecord[],
   limitMs?: number,
 ): Promise<boolean> {
@@ -98,7 +98,9 @@ export function waitUntilRecordsFinished(
  * go to the partitions of the `stuck` records, which the program has not moved past yet. This unblocks a program that
  * waits for a full batch, or that commits only when it produces output.
  */
-function createFiller(program: ObservedProgram): (stuck: readonly InputRecord[], progress: string) => Promise<void> {
+function createFiller(
+  program: ProgramUnderTestContext,
+): (stuck: readonly InputRecord[], progress: string) => Promise<void> {
   const { clock } = program.world.runtime;
   let [seen, sinceMs, factor] = ['', 0, 1];
   return async (stuck, progress) => {
@@ -106,7 +108,7 @@ function createFiller(program: ObservedProgram): (stuck: readonly InputRecord[],
     const isRestarting = !program.isConnected && program.conversation.requests.size > 0;
     if (progress !== seen || isRestarting) [seen, sinceMs, factor] = [progress, nowMs, 1];
     if (nowMs - sinceMs < factor * program.patience.idleMs) return;
-    const count = program.times.paceMs > slowPaceMs ? 1 : Math.min(fillerMax, factor);
+    const count = program.times.paceMs > slowProcessingThresholdMs ? 1 : Math.min(fillerMax, factor);
     for (const inputPartition of new Map(stuck.map((record) => [inputPartitionName(record), record])).values()) {
       for (let written = 0; written < count; written++) await program.feed.writeOne(inputPartition, null);
     }

@@ -2,12 +2,12 @@
 // many trials, and a drill's `disturb` step runs one or more.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
-import { injectDisturbance } from './disturbance.ts';
-import type { OutcomeCounts } from './judge.ts';
+import { injectProgramFault } from './disturbance.ts';
+import type { DeliveryOutcomeCounts } from './judge.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
-import type { ProgramResult } from './results.ts';
+import type { ProgramOutputRecord } from './results.ts';
 
-export type ProgramTrialResult = {
+export type FaultTrialResult = {
   /** The wall-clock time at which the fault began, or null if it could not be injected. */
   readonly struckMs: number | null;
   /**
@@ -39,7 +39,7 @@ export type ProgramTrialResult = {
    * Returns the counts of processed, lost and duplicated input records. Each call rechecks the records reported as
    * lost, because the program may write their output late.
    */
-  readonly count: () => OutcomeCounts;
+  readonly count: () => DeliveryOutcomeCounts;
 };
 
 /**
@@ -48,15 +48,15 @@ export type ProgramTrialResult = {
  */
 const lateRetryMs = 8000;
 
-export async function runTrial(
+export async function runFaultTrial(
   program: ProgramUnderTest,
   moment: ProbeMoment,
   isAtStart: boolean,
-): Promise<ProgramTrialResult> {
+): Promise<FaultTrialResult> {
   const { instances, feed, ledger } = program;
   const ended = instances.ended;
   feed.flow();
-  const strike = await injectDisturbance(program, moment, isAtStart);
+  const strike = await injectProgramFault(program, moment, isAtStart);
   const restartedMs = instances.startedMs;
   const struckMs = strike?.atMs ?? null;
   const lastMs = Math.max(struckMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);
@@ -84,7 +84,7 @@ export async function runTrial(
   // Output in Kafka counts as written by the new process only if it appeared after that process's first request.
   // Earlier output may come from a write that was in flight at the kill.
   const resumedMs = program.conversation.firstRequestAfter(restartedMs);
-  const isFromNewProcess = ({ topic, absentUntilMs }: ProgramResult): boolean =>
+  const isFromNewProcess = ({ topic, absentUntilMs }: ProgramOutputRecord): boolean =>
     absentUntilMs > (topic === null ? lastMs : resumedMs);
   const hasRecoveredCommitted = (strike?.exposed ?? []).some(
     (record) => !ledger.wasForwarded(record) && ledger.resultsOf(record).some(isFromNewProcess),

@@ -2,20 +2,20 @@
 
 import {
   chooseRecordsToResend,
-  commitsOutOfOrder,
-  findEarlyCommits,
+  hasOutOfOrderCommits,
+  findCommitsBeforeOutput,
   learnOutputPatterns,
-  measureTimes,
+  measureProgramTimings,
   type EarlyCommit,
 } from './baseline.ts';
-import type { ResultCounts } from './judge.ts';
-import type { ObservedProgram } from './observed-program.ts';
+import type { OutputCountsByTopic } from './judge.ts';
+import type { ProgramUnderTestContext } from './observed-program.ts';
 import type { InputRecord } from './record-feed.ts';
-import { waitUntilRecordsFinished, resendRecordsForComparison } from './settling.ts';
+import { waitForFinalOutput, resendRecordsWithNewIds } from './settling.ts';
 
-export type Baseline = {
+export type ProgramBaseline = {
   readonly records: readonly InputRecord[];
-  readonly patterns: readonly ResultCounts[];
+  readonly patterns: readonly OutputCountsByTopic[];
   /**
    * Set if two identical input records produced different output counts without any fault, in which case missing output
    * does not prove a loss. Describes the mismatch. Null otherwise.
@@ -43,7 +43,10 @@ const firstCommitMsMax = 35_000;
  * Measures the program's normal behavior. Returns null if the program stalls. `startMs` is the time that the program
  * took to start.
  */
-export async function observeUndisturbed(program: ObservedProgram, startMs: number): Promise<Baseline | null> {
+export async function measureProgramBaseline(
+  program: ProgramUnderTestContext,
+  startMs: number,
+): Promise<ProgramBaseline | null> {
   const { feed, ledger, conversation, positions, plan } = program;
   const { clock } = program.world.runtime;
   // Ignore the records written so far. A program that starts at the end of the log may legitimately have skipped them.
@@ -54,7 +57,7 @@ export async function observeUndisturbed(program: ObservedProgram, startMs: numb
     ledger.records.length >= (clock.monotonicMs() < untilMs ? sampleSize : 2 * feed.partitionCount);
   if (!(await program.waitFor(hasSample, () => feed.records.size))) return null;
   const direct = ledger.records.filter((record) => !ledger.wasForwarded(record));
-  if (ledger.count(direct).outOfOrder > 1 || commitsOutOfOrder(conversation.commits)) {
+  if (ledger.count(direct).outOfOrder > 1 || hasOutOfOrderCommits(conversation.commits)) {
     await program.pollUntil(() => findEarlyCommitsOf(program, ledger.records).length > 0, workerPoolMs);
   }
   await feed.pause();
@@ -64,32 +67,32 @@ export async function observeUndisturbed(program: ObservedProgram, startMs: numb
   ledger.usesCommits = hasGroup && (await program.waitFor(hasCommitted, () => 0, firstCommitMsMax));
 
   const finish = (some: readonly InputRecord[]): Promise<boolean> =>
-    waitUntilRecordsFinished(program, () => some.filter((record) => !ledger.isFinished(record)));
+    waitForFinalOutput(program, () => some.filter((record) => !ledger.isFinished(record)));
   const evidence = () => records.map((record) => ledger.evidence(record));
   if (!(await finish(records))) return null;
   const chosen = new Set(chooseRecordsToResend(evidence()).map(({ id }) => id));
   const controlled = records.filter(({ id }) => chosen.has(id));
-  if (!(await resendRecordsForComparison(program, controlled))) return null;
+  if (!(await resendRecordsWithNewIds(program, controlled))) return null;
   if (!(await finish(controlled.flatMap((record) => ledger.controlOf(record) ?? [])))) return null;
 
-  program.times = measureTimes(evidence(), conversation.commits, startMs);
+  program.times = measureProgramTimings(evidence(), conversation.commits, startMs);
   return {
     ...learnOutputPatterns(evidence()),
     records,
     earlyCommits: findEarlyCommitsOf(program, records),
-    commitsOutOfOrder: commitsOutOfOrder(conversation.commits),
+    commitsOutOfOrder: hasOutOfOrderCommits(conversation.commits),
   };
 }
 
-function findEarlyCommitsOf(program: ObservedProgram, records: readonly InputRecord[]): readonly EarlyCommit[] {
+function findEarlyCommitsOf(program: ProgramUnderTestContext, records: readonly InputRecord[]): readonly EarlyCommit[] {
   const direct = records.filter((record) => !program.ledger.wasForwarded(record));
-  return findEarlyCommits(
+  return findCommitsBeforeOutput(
     direct.map((record) => ({ ...record, absentUntilMs: findAbsenceEnd(program, record) })),
     program.conversation.commits,
   );
 }
 
 /** Returns a lower bound for the time at which the record's last output was written, or 0 if it has no output. */
-function findAbsenceEnd({ ledger }: ObservedProgram, record: InputRecord): number {
+function findAbsenceEnd({ ledger }: ProgramUnderTestContext, record: InputRecord): number {
   return Math.max(0, ...ledger.resultsOf(record).map(({ absentUntilMs }) => absentUntilMs));
 }

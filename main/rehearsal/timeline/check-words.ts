@@ -1,6 +1,6 @@
 // Text about findings and predicted outages, shared by the Health screen, `highwater check` and its report.
 
-import { findingLevels, type Finding } from '../../contract/findings.ts';
+import { healthFindingSeverities, type Finding } from '../../contract/findings.ts';
 import type { OutageTableRow } from '../../contract/outage/outage-table.ts';
 import type { OutageTarget } from '../../contract/outage/outage-targets.ts';
 import type { OutagePrediction } from '../../contract/outage/predict-outage.ts';
@@ -18,7 +18,7 @@ export function targetName(target: OutageTarget): string {
 }
 
 export function formatFindingCounts(findings: readonly Finding[]): string {
-  const counts = findingLevels.flatMap((level) => {
+  const counts = healthFindingSeverities.flatMap((level) => {
     const count = findings.filter((finding) => finding.level === level).length;
     return count === 0 ? [] : level === 'warning' ? plural(count, level) : `${formatCount(count)} ${level}`;
   });

@@ -4,7 +4,7 @@
 import type { ClientOutage, DrillSample, ProducerVerdict } from '../../contract/drill-views.ts';
 import { formatDuration, plural } from './format.ts';
 
-export type ClientGap = {
+export type ClientInterruption = {
   readonly fromMs: number;
   /** The end of the interruption, or null while it is ongoing. */
   readonly toMs: number | null;
@@ -18,7 +18,7 @@ export type ClientGap = {
   readonly isSlow?: boolean;
 };
 
-export type ClientGapInput = {
+export type ClientInterruptionInput = {
   readonly samples: readonly DrillSample[];
   /**
    * The periods in which clients could not write or read, as computed at the end of the run. Null while the run is in
@@ -46,11 +46,11 @@ const coveredShareMin = 0.9;
  * Returns the periods in which any of the given clients could not write or read, depending on `kind`. They are in time
  * order, with overlapping periods merged.
  */
-export function findClientGaps(
+export function findClientInterruptions(
   kind: ClientOutage['kind'],
   clients: readonly string[],
-  { samples, gaps }: ClientGapInput,
-): readonly ClientGap[] {
+  { samples, gaps }: ClientInterruptionInput,
+): readonly ClientInterruption[] {
   const sampled = kind === 'writes' ? sampleWriteGaps : sampleReadGaps;
   const found =
     gaps === null
@@ -58,7 +58,7 @@ export function findClientGaps(
       : gaps
           .filter((gap) => gap.kind === kind && clients.includes(gap.client))
           .map(({ fromMs, toMs, partition }) => ({ fromMs, toMs, partitions: [partition], longestMs: toMs - fromMs }));
-  const merged: ClientGap[] = [];
+  const merged: ClientInterruption[] = [];
   for (const gap of found.toSorted((one, other) => one.fromMs - other.fromMs)) {
     const last = merged.at(-1);
     if (last === undefined || gap.fromMs > (last.toMs ?? Infinity)) merged.push(gap);
@@ -67,7 +67,7 @@ export function findClientGaps(
   return kind === 'reads' ? merged : merged.map((gap) => ({ ...gap, isSlow: areWritesSlow(gap, clients, samples) }));
 }
 
-function joinGaps(first: ClientGap, second: ClientGap): ClientGap {
+function joinGaps(first: ClientInterruption, second: ClientInterruption): ClientInterruption {
   const longer = (one: number | null, other: number | null) =>
     one === null || other === null ? null : Math.max(one, other);
   return {
@@ -79,7 +79,7 @@ function joinGaps(first: ClientGap, second: ClientGap): ClientGap {
 }
 
 /** Returns a label such as `writes blocked 1.2 s on 3 partitions`. */
-export function gapLabel(kind: ClientOutage['kind'], gap: ClientGap): string {
+export function formatInterruptionLabel(kind: ClientOutage['kind'], gap: ClientInterruption): string {
   const { fromMs, toMs, longestMs, partitions, isSlow } = gap;
   const state = kind === 'reads' ? 'backlog unread' : isSlow ? 'writes slow' : 'writes blocked';
   const isCovered = toMs !== null && longestMs !== null && longestMs >= (toMs - fromMs) * coveredShareMin;
@@ -92,7 +92,7 @@ export function gapLabel(kind: ClientOutage['kind'], gap: ClientGap): string {
  * for the whole gap. So writes count as merely slow if no record failed and the longest wait was less than half of the
  * gap.
  */
-function areWritesSlow(gap: ClientGap, clients: readonly string[], samples: readonly DrillSample[]): boolean {
+function areWritesSlow(gap: ClientInterruption, clients: readonly string[], samples: readonly DrillSample[]): boolean {
   const toMs = gap.toMs ?? samples.at(-1)?.atMs ?? gap.fromMs;
   const lengthMs = gap.longestMs ?? toMs - gap.fromMs;
   const during = samples.filter(({ atMs }) => atMs >= gap.fromMs && atMs <= toMs);
@@ -102,12 +102,12 @@ function areWritesSlow(gap: ClientGap, clients: readonly string[], samples: read
   return longestWaitMs >= blockedWriteThresholdMs && longestWaitMs < lengthMs / 2;
 }
 
-function sampledGap(fromMs: number, toMs: number | null): ClientGap {
+function sampledGap(fromMs: number, toMs: number | null): ClientInterruption {
   return { fromMs, toMs, partitions: [], longestMs: toMs === null ? null : toMs - fromMs };
 }
 
-function sampleWriteGaps(name: string, samples: readonly DrillSample[]): readonly ClientGap[] {
-  const gaps: ClientGap[] = [];
+function sampleWriteGaps(name: string, samples: readonly DrillSample[]): readonly ClientInterruption[] {
+  const gaps: ClientInterruption[] = [];
   let open: { readonly fromMs: number; untilMs: number } | null = null;
   let before = { atMs: 0, acknowledged: 0, failed: 0 };
   for (const { atMs, producers } of samples) {
@@ -128,8 +128,8 @@ function sampleWriteGaps(name: string, samples: readonly DrillSample[]): readonl
   return gaps;
 }
 
-function sampleReadGaps(name: string, samples: readonly DrillSample[]): readonly ClientGap[] {
-  const gaps: ClientGap[] = [];
+function sampleReadGaps(name: string, samples: readonly DrillSample[]): readonly ClientInterruption[] {
+  const gaps: ClientInterruption[] = [];
   let sinceMs: number | null = null;
   const close = (toMs: number | null, nowMs: number): void => {
     if (sinceMs !== null && nowMs - sinceMs >= unreadFromMs) gaps.push(sampledGap(sinceMs, toMs));

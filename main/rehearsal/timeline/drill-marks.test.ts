@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mergeClientMarks } from './drill-marks.ts';
+import { mergeClientTimelineEvents } from './drill-marks.ts';
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 
 const mark = (atMs: number, text: string, count = 1): ClientTimelineEvent => {
@@ -8,7 +8,7 @@ const mark = (atMs: number, text: string, count = 1): ClientTimelineEvent => {
 
 test('mergeClientMarks replaces a repeated timeline event with the version that has the new count', () => {
   const known = [mark(10, 'gives up'), mark(20, 'joins')];
-  const joined = mergeClientMarks(known, [mark(10, 'gives up', 40), mark(30, 'gives up')]);
+  const joined = mergeClientTimelineEvents(known, [mark(10, 'gives up', 40), mark(30, 'gives up')]);
   expect(joined.map(({ atMs, count }) => [atMs, count])).toEqual([
     [10, 40],
     [20, 1],

@@ -4,7 +4,7 @@ import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 
 const keyOf = ({ client, atMs, text }: ClientTimelineEvent): string => `${client} ${atMs} ${text}`;
 
-export function mergeClientMarks(
+export function mergeClientTimelineEvents(
   known: readonly ClientTimelineEvent[],
   added: readonly ClientTimelineEvent[],
 ): readonly ClientTimelineEvent[] {

@@ -65,7 +65,11 @@ const caughtUp: PhaseDescription = {
 };
 
 /** An outage that was ended by an election, with its phases. */
-export type ElectionOutage = { readonly title: string; readonly ms: number; readonly phases: readonly ElectionPhase[] };
+export type OutageBreakdown = {
+  readonly title: string;
+  readonly ms: number;
+  readonly phases: readonly ElectionPhase[];
+};
 
 type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
 
@@ -84,7 +88,7 @@ const earlierFromMs = 50;
  * Returns the longest write outage, split into phases, if an election ended it. Otherwise returns the longest election,
  * or null if there is none.
  */
-export function findLongestElectionOutage(verdict: Judged): ElectionOutage | null {
+export function findLongestElectionOutage(verdict: Judged): OutageBreakdown | null {
   const { elections, gaps } = verdict;
   const waits = gaps.filter(({ kind }) => kind === 'writes');
   const wait = waits.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))[0];
@@ -116,7 +120,7 @@ export function findLongestElectionOutage(verdict: Judged): ElectionOutage | nul
   return outageOf(`From the fault to ${end}`, phasesOf(longest, verdict));
 }
 
-function outageOf(title: string, phases: readonly ElectionPhase[]): ElectionOutage | null {
+function outageOf(title: string, phases: readonly ElectionPhase[]): OutageBreakdown | null {
   return phases.length === 0 ? null : { title, ms: phases.reduce((sum, { ms }) => sum + ms, 0), phases };
 }
 
@@ -153,7 +157,7 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
 export function layOutElectionPhases({
   ms,
   phases,
-}: ElectionOutage): readonly (ElectionPhase & { left: number; width: number })[] {
+}: OutageBreakdown): readonly (ElectionPhase & { left: number; width: number })[] {
   let startMs = 0;
   return phases.map((phase) => {
     const left = (startMs / ms) * 100;

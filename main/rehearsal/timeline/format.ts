@@ -1,13 +1,13 @@
 // Formats numbers, sizes and times for display. `—` means "not reported", never zero.
 
-export const unknown = '—';
+export const unknownValueText = '—';
 
 /** Created on first use, because loading the locale data slows the start of every command. */
 let grouped: Intl.NumberFormat | undefined;
 
 export function formatCount(value: number | null): string {
   grouped ??= new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
-  return value === null ? unknown : grouped.format(value);
+  return value === null ? unknownValueText : grouped.format(value);
 }
 
 /**
@@ -20,7 +20,7 @@ export function formatEstimate(value: number | null): string {
 
 /** Formats a per-second rate, as in `3.3`, `400` or `123 k`. A tiny rate is shown as `< 0.1`, not 0. */
 export function formatRate(value: number | null): string {
-  if (value === null) return unknown;
+  if (value === null) return unknownValueText;
   if (value === 0) return '0';
   if (value < 0.05) return '< 0.1';
   if (value < 9.95) return value.toFixed(1);
@@ -38,7 +38,7 @@ const byteUnits = ['B', 'KB', 'MB', 'GB', 'TB'];
 
 /** Formats a size in decimal units (1 KB = 1,000 bytes), as in `58 MB`. */
 export function formatBytes(value: number | null): string {
-  if (value === null) return unknown;
+  if (value === null) return unknownValueText;
   let scaled = value;
   let unit = 0;
   while (scaled >= 999.5 && unit < byteUnits.length - 1) {
@@ -50,12 +50,12 @@ export function formatBytes(value: number | null): string {
 }
 
 export function formatByteRate(value: number | null): string {
-  return value === null ? unknown : `${formatBytes(value)}/s`;
+  return value === null ? unknownValueText : `${formatBytes(value)}/s`;
 }
 
 /** Formats a fraction as a percentage. It never rounds up to 100 %, or a non-zero value down to 0. */
 export function formatPercent(share: number | null): string {
-  if (share === null) return unknown;
+  if (share === null) return unknownValueText;
   const percent = share * 100;
   if (percent > 0 && percent < 0.05) return '< 0.1 %';
   if (percent < 9.95) return `${percent.toFixed(1)} %`;
@@ -108,7 +108,7 @@ export function plural(count: number, one: string, many = `${one}s`): string {
 }
 
 /** Formats an approximate count, such as `≈ 1 record` or `≈ 12 records`. */
-export function pluralEstimate(count: number | null, one: string): string {
+export function formatEstimatedCount(count: number | null, one: string): string {
   return `${formatEstimate(count)} ${one}${count === 1 ? '' : 's'}`;
 }
 

@@ -44,7 +44,7 @@ const meanings: readonly (readonly [TimelineLane['kind'], LegendEntry['shape'], 
 ];
 
 /** Returns the legend entries for the symbols and colors that appear in these timeline rows. */
-export function buildLaneLegend(lanes: readonly TimelineLane[]): readonly LegendEntry[] {
+export function buildTimelineLegend(lanes: readonly TimelineLane[]): readonly LegendEntry[] {
   const drawn = new Set(
     lanes.flatMap(({ kind, spans, marks }) => [
       ...spans.map(({ tone }) => `${kind} bar ${kind === 'leader' ? 'epoch-0' : tone}`),

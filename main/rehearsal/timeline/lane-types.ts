@@ -5,10 +5,10 @@ import type { ClientTimelineEvent, DrillSample, DrillStepRecord, ClientOutage } 
 import type { JournalEvent } from '../../contract/views.ts';
 
 /** The colors that indicate a state: green (`ok`), amber (`degraded`), red (`lost`) and neutral (`muted`). */
-export type StateTone = 'ok' | 'degraded' | 'lost' | 'muted';
+export type StatusColor = 'ok' | 'degraded' | 'lost' | 'muted';
 /** Six colors that are assigned cyclically to epochs and chart lines. They do not indicate a state. */
-export const epochTones = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5'] as const;
-export type TimelineColor = StateTone | 'accent' | 'frozen' | (typeof epochTones)[number];
+export const epochColors = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5'] as const;
+export type TimelineColor = StatusColor | 'accent' | 'frozen' | (typeof epochColors)[number];
 
 export type TimelineRowSpan = {
   readonly fromMs: number;

@@ -3,7 +3,7 @@
 
 import type { JournalEntry } from '../../contract/views.ts';
 import {
-  epochTones,
+  epochColors,
   type TimelineLane,
   type TimelineInput,
   type TimelineRowSpan,
@@ -77,7 +77,7 @@ function spansOf(
   const inOrder = [...terms].sort((one, other) => one.epoch - other.epoch || one.fromMs - other.fromMs);
   return inOrder.flatMap(({ fromMs, leader, epoch }, index) => {
     const untilMs = inOrder[index + 1]?.fromMs ?? null;
-    const tone: TimelineColor = epochTones[epoch % epochTones.length] ?? 'accent';
+    const tone: TimelineColor = epochColors[epoch % epochColors.length] ?? 'accent';
     const appearance = {
       tone,
       text: `${describeLeader(leader)}, epoch ${epoch}`,

@@ -2,16 +2,16 @@
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { formatCount } from './format.ts';
-import type { StateTone } from './lane-types.ts';
+import type { StatusColor } from './lane-types.ts';
 
-export const ledgerChartTitle = 'Record outcomes by client';
+export const recordOutcomeChartTitle = 'Record outcomes by client';
 
 export type RecordOutcomeBar = {
   readonly label: string;
   /**
    * One bar segment for each outcome that occurred. `share` is the segment's width as a fraction of the longest bar.
    */
-  readonly parts: readonly { readonly text: string; readonly tone: StateTone; readonly share: number }[];
+  readonly parts: readonly { readonly text: string; readonly tone: StatusColor; readonly share: number }[];
 };
 
 export function buildRecordOutcomeBars({ ledgers = [], producers }: DrillVerdict): readonly RecordOutcomeBar[] {
@@ -21,7 +21,7 @@ export function buildRecordOutcomeBars({ ledgers = [], producers }: DrillVerdict
     // A missing record that was never acknowledged is shown as failed rather than lost. With acks=0 there are no
     // acknowledgements, so that distinction is not made.
     const failed = acks === '0' ? 0 : lost - lostAcknowledged;
-    const outcomes: readonly (readonly [number, string, StateTone])[] = [
+    const outcomes: readonly (readonly [number, string, StatusColor])[] = [
       [once, 'written once', 'ok'],
       [twice, 'duplicated', 'degraded'],
       [lost - failed, 'lost', 'lost'],

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { measureNames } from '../drills/measures.ts';
-import { measureLabel, measureText } from './measure-words.ts';
+import { drillMetricNames } from '../drills/measures.ts';
+import { formatMeasureLabel, formatMeasureValue } from './measure-words.ts';
 
 it('every measure has a readable label', () => {
-  expect(measureNames.filter((name) => measureLabel(name) === name)).toEqual([]);
-  expect(measureLabel('lost.checkout')).toBe('Acknowledged and lost, checkout');
-  expect(measureText('writesUnavailableMs', 1874.2)).toBe('1,874 ms');
+  expect(drillMetricNames.filter((name) => formatMeasureLabel(name) === name)).toEqual([]);
+  expect(formatMeasureLabel('lost.checkout')).toBe('Acknowledged and lost, checkout');
+  expect(formatMeasureValue('writesUnavailableMs', 1874.2)).toBe('1,874 ms');
 });

@@ -147,14 +147,14 @@ export function shortenedTimeoutsText(timeouts: readonly ShortenedTimeout[] = []
 }
 
 /** Returns a measure's label. For example, `lost.checkout` becomes `Acknowledged and lost, checkout`. */
-export function measureLabel(name: string): string {
+export function formatMeasureLabel(name: string): string {
   const [measure = '', client] = name.split('.', 2);
   const label = labels[measure] ?? measure;
   return client === undefined ? label : `${label}, ${client}`;
 }
 
 /** Formats a measure's value with its unit, such as `412 ms` or `35 %`. */
-export function measureText(name: string, value: number | null): string {
+export function formatMeasureValue(name: string, value: number | null): string {
   if (value === null) return 'not measured';
   const [measure = ''] = name.split('.', 1);
   if (measure.endsWith('Ms')) return `${formatCount(Math.round(value))} ms`;

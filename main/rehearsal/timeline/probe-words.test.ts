@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
-import { probeOutcome, probeVerdictText, probeVerdictTitle } from './probe-words.ts';
+import { probeOutcome, probeVerdictText, formatProbeReportTitle } from './probe-words.ts';
 
 const report = (change: Partial<ProbeReport>, ...outcomes: ProbeMomentResult['outcome'][]): ProbeReport =>
   ({
@@ -25,7 +25,7 @@ test('probeVerdictText leaves unreached and undecided faults out of its total', 
 
 test('an inconclusive probe is reported as "Undecided" even if no violation was found', () => {
   const undecided = report({ outcome: 'undecided', undecided: 'time ran out' }, 'sound', 'sound');
-  expect(probeVerdictTitle(undecided)).toBe('Undecided');
+  expect(formatProbeReportTitle(undecided)).toBe('Undecided');
   expect(probeVerdictText(undecided)).toBe('Undecided: time ran out. No violation was found at 2 moments.');
 });
 

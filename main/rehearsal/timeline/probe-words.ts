@@ -37,13 +37,13 @@ function doing(api: string, when: ProbeMoment['when']): string {
 }
 
 /** Describes a request, such as `Commits its offsets`. */
-export function requestText(api: string): string {
+export function describeRequestPurpose(api: string): string {
   const [present] = requestPhrases[api] ?? [`sends ${api}`];
   return capitalize(present);
 }
 
 /** Returns a short label for an injected fault, to be shown beside the affected request. */
-export function disturbanceLabel({ disturbance, when }: ProbeMoment): string {
+export function formatInjectedFaultLabel({ disturbance, when }: ProbeMoment): string {
   switch (disturbance) {
     case 'kill':
       return `killed ${when} the request`;
@@ -76,7 +76,7 @@ export function disturbanceLabel({ disturbance, when }: ProbeMoment): string {
  * Describes a fault injected into the tested program, such as `killed after it committed its offsets`. The `--only`
  * option matches this text, so the text must stay stable.
  */
-export function describeProbeTrial({ disturbance, api, when }: ProbeMoment): string {
+export function describeInjectedFault({ disturbance, api, when }: ProbeMoment): string {
   const request = api === 'OffsetCommit' ? 'commit' : api;
   switch (disturbance) {
     case 'kill':
@@ -137,7 +137,7 @@ export function describeTrialImpact({
 /**
  * Describes how many output records the program wrote for one input record, such as `no result` or `1 of 2 results`.
  */
-export function describeResultCount({ copies, expected = 1 }: RecordOutcome): string {
+export function describeOutputRecordCount({ copies, expected = 1 }: RecordOutcome): string {
   if (copies === 0) return 'no result';
   if (copies < expected) return `${copies} of ${expected} results`;
   return `${plural(copies, 'result')}${expected === 1 ? '' : ` instead of ${expected}`}`;
@@ -148,7 +148,7 @@ export function probeOutcome({ outcome, passed, findings }: ProbeReport): ProbeO
 }
 
 /** Returns the report's heading, which states whether the tested program keeps its delivery guarantee. */
-export function probeVerdictTitle(report: ProbeReport): string {
+export function formatProbeReportTitle(report: ProbeReport): string {
   const outcome = probeOutcome(report);
   if (outcome !== 'undecided') return `It ${outcome === 'passed' ? 'keeps' : 'breaks'} ${report.promise}`;
   return report.failure === null ? 'Undecided' : 'Undecided: the probe could not finish';

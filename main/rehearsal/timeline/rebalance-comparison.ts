@@ -73,7 +73,7 @@ export function compareRebalances(
  * that includes adding or crashing a consumer. A crashed member's partitions count as unassigned from the time of the
  * crash.
  */
-export function findRunRebalances(run: DrillRunRecord): readonly GroupRebalance[] {
+export function findRebalancesInRun(run: DrillRunRecord): readonly GroupRebalance[] {
   const [first] = run.events;
   const step = run.steps.find(({ kind }) => kind === 'load');
   if (first === undefined || step === undefined) return [];

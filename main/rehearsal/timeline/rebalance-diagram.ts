@@ -77,7 +77,7 @@ export function diagramTimeAxis({ fromMs, toMs }: Edges, triggerMs: number): Dia
   return { percentOf, ticks: Array.from({ length: count }, (_, index) => (index - before) * step) };
 }
 
-export function overlapsDiagram({ fromMs, toMs }: Edges, holding: OwnershipSpan): boolean {
+export function isSpanInTimeRange({ fromMs, toMs }: Edges, holding: OwnershipSpan): boolean {
   return holding.fromMs <= toMs && (holding.toMs ?? Infinity) >= fromMs;
 }
 

@@ -1,19 +1,19 @@
 // Describes the result of rehearsing an outage on a cloned cluster, for the UI, the terminal and the HTML report.
 
-import type { OutageOutcome, OutageOutcomeListName, RehearsalResult } from '../../contract/rehearsal-result.ts';
+import type { OutageOutcome, OutageImpactKind, OutageRehearsalResult } from '../../contract/rehearsal-result.ts';
 import { formatCount, formatList, plural } from './format.ts';
-import type { StateTone } from './lane-types.ts';
+import type { StatusColor } from './lane-types.ts';
 
 const carryOverText =
   'The outcomes carry over to production, because they follow from the placement and settings that were cloned. ' +
   'The timings do not: the clone runs on one machine, with short timeouts and little data.';
 
-const rowLabels: Readonly<Record<OutageOutcomeListName, string>> = {
+const rowLabels: Readonly<Record<OutageImpactKind, string>> = {
   offline: 'Offline partitions',
   writesRefused: 'Writes refused',
   groupsStopped: 'Groups stopped',
 };
-const lists: readonly OutageOutcomeListName[] = ['offline', 'writesRefused', 'groupsStopped'];
+const lists: readonly OutageImpactKind[] = ['offline', 'writesRefused', 'groupsStopped'];
 const namesMax = 12;
 
 export type ComparisonRow = {
@@ -30,22 +30,30 @@ export type ComparisonRow = {
 };
 
 /** Joins the first `namesMax` names with commas, and summarizes the rest as "and N more". */
-export function listNames(names: readonly string[]): string {
+export function formatTruncatedNameList(names: readonly string[]): string {
   if (names.length <= namesMax) return names.join(', ') || 'none';
   return `${names.slice(0, namesMax).join(', ')} and ${formatCount(names.length - namesMax)} more`;
 }
 
 /** Turns `['broker:2', 'rack:a']` into `broker 2 and rack a`. */
-export function describeTargets(without: readonly string[]): string {
+export function formatOutageTargets(without: readonly string[]): string {
   return formatList(without.map((target) => target.replace(':', ' ')));
 }
 
-export function buildComparisonRows({ predicted, observed, responses, differences }: RehearsalResult): ComparisonRow[] {
+export function buildComparisonRows({
+  predicted,
+  observed,
+  responses,
+  differences,
+}: OutageRehearsalResult): ComparisonRow[] {
   const describeDifferences = (field: keyof OutageOutcome): string[] =>
     (['predicted', 'observed'] as const).flatMap((side) => {
       const subjects = differences.filter((each) => each.field === field && each.only === side);
       const label = side === 'predicted' ? 'Predicted but not observed' : 'Observed but not predicted';
-      const names = field === 'quorumLost' ? 'the loss of the quorum' : listNames(subjects.map((each) => each.subject));
+      const names =
+        field === 'quorumLost'
+          ? 'the loss of the quorum'
+          : formatTruncatedNameList(subjects.map((each) => each.subject));
       return subjects.length === 0 ? [] : [`${label}: ${names}`];
     });
   const quorumText = ({ quorumLost }: OutageOutcome) =>
@@ -53,9 +61,9 @@ export function buildComparisonRows({ predicted, observed, responses, difference
   return [
     ...lists.map((list) => ({
       label: rowLabels[list],
-      predicted: listNames(predicted[list]),
-      observed: observed === null ? 'not measured' : listNames(observed[list]),
-      responses: listNames([...new Set(Object.values(responses[list]))].sort()).replace(/^none$/, ''),
+      predicted: formatTruncatedNameList(predicted[list]),
+      observed: observed === null ? 'not measured' : formatTruncatedNameList(observed[list]),
+      responses: formatTruncatedNameList([...new Set(Object.values(responses[list]))].sort()).replace(/^none$/, ''),
       differences: describeDifferences(list),
     })),
     {
@@ -71,9 +79,9 @@ export function buildComparisonRows({ predicted, observed, responses, difference
 /** Describes what stopped working during a rehearsed outage, as clauses for the verdict's headline. */
 export function describeRehearsalOutcome(
   outcome: OutageOutcome,
-): { readonly text: string; readonly tone: StateTone }[] {
+): { readonly text: string; readonly tone: StatusColor }[] {
   const { offline, writesRefused, groupsStopped, quorumLost } = outcome;
-  const clauses: readonly (readonly [applies: boolean, text: string, tone: StateTone])[] = [
+  const clauses: readonly (readonly [applies: boolean, text: string, tone: StatusColor])[] = [
     [quorumLost === true, 'the quorum was lost', 'lost'],
     [offline.length > 0, `${plural(offline.length, 'partition')} went offline`, 'lost'],
     [writesRefused.length > 0, `${plural(writesRefused.length, 'partition')} refused writes`, 'degraded'],
@@ -83,16 +91,18 @@ export function describeRehearsalOutcome(
   return harms.length > 0 ? harms : [{ text: 'every tested partition and group kept working', tone: 'ok' }];
 }
 
-export function describeRehearsalScope({ tested }: RehearsalResult): string {
+export function describeRehearsalScope({ tested }: OutageRehearsalResult): string {
   return `Tested with real requests: ${plural(tested.partitions, 'partition')} and ${plural(tested.groups, 'group')}.`;
 }
 
-export function describeProductionRelevance({ isIncomplete }: Pick<RehearsalResult, 'isIncomplete'>): string {
+export function describeCloneResultLimits({ isIncomplete }: Pick<OutageRehearsalResult, 'isIncomplete'>): string {
   return isIncomplete === true
     ? 'The outcomes may not carry over to production, because they depend on data that could not be read from the source.'
     : carryOverText;
 }
 
-export function describeCloneDifferences({ notes }: RehearsalResult): string[] {
-  return notes.map(({ text, subjects }) => (subjects.length === 0 ? text : `${text}: ${listNames(subjects)}`));
+export function describeCloneDifferences({ notes }: OutageRehearsalResult): string[] {
+  return notes.map(({ text, subjects }) =>
+    subjects.length === 0 ? text : `${text}: ${formatTruncatedNameList(subjects)}`,
+  );
 }

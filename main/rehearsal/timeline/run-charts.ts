@@ -4,9 +4,9 @@ import type { ClientOutage, DrillChartKind, DrillSample, DrillVerdict } from '..
 import type { IncidentCauseKind } from '../../contract/incident-views.ts';
 import {
   blockedWriteThresholdMs,
-  findClientGaps,
-  type ClientGapInput,
-  gapLabel,
+  findClientInterruptions,
+  type ClientInterruptionInput,
+  formatInterruptionLabel,
   listNamesInSamples,
 } from './client-gaps.ts';
 import { formatCount } from './format.ts';
@@ -53,7 +53,7 @@ const formatLatency = (ms: number): string =>
   ms < 10_000 ? `${formatRounded(ms)} ms` : `${formatRounded(ms / 1000)} s`;
 
 /** Returns the charts for which the run has data. */
-export function buildRunCharts(input: ClientGapInput): readonly RunChart[] {
+export function buildRunCharts(input: ClientInterruptionInput): readonly RunChart[] {
   const { samples } = input;
   const producers = listNamesInSamples('producers', samples);
   const groups = listNamesInSamples('groups', samples);
@@ -62,10 +62,10 @@ export function buildRunCharts(input: ClientGapInput): readonly RunChart[] {
       return { label: owner, owner, isDashed: false, values: samples.map((sample) => read(sample, owner) ?? null) };
     });
   const bands = (kind: ClientOutage['kind'], clients: readonly string[]): readonly RunChartBand[] =>
-    findClientGaps(kind, clients, input).map((gap) => ({
+    findClientInterruptions(kind, clients, input).map((gap) => ({
       fromMs: gap.fromMs,
       toMs: gap.toMs,
-      label: gapLabel(kind, gap),
+      label: formatInterruptionLabel(kind, gap),
     }));
   const blocked = bands('writes', producers);
   const unread = bands('reads', groups);

@@ -1,16 +1,25 @@
 import { expect, test } from 'vitest';
 import type { ClientTimelineEvent, DrillSample } from '../../contract/drill-views.ts';
 import type { JournalEntry } from '../../contract/views.ts';
-import { buildLaneLegend, placeBarLabel } from './lane-legend.ts';
+import { buildTimelineLegend, placeBarLabel } from './lane-legend.ts';
 import type { TimedEvent } from './lane-types.ts';
-import { buildRunLanes } from './run-lanes.ts';
+import { buildDrillTimelineLanes } from './run-lanes.ts';
 
 const sample = (atMs: number, acknowledged: number, failed: number, unansweredMs = 0): DrillSample => {
   const rates = { acknowledgedPerSecond: 0, latencyP50Ms: null, latencyP99Ms: null };
   return { atMs, producers: { checkout: { acknowledged, failed, unansweredMs, ...rates } }, groups: {} };
 };
 const lanes = (samples: readonly DrillSample[], marks: readonly ClientTimelineEvent[] = []) =>
-  buildRunLanes({ samples, marks, steps: [], events: [], topics: [], brokers: [], controllerBefore: null, gaps: null });
+  buildDrillTimelineLanes({
+    samples,
+    marks,
+    steps: [],
+    events: [],
+    topics: [],
+    brokers: [],
+    controllerBefore: null,
+    gaps: null,
+  });
 const spansOf = (...samples: readonly DrillSample[]) =>
   lanes(samples)
     .find(({ id }) => id === 'checkout')
@@ -49,7 +58,7 @@ test("a broker's timeline row has one labeled bar per state, and the legend list
   const events = kinds.map(
     (kind, index) => ({ atMs: index * 100, source: 'supervisor', entry: { kind, brokerId: 3 } }) as TimedEvent,
   );
-  const all = buildRunLanes({
+  const all = buildDrillTimelineLanes({
     samples: [],
     marks: [],
     steps: [],
@@ -66,7 +75,7 @@ test("a broker's timeline row has one labeled bar per state, and the legend list
     [200, 300, 'killed, fenced'],
     [300, 400, 'fenced'],
   ]);
-  expect(buildLaneLegend(all).map(({ text }) => text)).toEqual(['broker down', 'broker fenced']);
+  expect(buildTimelineLegend(all).map(({ text }) => text)).toEqual(['broker down', 'broker fenced']);
 });
 
 test('a label is shortened to fit its bar, or omitted', () => {

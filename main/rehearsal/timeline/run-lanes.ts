@@ -8,7 +8,7 @@ import {
   isWaitStep,
 } from '../../contract/drill-views.ts';
 import type { ClusterView, JournalKind } from '../../contract/views.ts';
-import { findClientGaps, gapLabel, listNamesInSamples } from './client-gaps.ts';
+import { findClientInterruptions, formatInterruptionLabel, listNamesInSamples } from './client-gaps.ts';
 import { formatCount, formatList } from './format.ts';
 import { describeJournalEvent } from './journal-sentences.ts';
 import type {
@@ -25,7 +25,7 @@ import { buildTransactionLanes } from './transaction-lanes.ts';
 /** Sorts `billing-2` before `billing-10`. */
 const byNumber = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
-export function buildRunLanes(input: TimelineInput): readonly TimelineLane[] {
+export function buildDrillTimelineLanes(input: TimelineInput): readonly TimelineLane[] {
   const producers = listNamesInSamples('producers', input.samples);
   const groups = listNamesInSamples('groups', input.samples);
   const marked = [...new Set(input.marks.map((mark) => mark.client))].filter((name) => !producers.includes(name));
@@ -164,11 +164,11 @@ function groupLane(name: string, input: TimelineInput): TimelineLane {
 }
 
 function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineInput): readonly TimelineRowSpan[] {
-  return findClientGaps(kind, [name], input).map((gap) => {
+  return findClientInterruptions(kind, [name], input).map((gap) => {
     const { fromMs, toMs, partitions } = gap;
     const what = kind === 'reads' ? 'read nothing' : toMs === null ? 'can’t write' : 'could not write';
     const where = partitions.length === 0 ? '' : ` ${kind === 'reads' ? 'of' : 'to'} ${formatList(partitions)}`;
-    const label = gapLabel(kind, gap);
+    const label = formatInterruptionLabel(kind, gap);
     if (gap.isSlow) return { fromMs, toMs, tone: 'degraded', text: `${name} wrote slowly${where}`, label };
     return { fromMs, toMs, tone: 'lost', text: `${name} ${what}${where}`, label };
   });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
-import { simplifyRebalanceReason, RunNarrator } from './run-narrator.ts';
+import { simplifyRebalanceReason, DrillCommentaryGenerator } from './run-narrator.ts';
 
 function narrated(
   events: readonly (readonly [atMs: number, entry: JournalEntry, cause?: string])[],
 ): (string | null)[] {
-  const narrator = new RunNarrator(['drill-payments', '_schemas']);
+  const narrator = new DrillCommentaryGenerator(['drill-payments', '_schemas']);
   return events.map(([atMs, entry, cause = null], sequence) => {
     const event: JournalEvent = {
       id: `broker-2:${sequence}`,

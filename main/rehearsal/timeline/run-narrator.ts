@@ -6,7 +6,7 @@ import { schemasTopic } from '../../core/internal-topics.ts';
 import { formatDuration, plural } from './format.ts';
 import { describeFaultAsClause } from './journal-sentences.ts';
 
-export type NarratedSentence = {
+export type CommentarySentence = {
   readonly sentence: string;
   /** The sentence's importance. 3: central to the drill. 2: worth knowing. 1: incidental. */
   readonly weight: 1 | 2 | 3;
@@ -26,7 +26,7 @@ const faults: readonly JournalEntry['kind'][] = [
 /** The journal events that the commentary can name as the cause of a later event, such as a leader election. */
 type Reason = Extract<JournalEntry, { kind: 'broker.fenced' | 'broker.controlledShutdown' }>;
 
-export class RunNarrator {
+export class DrillCommentaryGenerator {
   readonly #topics: readonly string[];
   readonly #groupPrefix: string;
   readonly #reasons = new Map<string, Reason>();
@@ -46,7 +46,7 @@ export class RunNarrator {
   }
 
   /** Call once per event, in journal order. Returns null if the event is not worth narrating. */
-  narrate(event: JournalEvent): NarratedSentence | null {
+  narrate(event: JournalEvent): CommentarySentence | null {
     const { entry, id } = event;
     if (entry.kind === 'broker.fenced' || entry.kind === 'broker.controlledShutdown') this.#reasons.set(id, entry);
     if (faults.includes(entry.kind)) this.#fault = event;
@@ -55,7 +55,7 @@ export class RunNarrator {
     return this.#aboutPartition(event) ?? this.#aboutQuorum(event) ?? aboutBroker(entry) ?? this.#aboutGroup(event);
   }
 
-  #aboutPartition(event: JournalEvent): NarratedSentence | null {
+  #aboutPartition(event: JournalEvent): CommentarySentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'partition.leaderElected': {
@@ -91,7 +91,7 @@ export class RunNarrator {
     }
   }
 
-  #aboutQuorum(event: JournalEvent): NarratedSentence | null {
+  #aboutQuorum(event: JournalEvent): CommentarySentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'quorum.prospective':
@@ -111,7 +111,7 @@ export class RunNarrator {
     }
   }
 
-  #aboutGroup(event: JournalEvent): NarratedSentence | null {
+  #aboutGroup(event: JournalEvent): CommentarySentence | null {
     const { entry } = event;
     if ('transactionalId' in entry && entry.kind !== 'transaction.fenced')
       this.#transactional.add(entry.transactionalId);
@@ -150,7 +150,7 @@ export class RunNarrator {
   }
 
   /** Appends the event's cause, if known, and the time since the last fault, if that fault was recent. */
-  #narrateWithCause(event: JournalEvent, sentence: string, weight: NarratedSentence['weight']): NarratedSentence {
+  #narrateWithCause(event: JournalEvent, sentence: string, weight: CommentarySentence['weight']): CommentarySentence {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const why = reason === undefined ? '' : `: ${reasonText(reason)}`;
     const sinceMs = this.#fault === null ? Infinity : event.monotonicMs - this.#fault.monotonicMs;
@@ -168,7 +168,7 @@ function reasonText(reason: Reason): string {
     : `broker ${reason.brokerId} is shutting down`;
 }
 
-function aboutBroker(entry: JournalEntry): NarratedSentence | null {
+function aboutBroker(entry: JournalEntry): CommentarySentence | null {
   switch (entry.kind) {
     case 'process.killed':
       return told(`Broker ${entry.brokerId} was killed; the controller detects this when its session expires`, 3);
@@ -191,7 +191,7 @@ function aboutBroker(entry: JournalEntry): NarratedSentence | null {
   }
 }
 
-const told = (sentence: string, weight: NarratedSentence['weight']): NarratedSentence => ({
+const told = (sentence: string, weight: CommentarySentence['weight']): CommentarySentence => ({
   sentence: `${sentence.replace(/\.$/, '')}.`,
   weight,
 });

@@ -3,9 +3,9 @@
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
 import { classifyWriteOutage } from './client-gaps.ts';
-import { formatCount, formatDuration, unknown } from './format.ts';
+import { formatCount, formatDuration, unknownValueText } from './format.ts';
 
-export type VerdictFigure = {
+export type SummaryStatistic = {
   readonly label: string;
   readonly value: string;
   readonly tip?: string;
@@ -14,9 +14,9 @@ export type VerdictFigure = {
 
 const lossMeasures: ReadonlySet<string> = new Set(['lost', 'recordsLost']);
 
-export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigure[] {
+export function buildDrillSummaryStatistics(verdict: DrillVerdict): readonly SummaryStatistic[] {
   const measure = (name: string): number | null => verdict.measures[name] ?? null;
-  const count = (name: string, label: string, tip: string): VerdictFigure => {
+  const count = (name: string, label: string, tip: string): SummaryStatistic => {
     const value = measure(name);
     return {
       label,
@@ -27,11 +27,11 @@ export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigu
   };
   const duration = (name: string): string => {
     const value = measure(name);
-    return value === null ? unknown : formatDuration(value);
+    return value === null ? unknownValueText : formatDuration(value);
   };
   const worst = verdict.producers.find(({ unavailableMs }) => unavailableMs === measure('writesUnavailableMs'));
   const areWritesSlow = worst !== undefined && classifyWriteOutage(worst) === 'slow';
-  const ofProducers = (): readonly VerdictFigure[] => [
+  const ofProducers = (): readonly SummaryStatistic[] => [
     {
       label: 'Acknowledged',
       value: formatCount(measure('acknowledged')),
@@ -47,7 +47,7 @@ export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigu
       tip: 'Longest period after the fault in which a partition’s records failed or waited over 250 ms',
     },
   ];
-  const ofPrograms = (): readonly VerdictFigure[] => [
+  const ofPrograms = (): readonly SummaryStatistic[] => [
     {
       label: 'Handled',
       value: formatCount(measure('handled')),
@@ -99,7 +99,7 @@ export function timeSinceFailureText(report: IncidentReport, atMs: number | null
  * Returns the times from the failure to the first symptom and to the recovery. If a user was responding to the
  * incident, also returns how long the user took to notice and to diagnose the failure.
  */
-export function buildIncidentFigures(report: IncidentReport): readonly VerdictFigure[] {
+export function buildIncidentSummaryStatistics(report: IncidentReport): readonly SummaryStatistic[] {
   const { feltAtMs, wellAtMs, onCall } = report;
   const after = (atMs: number | null, otherwise = 'never'): string => timeSinceFailureText(report, atMs) ?? otherwise;
   const isFixed = areClientsHealthy(report);

@@ -5,19 +5,19 @@ import type { DrillVerdict } from '../../contract/drill-views.ts';
 import {
   areClientsHealthy,
   describeIncidentOutcome,
-  formatCauseOrRepair,
+  formatIncidentChoice,
   incidentCauses,
   type IncidentReport,
 } from '../../contract/incident-views.ts';
 import { classifyWriteOutage } from './client-gaps.ts';
 import { formatDuration, plural, capitalize } from './format.ts';
-import type { StateTone } from './lane-types.ts';
-import { measureLabel, measureText } from './measure-words.ts';
+import type { StatusColor } from './lane-types.ts';
+import { formatMeasureLabel, formatMeasureValue } from './measure-words.ts';
 import { describeRehearsalOutcome } from './rehearsal-words.ts';
 
-type Clause = { readonly text: string; readonly tone: StateTone };
+type Clause = { readonly text: string; readonly tone: StatusColor };
 
-export type VerdictHeadline = {
+export type DrillResultHeadline = {
   /** A short status, such as `Passed`, `Failed`, `Found and fixed` or `As predicted`. */
   readonly status: string;
   /** The headline's text, split into differently colored parts. Punctuation is included. */
@@ -26,7 +26,7 @@ export type VerdictHeadline = {
   readonly unmet: readonly string[];
 };
 
-export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
+export function buildVerdictHeadline(verdict: DrillVerdict): DrillResultHeadline {
   const { passed, failure, incident, expectations } = verdict;
   if (failure !== null) {
     return {
@@ -40,7 +40,7 @@ export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
     .filter((each) => !each.passed && !(incident && /^(diagnosisMs|repairMs)$/.test(each.measure)))
     .map(
       ({ measure, actual, expected }) =>
-        `${measureLabel(measure)}: ${measureText(measure, actual)}, expected ${expected}`,
+        `${formatMeasureLabel(measure)}: ${formatMeasureValue(measure, actual)}, expected ${expected}`,
     );
   const harms = describeHarms(verdict);
   if (incident) {
@@ -80,7 +80,7 @@ function toSentence(clauses: readonly Clause[]): readonly Clause[] {
  * The metrics that count client failures, most severe first. Each text follows the client's name in the headline, as in
  * "billing never processed 3 records".
  */
-const harms: readonly (readonly [measure: string, tone: StateTone, text: (count: number) => string])[] = [
+const harms: readonly (readonly [measure: string, tone: StatusColor, text: (count: number) => string])[] = [
   ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
   ['schemasLost', 'lost', (count) => `lost ${plural(count, 'registered schema')}`],
   ['recordsLost', 'lost', (count) => `left ${plural(count, 'record')} without a result`],
@@ -133,7 +133,7 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
   if (isExpected('unownedMs'))
     return degraded(`partitions had no consumer for up to ${formatDuration(value('unownedMs'))}`);
   if (isExpected('busiestLinkShare')) {
-    const used = (name: string): string => measureText(name, value(name));
+    const used = (name: string): string => formatMeasureValue(name, value(name));
     return degraded(
       `the hot broker used ${used('busiestLinkShare')} of its bandwidth while another used ${used('idlestLinkShare')}`,
     );
@@ -169,7 +169,7 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
 function describeIncident(report: IncidentReport): readonly Clause[] {
   const { cause, at, brokeAtMs, feltAtMs, wellAtMs } = report;
   if (brokeAtMs === null) return [{ text: 'the incident was closed before anything broke', tone: 'muted' }];
-  const what: Clause = { text: formatCauseOrRepair(incidentCauses[cause], at), tone: 'muted' };
+  const what: Clause = { text: formatIncidentChoice(incidentCauses[cause], at), tone: 'muted' };
   if (!areClientsHealthy(report)) return [what, { text: 'the clients did not recover', tone: 'lost' }];
   if (feltAtMs === null || wellAtMs === null) return [what, { text: 'the clients were not affected', tone: 'ok' }];
   return [what, { text: `the clients needed ${formatDuration(wellAtMs - brokeAtMs)} to recover`, tone: 'degraded' }];

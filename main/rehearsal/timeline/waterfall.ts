@@ -3,7 +3,7 @@
 
 import type { ClientTimelineEvent, ElectionRecord } from '../../contract/drill-views.ts';
 
-export type ReconstructedOutage = {
+export type ClientPartitionOutage = {
   readonly client: string;
   /** The partition's name, such as `orders-0`. */
   readonly partition: string;
@@ -45,9 +45,9 @@ const electionWithinMs = 60_000;
 export function reconstructOutages(
   marks: readonly ClientTimelineEvent[],
   elections: readonly ElectionRecord[],
-): readonly ReconstructedOutage[] {
+): readonly ClientPartitionOutage[] {
   const open = new Map<string, ClientTimelineEvent[]>();
-  const outages: ReconstructedOutage[] = [];
+  const outages: ClientPartitionOutage[] = [];
   for (const mark of marks.toSorted((a, b) => a.atMs - b.atMs)) {
     if (mark.partition === undefined) continue;
     const key = `${mark.client} ${mark.partition}`;
@@ -63,7 +63,7 @@ export function reconstructOutages(
   return outages.sort((a, b) => a.errorAtMs - b.errorAtMs);
 }
 
-function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly ElectionRecord[]): ReconstructedOutage {
+function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly ElectionRecord[]): ClientPartitionOutage {
   const [first] = marks;
   const last = marks.at(-1);
   const leader = marks.find(({ kind }) => kind === 'leader');
@@ -117,7 +117,7 @@ function electionOf(
  * Splits an outage into its non-empty phases, from the fault (if known) to the recovery. `endMs` is the end if the
  * client never recovered.
  */
-export function splitOutageIntoPhases(outage: ReconstructedOutage, endMs: number): readonly OutagePhase[] {
+export function splitOutageIntoPhases(outage: ClientPartitionOutage, endMs: number): readonly OutagePhase[] {
   const { errorAtMs, election, leaderAtMs, refused, recoveredAtMs } = outage;
   const end = recoveredAtMs ?? endMs;
   const begin = Math.min(election?.faultAtMs ?? errorAtMs, errorAtMs);
@@ -139,7 +139,7 @@ export function splitOutageIntoPhases(outage: ReconstructedOutage, endMs: number
 }
 
 /** Returns the most recent outage that contains `atMs`, or null. */
-export function findOutageAt(outages: readonly ReconstructedOutage[], atMs: number): ReconstructedOutage | null {
+export function findOutageAt(outages: readonly ClientPartitionOutage[], atMs: number): ClientPartitionOutage | null {
   return (
     outages.findLast(({ errorAtMs, recoveredAtMs }) => errorAtMs <= atMs && atMs <= (recoveredAtMs ?? Infinity)) ?? null
   );

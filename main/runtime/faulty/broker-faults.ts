@@ -33,7 +33,7 @@ export type ClockFaults = readonly {
 }[];
 
 /** A `hold` fault, which intercepts the next matching request to this broker, or the response to that request. */
-export type BrokerHoldFault = {
+export type BrokerMessageHoldFault = {
   readonly holdId: string;
   /** The broker or clients whose requests the fault matches. */
   readonly peer: FaultPeer;
@@ -47,7 +47,7 @@ export type BrokerHoldFault = {
  * An `error` fault, which makes matching requests fail with `errorCode`. It is applied in the broker's request
  * handlers, because matching needs the decoded request.
  */
-export type BrokerErrorFault = {
+export type BrokerErrorResponseFault = {
   readonly faultId: string;
   readonly apiKey: number;
   readonly errorCode: number;
@@ -69,8 +69,8 @@ export type BrokerErrorFault = {
 
 export type BrokerFaults = {
   readonly links: readonly LinkFaults[];
-  readonly holds: readonly BrokerHoldFault[];
-  readonly errors: readonly BrokerErrorFault[];
+  readonly holds: readonly BrokerMessageHoldFault[];
+  readonly errors: readonly BrokerErrorResponseFault[];
   readonly disk: DiskFaults;
   readonly clock: ClockFaults;
 };

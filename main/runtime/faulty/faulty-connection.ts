@@ -2,9 +2,9 @@
 // connection. While it has faults, the data in each direction passes through an `InFlightDataQueue`. As on a real
 // network, a fault shows up as delay or silence, not as an error.
 
-import type { Clock, Connection, ConnectionReceivers } from '../runtime.ts';
+import type { Clock, Connection, ConnectionCallbacks } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
-import { InFlightDataQueue, type InFlightSegment } from './flow.ts';
+import { InFlightDataQueue, type InFlightTcpSegment } from './flow.ts';
 import type { LinkDirection } from './link-direction.ts';
 
 /** Beyond this many outgoing bytes in flight, `write` signals backpressure, like a full socket buffer. */
@@ -20,7 +20,7 @@ export class FaultyConnection implements Connection {
   readonly #clock: Clock;
   readonly #base: Connection;
   readonly #classify: ((firstBytes: Buffer) => DuplexLink | null) | null;
-  #receivers: ConnectionReceivers | null = null;
+  #receivers: ConnectionCallbacks | null = null;
   #out: InFlightDataQueue | null = null;
   #in: InFlightDataQueue | null = null;
   #isClassified: boolean;
@@ -51,7 +51,7 @@ export class FaultyConnection implements Connection {
     return this.#base.tlsPeer ?? null;
   }
 
-  handle(receivers: ConnectionReceivers): void {
+  handle(receivers: ConnectionCallbacks): void {
     this.#receivers = receivers;
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
@@ -120,7 +120,7 @@ export class FaultyConnection implements Connection {
     this.#unwatch = endWatch;
   }
 
-  #onData(chunk: Buffer, receivers: ConnectionReceivers): void {
+  #onData(chunk: Buffer, receivers: ConnectionCallbacks): void {
     if (!this.#isClassified) {
       this.#isClassified = true;
       const link = this.#classify?.(chunk) ?? null;
@@ -144,7 +144,7 @@ export class FaultyConnection implements Connection {
     else incoming.sendClose('end', reason);
   }
 
-  #forwardToSocket(piece: InFlightSegment): void {
+  #forwardToSocket(piece: InFlightTcpSegment): void {
     if (piece.kind === 'reset') this.#base.destroy();
     else if (piece.kind === 'end') this.#base.end();
     else if (piece.kind === 'data') this.#base.write([piece.bytes]);
@@ -153,7 +153,7 @@ export class FaultyConnection implements Connection {
     this.#receivers?.onDrain();
   }
 
-  #receive(piece: InFlightSegment): void {
+  #receive(piece: InFlightTcpSegment): void {
     if (piece.kind !== 'data') {
       this.#reportClose(piece.error);
       return;

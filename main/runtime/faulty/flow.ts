@@ -4,10 +4,10 @@
 import type { Clock, Timer } from '../runtime.ts';
 import type { LinkDirection } from './link-direction.ts';
 
-export type InFlightSegment =
+export type InFlightTcpSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' | 'reset'; readonly error: Error | null };
 
-type InFlight = { readonly piece: InFlightSegment; arrivalMs: number };
+type InFlight = { readonly piece: InFlightTcpSegment; arrivalMs: number };
 
 /** Larger writes are split, so that a slow link delivers them gradually. */
 const pieceBytesMax = 16 * 1024;
@@ -15,7 +15,7 @@ const pieceBytesMax = 16 * 1024;
 export class InFlightDataQueue {
   readonly #clock: Clock;
   readonly #link: LinkDirection;
-  readonly #deliver: (piece: InFlightSegment) => void;
+  readonly #deliver: (piece: InFlightTcpSegment) => void;
   readonly #unwatch: () => void;
   #inFlight: InFlight[] = [];
   #timer: Timer | null = null;
@@ -23,7 +23,7 @@ export class InFlightDataQueue {
   #isHeld = false;
   #isStopped = false;
 
-  constructor(clock: Clock, line: LinkDirection, deliver: (piece: InFlightSegment) => void) {
+  constructor(clock: Clock, line: LinkDirection, deliver: (piece: InFlightTcpSegment) => void) {
     this.#clock = clock;
     this.#link = line;
     this.#deliver = deliver;
@@ -82,7 +82,7 @@ export class InFlightDataQueue {
     this.#schedule();
   }
 
-  #push(piece: InFlightSegment, wireBytes: number): void {
+  #push(piece: InFlightTcpSegment, wireBytes: number): void {
     const byteCount = piece.kind === 'data' ? piece.bytes.length : wireBytes;
     const before = this.#inFlight.at(-1)?.arrivalMs ?? 0;
     this.#inFlight.push({ piece, arrivalMs: Math.max(before, this.#link.arrivalMs(byteCount)) });

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
 import type { Connection, Listener } from '../runtime.ts';
-import type { BrokerHoldFault } from './broker-faults.ts';
+import type { BrokerMessageHoldFault } from './broker-faults.ts';
 import { InterceptingConnection } from './gated-connection.ts';
 import { MessageInterceptor, type InterceptedMessage } from './message-gate.ts';
 
@@ -107,7 +107,7 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-const holdFault = (change: Partial<BrokerHoldFault> = {}): BrokerHoldFault => ({
+const holdFault = (change: Partial<BrokerMessageHoldFault> = {}): BrokerMessageHoldFault => ({
   holdId: 'one',
   peer: 'everyone',
   clientId: null,

@@ -2,7 +2,7 @@
 // connection preserves order, so all data behind a held message waits too. While no `hold` fault is active, the
 // connection passes all data through and only tracks frame boundaries.
 
-import type { Connection, ConnectionReceivers } from '../runtime.ts';
+import type { Connection, ConnectionCallbacks } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { FrameBoundaryTracker, parseRequestHeader, type RequestHeaderFields } from './frame-boundaries.ts';
 import type { HeldMessageControls, MessageInterceptor } from './message-gate.ts';
@@ -24,7 +24,7 @@ export class InterceptingConnection implements Connection {
   readonly #base: Connection;
   readonly #gate: MessageInterceptor;
   readonly #frameBoundaries = new FrameBoundaryTracker();
-  #receivers: ConnectionReceivers | null = null;
+  #receivers: ConnectionCallbacks | null = null;
   /**
    * The id of the `hold` fault that has intercepted a request on this connection, or null. That request and all later
    * data wait in `#unread`.
@@ -57,7 +57,7 @@ export class InterceptingConnection implements Connection {
     return this.#base.tlsPeer ?? null;
   }
 
-  handle(receivers: ConnectionReceivers): void {
+  handle(receivers: ConnectionCallbacks): void {
     this.#receivers = receivers;
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
@@ -110,7 +110,7 @@ export class InterceptingConnection implements Connection {
     else this.#reportClose(this.#closed.reason);
   }
 
-  #onData(chunk: Buffer, receivers: ConnectionReceivers): void {
+  #onData(chunk: Buffer, receivers: ConnectionCallbacks): void {
     if (!this.#gate.isWaiting && this.#unread.length === 0) {
       this.#frameBoundaries.pass(chunk, null);
       receivers.onData(chunk);
@@ -201,7 +201,7 @@ export class InterceptingConnection implements Connection {
     if (this.#heldRequest !== null || this.#heldResponse !== null) this.destroy();
   }
 
-  #onClose(reason: Error | null, receivers: ConnectionReceivers): void {
+  #onClose(reason: Error | null, receivers: ConnectionCallbacks): void {
     for (const holdId of [this.#heldRequest, this.#heldResponse])
       if (holdId !== null) this.#gate.notifySenderClosed(holdId);
     // If a request is held, defer the close event. The data that the peer sent before closing must still be delivered

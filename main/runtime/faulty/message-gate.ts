@@ -2,8 +2,8 @@
 // it until the fault is removed or the message is dropped.
 
 import type { MessagePart } from '../../core/faults.ts';
-import { faultPeerIncludes, type LinkEnd } from '../../core/link-conditions.ts';
-import type { BrokerHoldFault } from './broker-faults.ts';
+import { matchesFaultPeer, type LinkEnd } from '../../core/link-conditions.ts';
+import type { BrokerMessageHoldFault } from './broker-faults.ts';
 import type { RequestHeaderFields } from './frame-boundaries.ts';
 
 export type InterceptedMessage = {
@@ -33,7 +33,7 @@ export type HeldMessageControls = { release(): void; drop(): void };
 
 export class MessageInterceptor {
   readonly #options: MessageInterceptorOptions;
-  #holdFaults: readonly BrokerHoldFault[] = [];
+  #holdFaults: readonly BrokerMessageHoldFault[] = [];
   readonly #holders = new Map<string, HeldMessageControls>();
   #isWaiting = false;
 
@@ -47,7 +47,7 @@ export class MessageInterceptor {
   }
 
   /** Replaces the set of active `hold` faults, and releases the messages that the removed faults had intercepted. */
-  apply(wanted: readonly BrokerHoldFault[]): void {
+  apply(wanted: readonly BrokerMessageHoldFault[]): void {
     const released = [...this.#holders].filter(([id]) => !wanted.some(({ holdId }) => holdId === id));
     for (const [id] of released) this.#holders.delete(id);
     this.#change(wanted);
@@ -95,7 +95,7 @@ export class MessageInterceptor {
     this.#options.onSenderClosed(holdId);
   }
 
-  #holdFor(request: RequestHeaderFields, message: MessagePart): BrokerHoldFault | null {
+  #holdFor(request: RequestHeaderFields, message: MessagePart): BrokerMessageHoldFault | null {
     if (!this.#isWaiting) return null;
     const { apiKey, clientId } = request;
     const from = this.#options.senderOf(clientId);
@@ -104,13 +104,13 @@ export class MessageInterceptor {
         each.apiKey === apiKey &&
         each.message === message &&
         (each.clientId === null ? from !== null : each.clientId === clientId) &&
-        (from === null || faultPeerIncludes(each.peer, from)) &&
+        (from === null || matchesFaultPeer(each.peer, from)) &&
         !this.#holders.has(each.holdId),
     );
     return found ?? null;
   }
 
-  #change(wanted: readonly BrokerHoldFault[]): void {
+  #change(wanted: readonly BrokerMessageHoldFault[]): void {
     this.#holdFaults = wanted;
     this.#isWaiting = wanted.some(({ holdId }) => !this.#holders.has(holdId));
   }

@@ -15,7 +15,7 @@ const noSavedRanges: readonly SavedRange[] = [];
 export type FileStateAtSyncStart = { readonly size: number; readonly changeCount: number };
 
 /** The file operations that a rollback needs. */
-export type RollbackFileOperations = {
+export type RevertibleFile = {
   size(): number;
   write(source: Uint8Array, position: number): void;
   truncate(length: number): void;
@@ -116,7 +116,7 @@ export class UnsyncedFile {
   }
 
   /** Reverts the file to its synced state. With `torn`, a random part of the unsynced changes survives. */
-  rollBack(file: RollbackFileOperations, torn: Random | null): void {
+  rollBack(file: RevertibleFile, torn: Random | null): void {
     const size = file.size();
     const survives = (): boolean => torn !== null && torn.below(2) === 0;
     let end = Math.min(size, this.#syncedSize);

@@ -10,7 +10,7 @@ const deferredVariable = 'HIGHWATER_EXTRA_CA_CERTS';
  * Returns the environment for a child process, with `NODE_EXTRA_CA_CERTS` moved to another variable so that Node does
  * not load the file at startup.
  */
-export function deferExtraCaCertificates(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+export function buildLazyCaEnvironment(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const { NODE_EXTRA_CA_CERTS: file, ...others } = environment;
   return file === undefined ? others : { ...others, [deferredVariable]: file };
 }
@@ -26,9 +26,9 @@ export function readExtraCaCertificates(): string[] {
 }
 
 /**
- * Whether this process was started with `deferExtraCaCertificates`, so that Node's default trust store lacks the extra
+ * Whether this process was started with `buildLazyCaEnvironment`, so that Node's default trust store lacks the extra
  * authorities.
  */
-export function hasDeferredCaCertificates(): boolean {
+export function loadsExtraCaCertificatesLazily(): boolean {
   return process.env[deferredVariable] !== undefined;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isLocalFileSystemType, isDeviceBackedType } from './file-systems.ts';
+import { isLocalFileSystemType, isDeviceBackedFsType } from './file-systems.ts';
 
 const types = {
   ext4: 0xef53,
@@ -16,6 +16,6 @@ const namesOf = (isRight: (type: number) => boolean): string[] =>
   Object.entries(types).flatMap(([name, type]) => (isRight(type) ? [name] : []));
 
 test('classifies network and FUSE file systems as neither device-backed nor local', () => {
-  expect(namesOf(isDeviceBackedType)).toEqual(['ext4', 'btrfs']);
+  expect(namesOf(isDeviceBackedFsType)).toEqual(['ext4', 'btrfs']);
   expect(namesOf(isLocalFileSystemType)).toEqual(['ext4', 'btrfs', 'zfs', 'overlay']);
 });

@@ -17,7 +17,7 @@ const onDevice = new Set(Object.values(kinds));
 const localTypes = new Set([...onDevice, zfs, overlay]);
 
 /** Whether it is known that syncing a whole file system of this type flushes all writes and reports any failure. */
-export const isDeviceBackedType = (type: number): boolean => onDevice.has(type);
+export const isDeviceBackedFsType = (type: number): boolean => onDevice.has(type);
 
 /**
  * Whether this type of file system is known to be local, so that unsynced writes are lost only if this machine goes
@@ -25,7 +25,7 @@ export const isDeviceBackedType = (type: number): boolean => onDevice.has(type);
  */
 export const isLocalFileSystemType = (type: number): boolean => localTypes.has(type);
 
-export const isDeviceBacked = (descriptor: number): boolean => isDeviceBackedType(typeOf(descriptor));
+export const isDeviceBacked = (descriptor: number): boolean => isDeviceBackedFsType(typeOf(descriptor));
 
 export const isOnLocalFileSystem = (descriptor: number): boolean => isLocalFileSystemType(typeOf(descriptor));
 

@@ -6,15 +6,15 @@ import { DiskError } from '../runtime.ts';
 import { blockProcess } from './block.ts';
 import { systemErrorCode, toDiskError } from './disk-errors.ts';
 import { retryWhileInUse } from './files-in-use.ts';
-import { systemGuardFileLocks } from './lock-guard.ts';
+import { nativeGuardFileOperations } from './lock-guard.ts';
 import {
-  guardFilePath,
-  guardPathFromLockContent,
+  buildGuardFilePath,
+  parseGuardFilePath,
   liveLockHolderPid,
-  lockContentForThisProcess,
-  type LockHolderLivenessChecks,
+  formatOwnLockFileContent,
+  type ProcessLivenessChecks,
 } from './lock-holder.ts';
-import { cachedProcessStartMs, processStartMs } from './process-table.ts';
+import { cachedProcessStartMs, getProcessStartTimeMs } from './process-table.ts';
 
 const takeOverTriesMax = 5;
 /**
@@ -37,23 +37,23 @@ export function readLockHolderPid(path: string): number | null {
   const content = readIfPresent(path);
   return content === null
     ? null
-    : liveLockHolderPid(content, path, { guards: systemGuardFileLocks, startedMs: cachedProcessStartMs });
+    : liveLockHolderPid(content, path, { guards: nativeGuardFileOperations, startedMs: cachedProcessStartMs });
 }
 
 /** The system operations that tests replace. */
-export type LockFileSystemCalls = LockHolderLivenessChecks & {
+export type LockFileDependencies = ProcessLivenessChecks & {
   readonly link: (from: string, to: string) => void;
   readonly wait: (ms: number) => void;
 };
 
-const systemOperations: LockFileSystemCalls = {
+const systemOperations: LockFileDependencies = {
   link: linkSync,
   wait: blockProcess,
-  guards: systemGuardFileLocks,
-  startedMs: processStartMs,
+  guards: nativeGuardFileOperations,
+  startedMs: getProcessStartTimeMs,
 };
 
-export function acquireLockFile(path: string, replaced: Partial<LockFileSystemCalls> = {}): { release(): void } {
+export function acquireLockFile(path: string, replaced: Partial<LockFileDependencies> = {}): { release(): void } {
   const operations = { ...systemOperations, ...replaced };
   const temporaryPath = `${path}.${process.pid}`;
   const guardId = Math.random().toString(16).slice(2);
@@ -61,8 +61,8 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileSystemCa
   try {
     // On Windows and macOS, an OS-level lock on a second file (the "guard file") proves that this process is alive.
     // Acquire it first, because the lock file's content refers to it. See lock-guard.ts.
-    guard = operations.guards.hold(guardFilePath(path, guardId));
-    const content = lockContentForThisProcess(guard === null ? null : guardId);
+    guard = operations.guards.hold(buildGuardFilePath(path, guardId));
+    const content = formatOwnLockFileContent(guard === null ? null : guardId);
     // A killed process with the same pid may have left its temporary file behind, still hard-linked to its stale lock
     // file. Remove the temporary file first. Writing to it would make the stale lock look live.
     remove(temporaryPath);
@@ -86,7 +86,7 @@ function remove(path: string): void {
   retryWhileInUse(() => rmSync(path, { force: true }));
 }
 
-function linkIfFree(temporaryPath: string, path: string, operations: LockFileSystemCalls): boolean {
+function linkIfFree(temporaryPath: string, path: string, operations: LockFileDependencies): boolean {
   try {
     linkOrCopy(temporaryPath, path, operations);
     return true;
@@ -100,7 +100,7 @@ function linkIfFree(temporaryPath: string, path: string, operations: LockFileSys
  * Hard-links the lock file into place, or falls back to creating it exclusively. exFAT and many shared folders have no
  * hard links, and each platform reports that with a different error.
  */
-function linkOrCopy(temporaryPath: string, path: string, operations: LockFileSystemCalls): void {
+function linkOrCopy(temporaryPath: string, path: string, operations: LockFileDependencies): void {
   try {
     operations.link(temporaryPath, path);
   } catch (error) {
@@ -109,7 +109,7 @@ function linkOrCopy(temporaryPath: string, path: string, operations: LockFileSys
   }
 }
 
-function readOnceFilled(path: string, operations: LockFileSystemCalls): string | null {
+function readOnceFilled(path: string, operations: LockFileDependencies): string | null {
   const content = readIfPresent(path);
   if (content !== '') return content;
   operations.wait(emptyLockWaitMs);
@@ -117,7 +117,7 @@ function readOnceFilled(path: string, operations: LockFileSystemCalls): string |
 }
 
 /** Removes the lock if its holder is dead. Throws a 'busy' DiskError if the holder is alive. */
-function removeIfStale(path: string, operations: LockFileSystemCalls): void {
+function removeIfStale(path: string, operations: LockFileDependencies): void {
   const content = readOnceFilled(path, operations);
   if (content === null) return;
   const pid = liveLockHolderPid(content, path, operations);
@@ -133,7 +133,7 @@ function removeIfStale(path: string, operations: LockFileSystemCalls): void {
   }
   if (readIfPresent(aside) !== content) linkIfFree(aside, path, operations);
   remove(aside);
-  const guard = guardPathFromLockContent(content, path);
+  const guard = parseGuardFilePath(content, path);
   if (guard !== null) remove(guard);
 }
 

@@ -11,12 +11,12 @@ import { retryWhileInUse } from './files-in-use.ts';
  * Whether a guard file is locked by a live process. `unknown` means that the file is missing or cannot be opened, or
  * that the system has no such locks.
  */
-export type GuardFileState = 'held' | 'abandoned' | 'unknown';
+export type LockGuardFileState = 'held' | 'abandoned' | 'unknown';
 
-export type GuardFileLocks = {
+export type LockGuardFileOperations = {
   /** Creates and locks the file. Returns null where the system or the file system can't lock it. */
   hold(path: string): { release(): void } | null;
-  stateOf(path: string): GuardFileState;
+  stateOf(path: string): LockGuardFileState;
 };
 
 /**
@@ -32,7 +32,7 @@ const locking = {
 
 const system = process.platform === 'win32' || process.platform === 'darwin' ? locking[process.platform] : null;
 
-export const systemGuardFileLocks: GuardFileLocks = { hold, stateOf };
+export const nativeGuardFileOperations: LockGuardFileOperations = { hold, stateOf };
 
 function hold(path: string): { release(): void } | null {
   if (system === null) return null;
@@ -55,7 +55,7 @@ function hold(path: string): { release(): void } | null {
   return null;
 }
 
-function stateOf(path: string): GuardFileState {
+function stateOf(path: string): LockGuardFileState {
   if (system === null) return 'unknown';
   try {
     closeSync(openSync(path, constants.O_RDONLY | system.probeFlags));

@@ -9,7 +9,7 @@
 
 import { statSync } from 'node:fs';
 import { uptime } from 'node:os';
-import type { GuardFileLocks } from './lock-guard.ts';
+import type { LockGuardFileOperations } from './lock-guard.ts';
 import { bootId, isProcessRunning, lookUpProcess, processStartTicks } from './process-table.ts';
 
 /**
@@ -19,19 +19,19 @@ import { bootId, isProcessRunning, lookUpProcess, processStartTicks } from './pr
 const startToleranceMs = 1000;
 const wallClockPrefix = '@';
 
-export type LockHolderLivenessChecks = {
-  readonly guards: GuardFileLocks;
+export type ProcessLivenessChecks = {
+  readonly guards: LockGuardFileOperations;
   /** The wall-clock start time of a running process, or null if the system does not report it. */
   readonly startedMs: (pid: number) => number | null;
 };
 
-export function lockContentForThisProcess(guardId: string | null): string {
+export function formatOwnLockFileContent(guardId: string | null): string {
   const start = processStartTicks(process.pid) ?? `${wallClockPrefix}${Math.round(performance.timeOrigin)}`;
   const boot = bootId();
   return `${process.pid} ${start}${guardId === null ? '' : ` guard=${guardId}`}${boot === null ? '' : ` boot=${boot}`}\n`;
 }
 
-export function guardFilePath(lockPath: string, guardId: string): string {
+export function buildGuardFilePath(lockPath: string, guardId: string): string {
   return `${lockPath}.guard.${guardId}`;
 }
 
@@ -39,21 +39,21 @@ export function guardFilePath(lockPath: string, guardId: string): string {
  * Returns the path of the companion file whose OS-level lock shows that the lock's owner is alive (see lock-guard.ts).
  * Returns null if `content` has no `guard` field.
  */
-export function guardPathFromLockContent(content: string, lockPath: string): string | null {
+export function parseGuardFilePath(content: string, lockPath: string): string | null {
   const guardId = namedField(content, 'guard');
-  return guardId === null ? null : guardFilePath(lockPath, guardId);
+  return guardId === null ? null : buildGuardFilePath(lockPath, guardId);
 }
 
 /**
  * Returns the pid of the process that holds the lock, or null if the lock is stale. If it is unclear whether the holder
  * is alive, it is assumed to be.
  */
-export function liveLockHolderPid(content: string, path: string, checks: LockHolderLivenessChecks): number | null {
+export function liveLockHolderPid(content: string, path: string, checks: ProcessLivenessChecks): number | null {
   const [pidText, start = '-'] = content.trim().split(' ');
   const pid = Number(pidText);
   if (!Number.isSafeInteger(pid) || pid <= 0 || !isProcessRunning(pid)) return null;
 
-  const guard = guardPathFromLockContent(content, path);
+  const guard = parseGuardFilePath(content, path);
   const state = guard === null ? 'unknown' : checks.guards.stateOf(guard);
   if (state !== 'unknown') return state === 'held' ? pid : null;
 
@@ -69,7 +69,7 @@ function namedField(content: string, name: 'guard' | 'boot'): string | null {
 }
 
 /** Whether the pid appears to have been reused, judging by when the process that now has this pid started. */
-function hasStartedLater(pid: number, start: string, path: string, checks: LockHolderLivenessChecks): boolean {
+function hasStartedLater(pid: number, start: string, path: string, checks: ProcessLivenessChecks): boolean {
   const isWallClock = start.startsWith(wallClockPrefix);
   const ticksNow = start === '-' || isWallClock ? null : processStartTicks(pid);
   if (ticksNow !== null) return ticksNow !== start;

@@ -2,7 +2,7 @@
 // Node's stream API, which allocates a buffer per read.
 
 import type { Socket } from 'node:net';
-import type { Connection, ConnectionReceivers } from '../runtime.ts';
+import type { Connection, ConnectionCallbacks } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 
 /** Beyond this many buffered bytes, `write` returns false and the caller should wait for the drain event. */
@@ -18,7 +18,7 @@ export class NodeConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #socket: Socket;
-  #receivers: ConnectionReceivers | null = null;
+  #receivers: ConnectionCallbacks | null = null;
   #error: Error | null = null;
   #isClosed = false;
   #isDrainAwaited = false;
@@ -60,7 +60,7 @@ export class NodeConnection implements Connection {
     return this.#receivers?.nextReadBuffer?.() ?? null;
   }
 
-  handle(receivers: ConnectionReceivers): void {
+  handle(receivers: ConnectionCallbacks): void {
     this.#receivers = receivers;
     if (this.#isClosed) setImmediate(() => receivers.onClose(this.#error));
   }

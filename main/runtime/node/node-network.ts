@@ -5,13 +5,13 @@ import { createServer, Socket } from 'node:net';
 import type { Connection, ConnectOptions, Listener, ListenOptions, Network } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { TlsContext } from '../tls.ts';
-import { addressAttemptOptions } from './address-attempts.ts';
+import { buildPerAddressTimeoutOptions } from './address-attempts.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { NodeConnection, writeBufferBytesMax } from './node-connection.ts';
 import { TlsAcceptor } from './node-tls.ts';
 import { connectOverTls } from './node-tls-client.ts';
 import { NodeClientTlsContext, NodeTlsContext } from './node-tls-context.ts';
-import { connectSocketPath, listenSocketPath, type PrivateSockets } from './private-sockets.ts';
+import { findUnixSocketPath, listenSocketPath, type PrivateSockets } from './private-sockets.ts';
 import { requirePortFreeOnOtherAddresses } from './shared-ports.ts';
 
 /**
@@ -91,7 +91,7 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
     connect: (where) => {
       const { tls } = where;
       if (tls === undefined || tls === null) {
-        return connect(where, { buffers, onReceive }, connectSocketPath(privateSockets?.directory, where.port));
+        return connect(where, { buffers, onReceive }, findUnixSocketPath(privateSockets?.directory, where.port));
       }
       if (!(tls instanceof NodeClientTlsContext)) throw new TypeError('the TLS context belongs to another network');
       return connectOverTls(where, tls);
@@ -203,7 +203,7 @@ function connect(options: ConnectOptions, reading: Reading, path: string | null)
       resolve(connection);
     });
     const { host, port, timeoutMs } = options;
-    socket.connect(path === null ? { host, port, ...addressAttemptOptions(timeoutMs) } : { path });
+    socket.connect(path === null ? { host, port, ...buildPerAddressTimeoutOptions(timeoutMs) } : { path });
   });
 }
 

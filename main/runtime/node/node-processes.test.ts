@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, test } from 'vitest';
 import type { ChildProcess } from '../processes.ts';
 import { nodeProcesses } from './node-processes.ts';
-import { lookUpProcessWithPs, lookUpProcess, processStartMsFromPs } from './process-table.ts';
+import { lookUpProcessWithPs, lookUpProcess, readProcessStartTimeWithPs } from './process-table.ts';
 
 let directory = '';
 let script = '';
@@ -69,7 +69,7 @@ test.skipIf(process.platform === 'win32')('`ps` reports the same process details
   const byPs = lookUpProcessWithPs(process.pid);
   expect(byPs).toMatchObject({ parent: process.ppid });
   expect(byPs?.commandLine).toBe(lookUpProcess(process.pid)?.commandLine);
-  const startedMs = processStartMsFromPs(process.pid) ?? 0;
+  const startedMs = readProcessStartTimeWithPs(process.pid) ?? 0;
   expect(Math.abs(startedMs - (Date.now() - process.uptime() * 1000))).toBeLessThan(3000);
-  expect([lookUpProcessWithPs(2 ** 22 + 1), processStartMsFromPs(2 ** 22 + 1)]).toEqual([null, null]);
+  expect([lookUpProcessWithPs(2 ** 22 + 1), readProcessStartTimeWithPs(2 ** 22 + 1)]).toEqual([null, null]);
 });

@@ -9,7 +9,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { supportsSigstop } from './cooperative-freeze.ts';
 import { ProgramWatchdog, signalProcess, type ProgramProcessTree } from './program-guardian.ts';
 import { buildWindowsCommand } from './windows-command.ts';
-import type { Program, ProgramCommand, ProgramExit, Programs } from '../programs.ts';
+import type { Program, ProgramCommand, ProgramExit, ProgramLauncher } from '../programs.ts';
 
 const isWindows = process.platform === 'win32';
 /**
@@ -21,7 +21,7 @@ const outputWaitMs = 2000;
 const shutdownWaitMs = 30_000;
 const shutdownPollMs = 50;
 
-export function nodePrograms(): Programs {
+export function nodePrograms(): ProgramLauncher {
   const guardian = new ProgramWatchdog();
   return {
     canFreeze: supportsSigstop,

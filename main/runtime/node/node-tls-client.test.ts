@@ -8,7 +8,7 @@ import { createTemporaryDirectory } from '../../../tests/support/cluster.ts';
 import { createAuthority, issueCertificate } from '../../cluster/security/certificates.ts';
 import type { Connection, Listener } from '../runtime.ts';
 import type { ClientTlsSettings, ServerTlsSettings, TlsIdentity } from '../tls.ts';
-import { deferExtraCaCertificates } from './extra-authorities.ts';
+import { buildLazyCaEnvironment } from './extra-authorities.ts';
 import { nodeNetwork } from './node-network.ts';
 
 const network = nodeNetwork();
@@ -80,7 +80,7 @@ describe('an outgoing TLS connection', () => {
     writeFileSync(file, (await getTestCertificates()).authority.certificate);
     await expect(open(await echo(), { trusted: null })).rejects.toMatchObject({ code: 'handshake' });
 
-    const environment = deferExtraCaCertificates({ NODE_EXTRA_CA_CERTS: file });
+    const environment = buildLazyCaEnvironment({ NODE_EXTRA_CA_CERTS: file });
     expect(environment).not.toHaveProperty('NODE_EXTRA_CA_CERTS');
     vi.stubEnv('NODE_EXTRA_CA_CERTS', undefined);
     for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);

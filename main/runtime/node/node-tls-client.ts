@@ -4,7 +4,7 @@ import { isIP } from 'node:net';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import type { Connection, ConnectOptions } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
-import { addressAttemptOptions } from './address-attempts.ts';
+import { buildPerAddressTimeoutOptions } from './address-attempts.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { connectionLostError, NodeConnection } from './node-connection.ts';
 import { loadTlsModule, tlsErrorMessage, type NodeClientTlsContext } from './node-tls-context.ts';
@@ -43,7 +43,7 @@ export function performTlsHandshake(
       fail('timeout', `${where} did not finish the TLS handshake within ${timeoutMs} ms`);
     }, timeoutMs);
     try {
-      const name = { ...(isIP(host) === 0 ? { servername: host } : {}), ...addressAttemptOptions(timeoutMs) };
+      const name = { ...(isIP(host) === 0 ? { servername: host } : {}), ...buildPerAddressTimeoutOptions(timeoutMs) };
       // Do not let Node reject an untrusted certificate. The caller checks the certificate, so that it can report the
       // exact reason.
       socket = loadTlsModule().connect({ host, port, ...name, ...options, rejectUnauthorized: false });

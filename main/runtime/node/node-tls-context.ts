@@ -4,7 +4,7 @@
 import { createPrivateKey, constants, X509Certificate, type KeyObject } from 'node:crypto';
 import type * as Tls from 'node:tls';
 import type { ConnectionOptions, SecureContext, SecureContextOptions, TlsOptions } from 'node:tls';
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import {
   TlsError,
   type ClientTlsSettings,
@@ -14,7 +14,7 @@ import {
   type TlsIdentity,
   type TlsSettings,
 } from '../tls.ts';
-import { hasDeferredCaCertificates, readExtraCaCertificates } from './extra-authorities.ts';
+import { loadsExtraCaCertificatesLazily, readExtraCaCertificates } from './extra-authorities.ts';
 
 export function loadTlsModule(): typeof Tls {
   return process.getBuiltinModule('node:tls');
@@ -54,7 +54,7 @@ export class NodeTlsContext implements TlsContext {
     };
     secureContext(this.options, tls);
     this.#chain = certificatesOf(tls.identity.certificateChain, 'certificate');
-    const own = present(this.#chain[0], 'certificate of the listener');
+    const own = assertDefined(this.#chain[0], 'certificate of the listener');
     this.certificate = own.raw;
     this.certificateEndsMs = Date.parse(own.validTo);
     this.certificateHosts = own.subjectAltName?.split(', ') ?? [];
@@ -85,7 +85,9 @@ export class NodeTlsContext implements TlsContext {
  */
 function authorityOptions(trusted: string | null): Pick<SecureContextOptions, 'ca'> {
   if (trusted !== null) return { ca: trusted };
-  return hasDeferredCaCertificates() ? { ca: [...loadTlsModule().rootCertificates, ...readExtraCaCertificates()] } : {};
+  return loadsExtraCaCertificatesLazily()
+    ? { ca: [...loadTlsModule().rootCertificates, ...readExtraCaCertificates()] }
+    : {};
 }
 
 function isSignedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {

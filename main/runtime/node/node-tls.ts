@@ -4,7 +4,7 @@
 
 import type { Socket } from 'node:net';
 import type { Server, TLSSocket } from 'node:tls';
-import type { Connection, ConnectionReceivers } from '../runtime.ts';
+import type { Connection, ConnectionCallbacks } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { NodeConnection } from './node-connection.ts';
@@ -109,7 +109,7 @@ class NodeTlsConnection implements Connection {
   readonly #raw: Socket;
   readonly #handshake: { begin(): void; ended(): void };
   #state: 'waiting' | 'shaking-hands' | 'secured' | 'ended' = 'waiting';
-  #receivers: ConnectionReceivers | null = null;
+  #receivers: ConnectionCallbacks | null = null;
   #inner: NodeConnection | null = null;
   #isPaused = false;
   #failure: NetworkError | null = null;
@@ -125,7 +125,7 @@ class NodeTlsConnection implements Connection {
     raw.on('close', () => setImmediate(() => this.#ended()));
   }
 
-  handle(receivers: ConnectionReceivers): void {
+  handle(receivers: ConnectionCallbacks): void {
     this.#receivers = receivers;
   }
 

@@ -25,7 +25,7 @@ export function listenSocketPath(sockets: PrivateSockets | undefined, port: numb
 }
 
 /** Returns the socket path to connect to, or null if the port uses TCP. */
-export function connectSocketPath(directory: string | undefined, port: number): string | null {
+export function findUnixSocketPath(directory: string | undefined, port: number): string | null {
   if (directory === undefined) return null;
   const path = socketPath(directory, port);
   return existsSync(path) ? path : null;

@@ -75,9 +75,9 @@ export function lookUpProcessWithPs(pid: number): ProcessEntry | null {
 }
 
 /** The wall-clock start time of a running process, or null if the system does not report it. */
-export function processStartMs(pid: number): number | null {
+export function getProcessStartTimeMs(pid: number): number | null {
   if (pid === process.pid) return performance.timeOrigin;
-  return process.platform === 'win32' ? startedMsByPowerShell(pid) : processStartMsFromPs(pid);
+  return process.platform === 'win32' ? startedMsByPowerShell(pid) : readProcessStartTimeWithPs(pid);
 }
 
 const cachedStarts = new Map<number, { readonly startMs: number | null; readonly expiresMs: number }>();
@@ -88,12 +88,12 @@ const cachedStartsMax = 100;
  */
 const cachedStartMaxAgeMs = 10_000;
 
-/** A cached version of `processStartMs` for callers that poll, because each lookup takes half a second on Windows. */
+/** A cached version of `getProcessStartTimeMs` for callers that poll, because each lookup takes half a second on Windows. */
 export function cachedProcessStartMs(pid: number): number | null {
   const cached = cachedStarts.get(pid);
   if (cached !== undefined && performance.now() < cached.expiresMs) return cached.startMs;
   if (cachedStarts.size >= cachedStartsMax) cachedStarts.clear();
-  const startMs = processStartMs(pid);
+  const startMs = getProcessStartTimeMs(pid);
   cachedStarts.set(pid, { startMs, expiresMs: performance.now() + cachedStartMaxAgeMs });
   return startMs;
 }
@@ -115,9 +115,9 @@ function startedMsByPowerShell(pid: number): number | null {
 }
 
 /** Returns a process's start time from `ps`, with one-second resolution, or null if it is unknown. */
-export function processStartMsFromPs(pid: number): number | null {
-  const processStartMs = Date.parse(ps(pid, 'lstart=') ?? '');
-  return Number.isNaN(processStartMs) ? null : processStartMs;
+export function readProcessStartTimeWithPs(pid: number): number | null {
+  const getProcessStartTimeMs = Date.parse(ps(pid, 'lstart=') ?? '');
+  return Number.isNaN(getProcessStartTimeMs) ? null : getProcessStartTimeMs;
 }
 
 function ps(pid: number, columns: string): string | null {

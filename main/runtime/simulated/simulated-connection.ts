@@ -1,7 +1,7 @@
 // One end of a simulated TCP connection. Bytes arrive in order, after the link's delay. A cut link holds them back, as
 // packet loss would, and delivers them when it heals.
 
-import type { Connection, ConnectionReceivers } from '../runtime.ts';
+import type { Connection, ConnectionCallbacks } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { NodeIncarnation } from './node-life.ts';
 
@@ -14,7 +14,7 @@ export type TcpSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
 
 /** Carries TCP segments between the two ends of a simulated connection. The simulated network implements it. */
-export type SegmentTransport = {
+export type TcpSegmentTransport = {
   send(from: SimulatedConnection, segment: TcpSegment): void;
   /** Returns a position at which to split an arriving chunk, or 0 to deliver it whole. */
   splitAt(bytes: Buffer): number;
@@ -26,9 +26,9 @@ export class SimulatedConnection implements Connection {
   readonly localPort: number;
   readonly remotePort: number;
   readonly life: NodeIncarnation;
-  readonly #wire: SegmentTransport;
+  readonly #wire: TcpSegmentTransport;
   #peer: SimulatedConnection | null = null;
-  #receivers: ConnectionReceivers | null = null;
+  #receivers: ConnectionCallbacks | null = null;
   #isPaused = false;
   #isClosed = false;
   #isEnding = false;
@@ -40,7 +40,7 @@ export class SimulatedConnection implements Connection {
   /** TCP segments that wait for a network partition to heal. */
   readonly heldSegments: TcpSegment[] = [];
 
-  constructor(life: NodeIncarnation, localPort: number, remotePort: number, wire: SegmentTransport) {
+  constructor(life: NodeIncarnation, localPort: number, remotePort: number, wire: TcpSegmentTransport) {
     this.life = life;
     this.localPort = localPort;
     this.remotePort = remotePort;
@@ -64,7 +64,7 @@ export class SimulatedConnection implements Connection {
     return Math.max(0, this.#bytesInFlight - socketBufferBytes);
   }
 
-  handle(receivers: ConnectionReceivers): void {
+  handle(receivers: ConnectionCallbacks): void {
     this.#receivers = receivers;
     if (this.#received.length > 0) this.life.after(() => this.#deliver());
   }

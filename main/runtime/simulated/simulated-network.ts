@@ -5,7 +5,7 @@ import type { Connection, ConnectOptions, Listener, Network, Random } from '../r
 import { NetworkError } from '../runtime.ts';
 import { TlsError } from '../tls.ts';
 import type { NodeIncarnation } from './node-life.ts';
-import type { TcpSegment, SegmentTransport } from './simulated-connection.ts';
+import type { TcpSegment, TcpSegmentTransport } from './simulated-connection.ts';
 import { SimulatedConnection } from './simulated-connection.ts';
 
 export type LinkDelay = { readonly minMs: number; readonly maxMs: number };
@@ -25,7 +25,7 @@ function linkName(from: number, to: number): string {
   return `${from}>${to}`;
 }
 
-export class SimulatedNetwork implements SegmentTransport {
+export class SimulatedNetwork implements TcpSegmentTransport {
   readonly #random: Random;
   readonly #nowMs: () => number;
   readonly #ports = new Map<number, BoundPort>();

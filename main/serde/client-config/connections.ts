@@ -7,7 +7,7 @@
 
 import type { ConfigEntry } from './config-entry.ts';
 import { createPlaceholderResolver, type ResolvedValue } from './placeholders.ts';
-import { isGenericPathWord, recognizeSetting, splitIntoWords, type RecognizedSetting } from './setting-names.ts';
+import { isGenericConfigKeyWord, recognizeSetting, splitIntoWords, type RecognizedSetting } from './setting-names.ts';
 
 export type ResolvedSetting = RecognizedSetting & ResolvedValue & { readonly entry: ConfigEntry };
 
@@ -59,7 +59,7 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
   if (addresses.length > 0) return addresses;
   const others = settings.filter(({ name }) => !name.startsWith('aws.'));
   const first =
-    others.find(({ scope }) => scope.every(isGenericPathWord)) ??
+    others.find(({ scope }) => scope.every(isGenericConfigKeyWord)) ??
     others.find(({ name, scope }) => !name.startsWith('ssl.') || scope.includes('kafka'));
   return first === undefined ? named('aws.access.key.id') : [first];
 }
@@ -71,11 +71,11 @@ function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[
   // needs its own check, because a container name such as "kafka" or "producer" looks like an ordinary part of a
   // setting's key.
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
-  if (isOtherContainer || !rest.every(isGenericPathWord)) return [];
+  if (isOtherContainer || !rest.every(isGenericConfigKeyWord)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
   // Prefer a bootstrap setting whose key does not name a more specific cluster. For example, `kafka.sasl.password`
   // belongs to `kafka.brokers` and not to `kafka.test.brokers`.
-  const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isGenericPathWord));
+  const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isGenericConfigKeyWord));
   return direct.length > 0 ? direct : closest;
 }
 
@@ -85,7 +85,7 @@ export function commonPrefixLength(one: readonly string[], other: readonly strin
 }
 
 /** Whether `other` has every setting of `one`, with the same value. */
-export function isSubsetOfConnection(one: ConfiguredConnection, other: ConfiguredConnection): boolean {
+export function areConnectionSettingsSubset(one: ConfiguredConnection, other: ConfiguredConnection): boolean {
   return [...one.settings].every(([name, { value }]) => other.settings.get(name)?.value === value);
 }
 
@@ -93,7 +93,8 @@ function withoutDuplicates(connections: readonly ConfiguredConnection[]): readon
   return connections.filter(
     (one, index) =>
       !connections.some(
-        (other, at) => isSubsetOfConnection(one, other) && (at < index || !isSubsetOfConnection(other, one)),
+        (other, at) =>
+          areConnectionSettingsSubset(one, other) && (at < index || !areConnectionSettingsSubset(other, one)),
       ),
   );
 }

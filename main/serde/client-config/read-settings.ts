@@ -1,10 +1,15 @@
 // Selects one connection from a configuration file of any supported format, and returns its settings. Pure.
 
 import { ClientConfigError, type ConfigEntry, type ConfigProfile } from './config-entry.ts';
-import { commonPrefixLength, findConnections, isSubsetOfConnection, type ConfiguredConnection } from './connections.ts';
+import {
+  commonPrefixLength,
+  findConnections,
+  areConnectionSettingsSubset,
+  type ConfiguredConnection,
+} from './connections.ts';
 import { parseConfigDocuments } from './parse-documents.ts';
 import { defaultProfile, entriesByProfile } from './profiles.ts';
-import { isGenericPathWord } from './setting-names.ts';
+import { isGenericConfigKeyWord } from './setting-names.ts';
 
 export type SelectedConnectionSettings = Pick<ConfiguredConnection, 'settings'> & {
   /** Every entry of the selected profile, including those that have nothing to do with Kafka. */
@@ -50,7 +55,7 @@ function choicesOf(profile: string, entries: readonly ConfigEntry[]): readonly C
   const shared = Math.min(...connections.map(({ scope }) => commonPrefixLength(scope, first?.scope ?? [])));
   const label = (words: readonly string[]): string => [...new Set(words)].join('-') || defaultProfile;
   const short = connections.map(({ scope }) =>
-    label(scope.slice(shared).filter((word) => !isGenericPathWord(word) && !structuralWords.has(word))),
+    label(scope.slice(shared).filter((word) => !isGenericConfigKeyWord(word) && !structuralWords.has(word))),
   );
   const isShortUnique = new Set(short).size === short.length;
   return connections.map((connection, index) => {
@@ -73,7 +78,9 @@ function distinctChoices(choices: readonly Choice[]): readonly Choice[] {
       one.entries === commonEntries ||
       !usable.some(
         (other) =>
-          other.entries === commonEntries && isSubsetOfConnection(one, other) && isSubsetOfConnection(other, one),
+          other.entries === commonEntries &&
+          areConnectionSettingsSubset(one, other) &&
+          areConnectionSettingsSubset(other, one),
       ),
   );
 }

@@ -2,7 +2,7 @@
 // automatic format detection. Pure.
 
 import { encodeHex, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
-import { JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
+import { JsonParseError, parseJson, type Json } from '../json/json-tree.ts';
 import { SchemaDecodeError } from '../schemas/byte-reader.ts';
 import { decodeOrFallBackToHex } from './decoded-value.ts';
 import { decodeAs, type DecodeResult } from './decoders.ts';
@@ -27,7 +27,7 @@ function formatDecoder(id: string, label: string, read: (bytes: Uint8Array) => u
 const messagePack = formatDecoder('msgpack', 'MessagePack', readMessagePack);
 const cbor = formatDecoder('cbor', 'CBOR', readCbor);
 
-export const formatDecoders = [
+export const schemalessFormatDecoders = [
   messagePack,
   cbor,
   formatDecoder('connect-json', 'JSON with schema (Kafka Connect)', (bytes) => readConnectJson(jsonOf(bytes))),
@@ -41,7 +41,7 @@ export const formatDecoders = [
 export function decodeAutomatically(bytes: Uint8Array, isCut = false): DecodeResult {
   const plain = decodeAs(bytes, 'auto', isCut);
   if (isCut || plain.kind === 'text' || plain.kind === 'json') return plain;
-  if (hasGlueFraming(bytes)) return decodeGlue(bytes);
+  if (hasGlueFraming(bytes)) return decodeAwsGluePayload(bytes);
   return guessStructure(bytes) ?? guessWindowedKey(bytes, plainKey) ?? plain;
 }
 
@@ -49,7 +49,7 @@ export function decodeAutomatically(bytes: Uint8Array, isCut = false): DecodeRes
  * Decodes a payload in AWS Glue's framing without a schema, which works only for JSON. Highwater cannot fetch schemas
  * from Glue.
  */
-export function decodeGlue(bytes: Uint8Array): DecodeResult {
+export function decodeAwsGluePayload(bytes: Uint8Array): DecodeResult {
   try {
     const { payload, note } = parseGlueFraming(bytes);
     const json = decodeAs(payload, 'json');
@@ -133,7 +133,7 @@ function parsed(text: string): Json {
   try {
     return parseJson(text);
   } catch (error) {
-    if (!(error instanceof JsonProblem)) throw error;
+    if (!(error instanceof JsonParseError)) throw error;
     throw new SchemaDecodeError(`not JSON: ${error.message}`, { cause: error });
   }
 }

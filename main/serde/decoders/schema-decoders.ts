@@ -12,16 +12,16 @@ import {
   schemaIdOf,
 } from './decoders.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
-import { createAvroReader, createBranchNamingAvroReader } from '../schemas/avro/avro-reader.ts';
+import { createAvroReader, createUnionDisambiguatingAvroReader } from '../schemas/avro/avro-reader.ts';
 import { addLengthPrefix } from '../schemas/avro/raw-bytes.ts';
 import { ByteReader, SchemaDecodeError } from '../schemas/byte-reader.ts';
-import { InvalidSchema, rejectOnStackOverflow } from '../schemas/invalid-schema.ts';
+import { InvalidSchema, throwInvalidSchemaOnStackOverflow } from '../schemas/invalid-schema.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import { ProtoMessageTypes } from '../schemas/protobuf/message-types.ts';
 import { decodeProtobufWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
 import { decodeOrFallBackToHex, type DecodedValue } from './decoded-value.ts';
-import { decodeAutomatically, decodeGlue, formatDecoders } from './format-decoders.ts';
+import { decodeAutomatically, decodeAwsGluePayload, schemalessFormatDecoders } from './format-decoders.ts';
 import { glueMessageNames, hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
 
 /** A schema for decoding and encoding messages, usually one that the user pasted or loaded. */
@@ -69,7 +69,7 @@ const builtIn: readonly Decoder[] = [
         note: null,
       })),
   },
-  ...formatDecoders,
+  ...schemalessFormatDecoders,
 ];
 const automatic = builtIn[0] as Decoder;
 
@@ -97,7 +97,7 @@ export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[
 }
 
 /** Whether the decoder is auto, text, JSON, hex or Base64. */
-export function isPlainDecoder({ id }: Pick<Decoder, 'id'>): boolean {
+export function isBasicBuiltInDecoder({ id }: Pick<Decoder, 'id'>): boolean {
   return ['auto', 'text', 'json', 'hex', 'base64'].includes(id);
 }
 
@@ -133,7 +133,7 @@ function decoderOfSchema(schema: SavedSchema): Decoder {
 
 function readerOf(schema: SavedSchema): Decoder['decode'] {
   if (schema.kind === 'json') {
-    return (bytes, isCut) => (hasGlueFraming(bytes) ? decodeGlue(bytes) : decodeAs(bytes, 'json', isCut));
+    return (bytes, isCut) => (hasGlueFraming(bytes) ? decodeAwsGluePayload(bytes) : decodeAs(bytes, 'json', isCut));
   }
   try {
     const read = schema.kind === 'avro' ? framedAvroReader(schema) : protobufReader(schema);
@@ -147,8 +147,8 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
 
 function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Array) => DecodedValue {
   const type = parseAvroDocument(text);
-  const [read, readTyped] = rejectOnStackOverflow(
-    () => [createAvroReader(type), createBranchNamingAvroReader(type)] as const,
+  const [read, readTyped] = throwInvalidSchemaOnStackOverflow(
+    () => [createAvroReader(type), createUnionDisambiguatingAvroReader(type)] as const,
   );
   const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
     value: read(bytes, from),

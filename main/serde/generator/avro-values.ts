@@ -2,7 +2,7 @@
 
 import { JsonNumber, type Json } from '../json/json-tree.ts';
 import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
-import { wrapInBranchNameIfNeeded } from '../schemas/avro/chosen-branch.ts';
+import { tagUnionValueIfNeeded } from '../schemas/avro/chosen-branch.ts';
 import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
 import { formatPrefixedHex } from '../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
@@ -51,7 +51,7 @@ export function generateAvroValue(
       const value = generateAvroValue(branch, values, budget, name, depth);
       return filled.length === 1
         ? value
-        : wrapInBranchNameIfNeeded(resolved.branches, resolved.branches.indexOf(branch), value);
+        : tagUnionValueIfNeeded(resolved.branches, resolved.branches.indexOf(branch), value);
     }
     case 'enum':
       if (resolved.symbols.length === 0) throw new InvalidSchema(`enum ${resolved.name.name} has no symbols`);

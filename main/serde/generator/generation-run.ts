@@ -3,14 +3,14 @@
 // A browser throttles the timers of a hidden tab, so this loop does not sleep between successful batches. Instead, each
 // batch tells the backend to take at least `atLeastMs` before it responds.
 
-export type GenerationBatch = {
+export type GeneratedMessageBatch = {
   /** The sequence number of the first message in the batch. */
   readonly from: number;
   readonly count: number;
   readonly atLeastMs: number;
 };
 
-export type GenerationRunOptions = {
+export type MessageGeneratorRunOptions = {
   readonly perSecond: number;
   /** The duration of the run, or null for no time limit. */
   readonly forMs: number | null;
@@ -25,8 +25,8 @@ type GenerationHooks = {
   readonly pause: (ms: number) => Promise<void>;
   readonly isRunning: () => boolean;
   /** Produces one batch of generated messages. Rejects if the batch fails. */
-  readonly ask: (batch: GenerationBatch) => Promise<void>;
-  readonly onRefused: (batch: GenerationBatch, error: unknown) => void;
+  readonly ask: (batch: GeneratedMessageBatch) => Promise<void>;
+  readonly onRefused: (batch: GeneratedMessageBatch, error: unknown) => void;
   readonly onPortion: (tookMs: number) => void;
 };
 
@@ -42,8 +42,8 @@ const catchUpMsMax = 1000;
 const refusedForMsMax = 60_000;
 export const batchSizeMax = 20_000;
 
-export async function runGeneration(
-  { perSecond, forMs, total, from }: GenerationRunOptions,
+export async function runMessageGenerator(
+  { perSecond, forMs, total, from }: MessageGeneratorRunOptions,
   hooks: GenerationHooks,
 ): Promise<void> {
   const startedMs = hooks.nowMs();

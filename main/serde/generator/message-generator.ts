@@ -2,7 +2,7 @@
 // plan and its index, so that a run can be repeated or resumed. Pure.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
-import { isObject, JsonProblem, parseJson, printJson, type Json } from '../json/json-tree.ts';
+import { isObject, JsonParseError, parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { addConfluentFraming } from '../schemas/framing.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { createMessageWriter, type WriterSchema } from '../schemas/message-writer.ts';
@@ -98,7 +98,7 @@ function withFields(generated: ReturnType<MakePart>): ReturnType<MakePart> {
   try {
     return { ...generated, value: parseJson(generated.value) };
   } catch (error) {
-    if (error instanceof JsonProblem) return generated;
+    if (error instanceof JsonParseError) return generated;
     throw error;
   }
 }

@@ -3,7 +3,7 @@
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { formatPrefixedHex } from '../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
-import { findConnectTextConverter, type ConnectTextConverter } from '../schemas/protobuf/connect-types.ts';
+import { findTextConverterForMessageType, type ConnectTextConverter } from '../schemas/protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ProtoFieldValueType } from '../schemas/protobuf/message-types.ts';
 import { scalarOfWrapperType } from '../schemas/protobuf/proto-reader.ts';
 import { singularizeName } from './avro-values.ts';
@@ -17,7 +17,7 @@ export function generateProtoValue(
   name = '',
   depth = 0,
 ): Json {
-  const connect = depth === 0 ? null : findConnectTextConverter(type);
+  const connect = depth === 0 ? null : findTextConverterForMessageType(type);
   if (connect !== null) return connectValue(connect, values, name);
   const plain = wellKnownValue(type.fullName, values, name);
   if (plain !== undefined) return plain;

@@ -2,9 +2,9 @@
 // The user's choices override the guesses. Pure.
 
 import {
-  buildImportFormat,
+  detectImportFormatDetails,
   detectFormat,
-  detectLayout,
+  detectLineAndColumnLayout,
   createRowReader,
   type ImportFormatKind,
   type ImportFormat,
@@ -16,7 +16,7 @@ import {
   type ColumnMapping,
   type RowToRecordOptions,
 } from './import-records.ts';
-import { parseImportTime, type DateOrder } from './import-times.ts';
+import { parseImportedTimestamp, type DateOrder } from './import-times.ts';
 import type { ImportRow } from './rows.ts';
 
 export type ImportChoices = {
@@ -30,12 +30,12 @@ export type ImportChoices = {
  * A question for the user. `head` asks whether the first line is a header. `dates` asks whether the day or the month
  * comes first.
  */
-export type ImportQuestion = 'head' | 'dates';
+export type ImportAmbiguity = 'head' | 'dates';
 
 export type FileAnalysis = RowToRecordOptions & {
   readonly columns: readonly string[];
   /** Questions that the user must answer before the import starts. */
-  readonly questions: readonly ImportQuestion[];
+  readonly questions: readonly ImportAmbiguity[];
   /** The start of the first non-blank line, shown when asking whether it is a header. */
   readonly firstLine: string;
   /** An example of a date whose day and month are ambiguous. Null if there is none or the order is known. */
@@ -64,10 +64,10 @@ export function analyzeSample(
     known ??
     (choices.kind === undefined
       ? detectFormat(sample, isWhole, fileName)
-      : buildImportFormat(choices.kind, sample, isWhole));
+      : detectImportFormatDetails(choices.kind, sample, isWhole));
   const form: ImportFormat =
     guessed.kind === 'table' && choices.head !== undefined ? { ...guessed, head: choices.head } : guessed;
-  const layout = detectLayout(form, sample);
+  const layout = detectLineAndColumnLayout(form, sample);
   const rows = sampleRows(form, layout, sample, isWhole);
   const mapping = { ...guessColumnMapping(rows, form, layout), ...choices.mapping };
   const dateOrder = choices.dateOrder ?? guessDateOrder(rows, mapping.timestamp);
@@ -99,7 +99,7 @@ function unclearDateOf(rows: readonly ImportRow[], { mapping }: RowToRecordOptio
   if (mapping.timestamp === null) return null;
   for (const { cells } of rows) {
     const text = (cells.get(mapping.timestamp) ?? '').replace(/^"(.*)"$/, '$1');
-    if (parseImportTime(text, null) === 'unclear') return text;
+    if (parseImportedTimestamp(text, null) === 'unclear') return text;
   }
   return null;
 }

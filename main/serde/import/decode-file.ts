@@ -42,7 +42,7 @@ const pieceBytes = 1024 * 1024;
  * Detects whether a file is gzip-compressed or an Avro container, and its text encoding. Throws UnreadableFile for
  * other binary formats.
  */
-export async function detectContainerAndEncoding(
+export async function detectFileTypeAndEncoding(
   source: Blob,
 ): Promise<{ packaging: FileContainerFlags; encoding: FileEncoding }> {
   const { packaging, bytes } = await openFileContents(source);

@@ -4,7 +4,7 @@
 import { convertAvroToJsonLines, avroMagic } from './avro-container.ts';
 import { ByteQueue } from './byte-queue.ts';
 import { inflate } from './inflate.ts';
-import { rejectBinaryFile, binaryCheckSampleBytes, hasMagicBytes, UnreadableFile } from './unreadable-file.ts';
+import { rejectBinaryFile, binaryDetectionPrefixBytes, hasMagicBytes, UnreadableFile } from './unreadable-file.ts';
 
 export type FileContainerFlags = { readonly isGzip: boolean; readonly isAvro: boolean };
 
@@ -41,7 +41,7 @@ export async function openFileContents(blob: Blob): Promise<OpenedImportFile> {
   if (isGzip) bytes = new ByteQueue(limited(inflate(bytes, 'gzip', damagedGzip), bytesMax));
   const isAvro = hasMagicBytes(await bytes.peek(avroMagic.length), avroMagic);
   if (isAvro) bytes = new ByteQueue(limited(convertAvroToJsonLines(bytes), bytesMax));
-  else rejectBinaryFile(await bytes.peek(binaryCheckSampleBytes));
+  else rejectBinaryFile(await bytes.peek(binaryDetectionPrefixBytes));
   return { packaging: { isGzip, isAvro }, bytes, readBytes: () => readBytes };
 }
 

@@ -86,7 +86,7 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
 /**
  * Builds the ImportFormat when the user overrides the detected kind. Details such as the separator are still detected.
  */
-export function buildImportFormat(kind: ImportFormatKind, beginning: string, isWhole: boolean): ImportFormat {
+export function detectImportFormatDetails(kind: ImportFormatKind, beginning: string, isWhole: boolean): ImportFormat {
   const separator = separatorLine.exec(beginning)?.[1] ?? separatorOf(beginning) ?? ',';
   switch (kind) {
     case 'json':
@@ -100,7 +100,7 @@ export function buildImportFormat(kind: ImportFormatKind, beginning: string, isW
   }
 }
 
-export function detectLayout(form: ImportFormat, beginning: string): FileLayout {
+export function detectLineAndColumnLayout(form: ImportFormat, beginning: string): FileLayout {
   const lineEnd = detectLineEnd(beginning);
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };

@@ -6,7 +6,7 @@ import { findSchemaHeader, type RecordPart, schemaReferenceOf } from '../decoder
 import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import { EncodingError } from './decode-file.ts';
-import { extractDecodedJson, rowToRecord, type DecodedJson, type ImportRecord } from './import-records.ts';
+import { extractDecodedJson, rowToRecord, type DecodedKeyValueJson, type ImportRecord } from './import-records.ts';
 import { inspectFile, readRows, type FileImportChoices, type InspectedFile, type ImportSource } from './read-file.ts';
 
 /** A record in the import dialog's preview table. */
@@ -142,7 +142,7 @@ export type ImportBatch = {
    * The decoded JSON that the file provides for records that carry a schema id. The map's key is the record's position
    * in the batch.
    */
-  readonly framed: ReadonlyMap<number, DecodedJson>;
+  readonly framed: ReadonlyMap<number, DecodedKeyValueJson>;
 };
 
 export type BatchLimits = { readonly records: number; readonly bytes: number };
@@ -167,7 +167,7 @@ export async function* readBatches(
   const packer = new RecordPacker();
   const indexes = new Float64Array(limits.records);
   const lines = new Float64Array(limits.records);
-  const framed = new Map<number, DecodedJson>();
+  const framed = new Map<number, DecodedKeyValueJson>();
   const takeBatch = (): ImportBatch => {
     const { count } = packer;
     const records = encodeBase64(packer.take());

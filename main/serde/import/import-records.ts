@@ -4,7 +4,7 @@
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';
 import {
-  extractDecodedMember,
+  extractDecodedJsonFromBase64Wrapper,
   csvCellToBytes,
   jsonToBytes,
   legacyCsvCellToBytes,
@@ -20,7 +20,7 @@ import {
   type ImportFormat,
   type FileLayout,
 } from './import-format.ts';
-import { parseImportTime, impliedDateOrder, type DateOrder } from './import-times.ts';
+import { parseImportedTimestamp, impliedDateOrder, type DateOrder } from './import-times.ts';
 import type { ImportRow } from './rows.ts';
 
 /** The source column for each part of a record, or null for none. */
@@ -213,7 +213,7 @@ function parseTimestampCell(cell: string | null, order: DateOrder | null, isKafk
   const text = cell?.replace(/^'/, '') ?? '';
   if (text.trim() === '') return null;
   const parsedTime =
-    isKafkaTimestamp && /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseImportTime(text, order);
+    isKafkaTimestamp && /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseImportedTimestamp(text, order);
   if (parsedTime === 'unclear')
     throw new RecordTextError(`"${text}" is ambiguous: choose whether the day or the month comes first`);
   if (parsedTime === null) throw new RecordTextError(`"${text}" is not a time`);
@@ -242,10 +242,10 @@ function headersOf(text: string | null): readonly RecordHeader[] {
  * The decoded JSON text of a key and a value, as Highwater's export stores it in the `decoded` member next to the raw
  * bytes. Null for a part that has none.
  */
-export type DecodedJson = Readonly<Record<'key' | 'value', string | null>>;
+export type DecodedKeyValueJson = Readonly<Record<'key' | 'value', string | null>>;
 
-export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedJson {
+export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedKeyValueJson {
   const decodedIn = (column: string | null): string | null =>
-    column === null || form.kind !== 'json' ? null : extractDecodedMember(cells.get(column) ?? '');
+    column === null || form.kind !== 'json' ? null : extractDecodedJsonFromBase64Wrapper(cells.get(column) ?? '');
   return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
 }

@@ -21,7 +21,7 @@ const named = /^(?=.*\b\d{4}\b)(?=.*\b\d{1,2}\b).*\b(?:jan|feb|mar|apr|may|jun|j
 /** Numbers below this (1973 in epoch seconds) are more likely counts than times. */
 const leastSeconds = 1e8;
 
-export function parseImportTime(text: string, order: DateOrder | null): ParsedTime {
+export function parseImportedTimestamp(text: string, order: DateOrder | null): ParsedTime {
   const trimmed = text.trim();
   if (/^\d+(?:\.\d+)?$/.test(trimmed)) return millisecondsOf(Number(trimmed));
   const iso = yearFirst.exec(trimmed)?.groups;

@@ -52,7 +52,7 @@ export const fixtureSource = (fileName: string): ImportSource => ({
   blob: new Blob([readFileSync(new URL(`fixtures/${fileName}`, import.meta.url))]),
 });
 export const pastedSource = (text: string): ImportSource => ({ fileName: null, blob: new Blob([text]) });
-export const invalidRowMessages = async (source: ImportSource, choices: FileImportChoices = {}): Promise<string[]> =>
+export const invalidRowErrors = async (source: ImportSource, choices: FileImportChoices = {}): Promise<string[]> =>
   (await scanToEnd(source, choices)).shown.flatMap(({ line, problem }) =>
     problem === null ? [] : [`${line}: ${problem}`],
   );

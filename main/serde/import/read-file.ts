@@ -4,7 +4,7 @@
 import {
   decodeFile,
   EncodingError,
-  detectContainerAndEncoding,
+  detectFileTypeAndEncoding,
   type FileEncoding,
   type TextChunk,
 } from './decode-file.ts';
@@ -30,7 +30,7 @@ export async function inspectFile(
   { blob, fileName }: ImportSource,
   choices: FileImportChoices,
 ): Promise<InspectedFile> {
-  const sniffed = await detectContainerAndEncoding(blob);
+  const sniffed = await detectFileTypeAndEncoding(blob);
   const { packaging } = sniffed;
   let encoding = choices.encoding ?? sniffed.encoding;
   const innerName = fileName?.replace(/\.gz(?:ip)?$/i, '') ?? null;

@@ -48,7 +48,7 @@ const binaryFormats: readonly BinaryFormat[] = [
 ];
 
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
-export const binaryCheckSampleBytes = 8192;
+export const binaryDetectionPrefixBytes = 8192;
 /**
  * A file in an unknown format counts as binary if it contains a zero byte and more than this fraction of control
  * characters. In compressed data, the fraction is about a tenth.

@@ -128,7 +128,7 @@ export function unescapeUnicode(json: string): string {
 }
 
 /** Returns the text range of the value at `path`, or of its deepest existing ancestor. The text must be valid JSON. */
-export function findValueRange(
+export function findJsonValueTextRange(
   text: string,
   path: readonly (string | number)[],
 ): { readonly from: number; readonly to: number } {

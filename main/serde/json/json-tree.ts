@@ -14,7 +14,7 @@ export class JsonNumber {
 export type Json = null | boolean | string | JsonNumber | readonly Json[] | JsonObject;
 export type JsonObject = ReadonlyMap<string, Json>;
 
-export class JsonProblem extends Error {
+export class JsonParseError extends Error {
   override readonly name = 'JsonProblem';
 }
 
@@ -154,37 +154,37 @@ class Parser {
 
   #fail(message: string): never {
     const before = this.#text.slice(0, this.#at).split('\n');
-    throw new JsonProblem(`line ${before.length}, column ${(before.at(-1) ?? '').length + 1}: ${message}`);
+    throw new JsonParseError(`line ${before.length}, column ${(before.at(-1) ?? '').length + 1}: ${message}`);
   }
 }
 
 /** Parsed JSON or plain JavaScript values. Undefined properties are omitted when printed. */
-export type PrintableJson =
+export type JsonSerializable =
   | null
   | undefined
   | boolean
   | number
   | string
   | JsonNumber
-  | readonly PrintableJson[]
-  | ReadonlyMap<string, PrintableJson>
-  | { readonly [key: string]: PrintableJson };
+  | readonly JsonSerializable[]
+  | ReadonlyMap<string, JsonSerializable>
+  | { readonly [key: string]: JsonSerializable };
 
 /** Prints compact JSON without whitespace. */
-export function printJson(value: PrintableJson): string {
+export function printJson(value: JsonSerializable): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'string') return quoted(value);
   if (typeof value !== 'object') return String(value);
   if (value instanceof JsonNumber) return value.text;
   if (isList(value)) return `[${value.map(printJson).join(',')}]`;
-  const entries = value instanceof Map ? [...(value as ReadonlyMap<string, PrintableJson>)] : Object.entries(value);
+  const entries = value instanceof Map ? [...(value as ReadonlyMap<string, JsonSerializable>)] : Object.entries(value);
   const printed = entries
     .filter(([, each]) => each !== undefined)
     .map(([key, each]) => `${quoted(key)}:${printJson(each)}`);
   return `{${printed.join(',')}}`;
 }
 
-function isList(value: object): value is readonly PrintableJson[] {
+function isList(value: object): value is readonly JsonSerializable[] {
   return Array.isArray(value);
 }
 

@@ -89,13 +89,13 @@ function segmentOf([, quoted, name]: RegExpExecArray): PathSegment | null | unde
 }
 
 /** Returns the reason why the rules are invalid, or null. */
-export function maskRulesProblem({ mode, paths }: MaskRules): string | null {
+export function findMaskRulesProblem({ mode, paths }: MaskRules): string | null {
   if (mode === 'only' && paths.length === 0) return 'specify at least one field to mask';
   return paths.map(parseMaskPath).find((path) => typeof path === 'string') ?? null;
 }
 
 /** Returns the mask paths in the rules that apply to `topic`, skipping any that fail to parse. */
-export function maskPathsForTopic({ paths }: MaskRules, topic: string): readonly MaskPath[] {
+export function findMaskPathsForTopic({ paths }: MaskRules, topic: string): readonly MaskPath[] {
   return paths
     .map(parseMaskPath)
     .flatMap((path) => (typeof path === 'string' || path.topics?.test(topic) === false ? [] : [path]));

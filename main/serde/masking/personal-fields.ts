@@ -3,10 +3,10 @@
 
 import { normalizeFieldName } from '../generator/field-values.ts';
 import { isJson } from '../json/exact-json.ts';
-import { isArray, isObject, JsonNumber, JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
+import { isArray, isObject, JsonNumber, JsonParseError, parseJson, type Json } from '../json/json-tree.ts';
 import { formatMaskPath } from './mask-rules.ts';
 
-export type FieldSuggestion = { readonly path: string; readonly reason: string };
+export type MaskFieldSuggestion = { readonly path: string; readonly reason: string };
 
 const suggestionsMax = 50;
 const inspectedLengthMax = 2000;
@@ -58,7 +58,7 @@ export class PersonalFieldFinder {
   readonly #found = new Map<string, { readonly names: readonly string[]; readonly reason: string }>();
 
   /** Returns up to `suggestionsMax` of the fields found so far that are not masked yet. */
-  suggestions(isMasked: (names: readonly string[]) => boolean): readonly FieldSuggestion[] {
+  suggestions(isMasked: (names: readonly string[]) => boolean): readonly MaskFieldSuggestion[] {
     const open = [...this.#found].filter(([, { names }]) => !isMasked(names));
     return open.slice(0, suggestionsMax).map(([path, { reason }]) => ({ path, reason }));
   }
@@ -76,7 +76,7 @@ export class PersonalFieldFinder {
       try {
         return this.#visit(names, parseJson(value, { depthMax: 50 }));
       } catch (error) {
-        if (!(error instanceof JsonProblem)) throw error;
+        if (!(error instanceof JsonParseError)) throw error;
       }
     }
     if (isArray(value)) for (const item of value) this.#visit(names, item);

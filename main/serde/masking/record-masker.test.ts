@@ -9,7 +9,7 @@ import { randomAvroSchemaAndValue } from '../schemas/avro/avro.test-data.ts';
 import { addConfluentFraming } from '../schemas/framing.ts';
 import { createMessageWriter, encodeJsonText } from '../schemas/message-writer.ts';
 import { randomProtoSchemaAndValue } from '../schemas/protobuf/proto.test-data.ts';
-import { maskRulesProblem, type MaskRules } from './mask-rules.ts';
+import { findMaskRulesProblem, type MaskRules } from './mask-rules.ts';
 import { PersonalFieldFinder } from './personal-fields.ts';
 import { RecordMasker, type RecordContents } from './record-masker.ts';
 
@@ -308,7 +308,7 @@ test('reports which paths matched a field, even if that field is null or omitted
 });
 
 test.each(['', 'a..b', 'items[0].price', 'a["b'])('rejects the path "%s"', (path) => {
-  expect(maskRulesProblem(only(path))).toMatch(/mask path/);
+  expect(findMaskRulesProblem(only(path))).toMatch(/mask path/);
 });
 
 test('suggests fields to mask based on their names and values', () => {

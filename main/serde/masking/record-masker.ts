@@ -13,7 +13,7 @@ import {
   schemaReferenceOf,
   addFramingFromSchemaHeader,
   type RecordPart,
-  type SchemaReference,
+  type SchemaIdOrGuid,
 } from '../decoders/schema-reference.ts';
 import { isJson } from '../json/exact-json.ts';
 import type { RecordHeader } from '../records/record-text.ts';
@@ -25,7 +25,7 @@ import { MaskPathCursor } from './field-cursor.ts';
 import { maskJson, startsLikeJson } from './json-masker.ts';
 import { JsonSchemaMasker } from './json-schema-masker.ts';
 import { KeyedPermutation, type KeyedHash } from './keyed-permutation.ts';
-import { maskPathsForTopic, maskRulesProblem, type MaskRules } from './mask-rules.ts';
+import { findMaskPathsForTopic, findMaskRulesProblem, type MaskRules } from './mask-rules.ts';
 import { ProtoMasker } from './proto-masker.ts';
 import { maskText } from './text-masks.ts';
 import { UnmaskableRecordError } from './unmaskable.ts';
@@ -37,7 +37,7 @@ export type RecordContents = {
   readonly headers: readonly RecordHeader[];
 };
 
-export type RegistrySchemaResolver = (part: RecordPart, reference: SchemaReference) => SchemaLookupResult;
+export type RegistrySchemaResolver = (part: RecordPart, reference: SchemaIdOrGuid) => SchemaLookupResult;
 
 /**
  * Masks bytes that start with Confluent's framing. Returns the masked payload without the framing, and the framing's
@@ -55,13 +55,13 @@ export class RecordMasker {
   readonly #record: MaskPathCursor;
   readonly #compiled = new Map<string, SchemaMasker>();
 
-  /** Throws if the rules are invalid. Callers can check them beforehand with `maskRulesProblem`. */
+  /** Throws if the rules are invalid. Callers can check them beforehand with `findMaskRulesProblem`. */
   constructor(topic: string, rules: MaskRules, hash: KeyedHash) {
-    const problem = maskRulesProblem(rules);
+    const problem = findMaskRulesProblem(rules);
     if (problem !== null) throw new Error(problem);
     this.#topic = topic;
     this.#masks = new ScalarMasker(new KeyedPermutation(hash));
-    this.#record = MaskPathCursor.ofRecord(rules.mode, maskPathsForTopic(rules, topic), this.matchedPaths);
+    this.#record = MaskPathCursor.ofRecord(rules.mode, findMaskPathsForTopic(rules, topic), this.matchedPaths);
   }
 
   /** Whether the rules mask the field at the path `names`, which starts with `key`, `value` or `headers`. */

@@ -190,7 +190,7 @@ export function jsonToBytes(text: string): Uint8Array | null {
 }
 
 /** Returns the JSON text of the "decoded" member of a {"base64":"…"} wrapper, or null if there is none. */
-export function extractDecodedMember(text: string): string | null {
+export function extractDecodedJsonFromBase64Wrapper(text: string): string | null {
   if (!/^\{\s*"base64"/.test(text)) return null;
   const members = jsonMembers(text) ?? [];
   return members.length === 2 && members[1]?.name === 'decoded' ? members[1].text : null;

@@ -3,10 +3,10 @@
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { parseAvroDocument } from './avro/avro-document.ts';
-import { createEditableJsonDecoder } from './avro/avro-editing.ts';
+import { createAvroToEditableJsonConverter } from './avro/avro-editing.ts';
 import { createAvroWriter } from './avro/avro-writer.ts';
 import { stripLengthPrefix } from './avro/raw-bytes.ts';
-import { rejectOnStackOverflow } from './invalid-schema.ts';
+import { throwInvalidSchemaOnStackOverflow } from './invalid-schema.ts';
 import { createJsonSchemaValidator } from './json/json-checker.ts';
 import { ProtoMessageTypes } from './protobuf/message-types.ts';
 import { createProtoWriter } from './protobuf/proto-writer.ts';
@@ -72,7 +72,7 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
           writing: () => ({ write: (value) => stripLengthPrefix(write(value)), messageIndexes: null }),
         };
       }
-      const toEdit = rejectOnStackOverflow(() => createEditableJsonDecoder(type));
+      const toEdit = throwInvalidSchemaOnStackOverflow(() => createAvroToEditableJsonConverter(type));
       return { ...withoutMessages, writing: () => ({ write, messageIndexes: null }), toEdit };
     }
     case 'PROTOBUF': {

@@ -1,7 +1,7 @@
 // Limits the size of schema and template files, and detects whether a schema is Avro, Protobuf or JSON Schema. Pure.
 
 import { findJsonValueEnd } from '../json/json-extent.ts';
-import { isArray, isObject, JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
+import { isArray, isObject, JsonParseError, parseJson, type Json } from '../json/json-tree.ts';
 
 /**
  * The maximum size of a schema or template file. It is limited because parsing needs many times the file's size in
@@ -28,7 +28,7 @@ function firstDocument(text: string): Json | undefined {
   try {
     return parseJson(typeof extent === 'object' && extent !== null ? text.slice(start, extent.end) : text);
   } catch (error) {
-    if (error instanceof JsonProblem) return undefined;
+    if (error instanceof JsonParseError) return undefined;
     throw error;
   }
 }

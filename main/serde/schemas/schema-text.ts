@@ -64,7 +64,7 @@ function unwrapped(document: string): Unwrapped {
  * Runs `compile`. A user may paste a schema registry's response, which names the schema's references without including
  * them. If `compile` then throws InvalidSchema, those names are added to the error message.
  */
-export function withReferenceHint<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
+export function withReferenceNamesInErrors<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
   try {
     return compile();
   } catch (error) {

@@ -67,7 +67,7 @@ export function formatValuePreview(value: Json, lengthMax = 40): string {
 }
 
 /** Returns the text of a JSON number or string, or an empty string for any other value. */
-export function numberOrStringText(value: Json): string {
+export function getJsonNumberOrStringText(value: Json): string {
   if (value instanceof JsonNumber) return value.text;
   return typeof value === 'string' ? value : '';
 }

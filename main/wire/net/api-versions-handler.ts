@@ -3,7 +3,7 @@
 
 import { ErrorCode } from '../protocol/errors.ts';
 import type { ApiVersionsRequest, ApiVersionsResponse } from '../protocol/messages/api-versions.ts';
-import type { Writable } from '../protocol/schema.ts';
+import type { Encodable } from '../protocol/schema.ts';
 import type { Handler } from './handler.ts';
 import type { AdvertisedVersions } from './route.ts';
 
@@ -28,7 +28,7 @@ export function createApiVersionsHandler(deps: {
    */
   readonly advertised: () => readonly AdvertisedVersions[];
   readonly features: () => AdvertisedFeatures;
-}): Handler<ApiVersionsRequest, Writable<ApiVersionsResponse>> {
+}): Handler<ApiVersionsRequest, Encodable<ApiVersionsResponse>> {
   return (context, request) => {
     const isValid =
       context.apiVersion < 3 ||

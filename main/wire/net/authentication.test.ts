@@ -8,7 +8,7 @@ import { encodeRequest } from '../protocol/headers.ts';
 import { heartbeatApi } from '../protocol/messages/heartbeat.ts';
 import { saslAuthenticateApi } from '../protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../protocol/messages/sasl-handshake.ts';
-import type { Api, Writable } from '../protocol/schema.ts';
+import type { Api, Encodable } from '../protocol/schema.ts';
 import { route } from './route.ts';
 import { createPlainSaslMechanism } from './sasl/plain-mechanism.ts';
 import { SaslAuthenticator } from './sasl/sasl-authenticator.ts';
@@ -49,7 +49,7 @@ async function start() {
   return { server, client: await connectRawTcpClient(server.port), problems, principals };
 }
 
-function frame<Q>(api: Api<Q>, version: number, body: Writable<Q>): Buffer {
+function frame<Q>(api: Api<Q>, version: number, body: Encodable<Q>): Buffer {
   return Buffer.concat(encodeRequest(api, version, { correlationId: 1, clientId: 'c' }, body).chunks);
 }
 

@@ -1,14 +1,14 @@
 // A connection that the operating system has accepted but the server has not admitted yet. Reading is paused until it
 // is released, and any data that still arrives is buffered.
 
-import type { Connection, ConnectionReceivers } from '../../runtime/runtime.ts';
+import type { Connection, ConnectionCallbacks } from '../../runtime/runtime.ts';
 import type { TlsPeer } from '../../runtime/tls.ts';
 
 export class UnadmittedConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #connection: Connection;
-  #receivers: ConnectionReceivers | null = null;
+  #receivers: ConnectionCallbacks | null = null;
   #bufferedChunks: Buffer[] = [];
   #end: { readonly reason: Error | null } | null = null;
 
@@ -43,7 +43,7 @@ export class UnadmittedConnection implements Connection {
     return this.#connection.tlsPeer ?? null;
   }
 
-  handle(receivers: ConnectionReceivers): void {
+  handle(receivers: ConnectionCallbacks): void {
     this.#receivers = receivers;
   }
 

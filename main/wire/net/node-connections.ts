@@ -2,7 +2,7 @@
 // failure once the backoff has passed. A long poll blocks all other responses on its connection, so fetchers and
 // control requests use separate pools.
 
-import type { Api, Writable } from '../protocol/schema.ts';
+import type { Api, Encodable } from '../protocol/schema.ts';
 import { NetworkError, type Clock, type Network, type Random } from '../../runtime/runtime.ts';
 import type { LoginGate } from './login-gate.ts';
 import type { PeerSecurity } from './peer-security.ts';
@@ -77,7 +77,7 @@ export class NodeConnections {
   }
 
   /** Sends a request that has no response. Returns false if the connection has closed in the meantime. */
-  post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>, version?: number): Promise<boolean> {
+  post<Q, P>(nodeId: number, api: Api<Q, P>, body: Encodable<Q>, version?: number): Promise<boolean> {
     return this.#withConnection(nodeId, (client) => client.post(api, body, version));
   }
 

@@ -1,10 +1,10 @@
 // The TLS and SASL settings for outgoing connections to another node.
 
-import type { Api, Writable } from '../protocol/schema.ts';
+import type { Api, Encodable } from '../protocol/schema.ts';
 import type { ClientTlsContext } from '../../runtime/tls.ts';
 
 /** Sends requests on a connection that is still logging in. */
-export type LoginChannel = { send<Q, P>(api: Api<Q, P>, body: Writable<Q>): Promise<P> };
+export type LoginChannel = { send<Q, P>(api: Api<Q, P>, body: Encodable<Q>): Promise<P> };
 
 export type PeerSecurity = {
   /**

@@ -2,7 +2,7 @@
 // ApiVersions response and the protocol table in the docs are computed from the routes.
 
 import { assert } from '../../core/assert.ts';
-import type { Api, Writable } from '../protocol/schema.ts';
+import type { Api, Encodable } from '../protocol/schema.ts';
 import type { Handler, ListenerKind } from './handler.ts';
 
 export type RouteOptions = {
@@ -33,7 +33,7 @@ export type Route = {
 export function route<Request, Response>(
   api: Api<Request, Response>,
   options: RouteOptions,
-  handler: Handler<Request, Writable<Response>>,
+  handler: Handler<Request, Encodable<Response>>,
 ): Route {
   const newestVersion = api.latestVersionUnstable ? api.versions.max - 1 : api.versions.max;
   const minVersion = options.minVersion ?? api.versions.min;

@@ -9,7 +9,7 @@ import { encodeRequest, peekCorrelationId, readResponseHeader } from '../protoco
 import { latestStableVersion } from '../protocol/api-keys.ts';
 import { apiVersionsApi, type ApiVersionsResponse } from '../protocol/messages/api-versions.ts';
 import { ProtocolError, UnsupportedVersionError } from '../protocol/protocol-error.ts';
-import type { Api, VersionRange, Writable } from '../protocol/schema.ts';
+import type { Api, VersionRange, Encodable } from '../protocol/schema.ts';
 import { WireReader } from '../protocol/wire-reader.ts';
 import { NetworkError, type Clock, type Connection, type Network, type Timer } from '../../runtime/runtime.ts';
 import { maxResponseBytes, validateResponse } from './response-limits.ts';
@@ -64,7 +64,7 @@ const defaults = {
  * A request body, or a function that builds the body for the negotiated version. Use a function if the fields differ
  * between versions.
  */
-export type RequestBody<Q> = Writable<Q> | ((version: number) => Writable<Q>);
+export type RequestBody<Q> = Encodable<Q> | ((version: number) => Encodable<Q>);
 
 const correlationIdBytes = 4;
 
@@ -194,7 +194,7 @@ export class RpcClient {
       const untyped = api as Api;
       const version = options.version ?? Math.min(this.versionOf(untyped), options.versionMax ?? Infinity);
       const correlationId = this.#nextCorrelationId;
-      const written = typeof body === 'function' ? (body as (version: number) => Writable<Q>)(version) : body;
+      const written = typeof body === 'function' ? (body as (version: number) => Encodable<Q>)(version) : body;
       const { chunks } = encodeRequest(api, version, { correlationId, clientId: this.#options.clientId }, written);
       this.#nextCorrelationId = (correlationId + 1) & 0x7fffffff;
       const timeoutMs = options.timeoutMs ?? this.#options.requestTimeoutMs ?? defaults.requestTimeoutMs;
@@ -208,7 +208,7 @@ export class RpcClient {
   }
 
   /** Sends a request that has no response (Produce with acks=0). Returns false if the connection is closed. */
-  async post<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = this.versionOf(api as Api)): Promise<boolean> {
+  async post<Q, P>(api: Api<Q, P>, body: Encodable<Q>, version = this.versionOf(api as Api)): Promise<boolean> {
     const renewal = this.renewLoginIfDue();
     if (renewal !== null) await renewal;
     if (!this.#isOpen) return false;

@@ -9,7 +9,7 @@ import { endTxnApi } from '../protocol/messages/end-txn.ts';
 import { initProducerIdApi } from '../protocol/messages/init-producer-id.ts';
 import type { ProduceRequest, ProduceResponse } from '../protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../protocol/messages/txn-offset-commit.ts';
-import type { Api, Writable } from '../protocol/schema.ts';
+import type { Api, Encodable } from '../protocol/schema.ts';
 import { buildBatch } from '../records/batch-builder.ts';
 
 /** The arguments of FindCoordinator. `keyType` is 0 if `key` is a group id, and 1 if it is a transactional id. */
@@ -20,11 +20,11 @@ export type CoordinatorKey = { readonly keyType: 0 | 1; readonly key: string };
  * or throws.
  */
 export type TransactionTransport = {
-  toCoordinator<Q, P>(to: CoordinatorKey, api: Api<Q, P>, request: Writable<Q>, version: number): Promise<P | null>;
+  toCoordinator<Q, P>(to: CoordinatorKey, api: Api<Q, P>, request: Encodable<Q>, version: number): Promise<P | null>;
   toLeader(
     topic: string,
     partition: number,
-    request: Writable<ProduceRequest>,
+    request: Encodable<ProduceRequest>,
     version: number,
   ): Promise<ProduceResponse | null>;
   /**
@@ -107,7 +107,9 @@ export class TransactionalProducer {
       const records = buildBatch({ ...this.#identity, baseSequence, isTransactional: true }, rows);
       const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
       const request = { transactionalId, acks: -1, timeoutMs, topicData };
-      const code = produceErrorCode(await this.#transport.toLeader(topic, partition, request, version === 2 ? 12 : 9));
+      const code = getProduceErrorCode(
+        await this.#transport.toLeader(topic, partition, request, version === 2 ? 12 : 9),
+      );
       return code === ErrorCode.DUPLICATE_SEQUENCE_NUMBER ? ErrorCode.NONE : code;
     });
     this.#sequences.set(name, baseSequence + values.length);
@@ -145,13 +147,13 @@ export class TransactionalProducer {
     this.#sequences.clear();
   }
 
-  #send<Q, P>(api: Api<Q, P>, request: Writable<Q>, version: number): Promise<P | null> {
+  #send<Q, P>(api: Api<Q, P>, request: Encodable<Q>, version: number): Promise<P | null> {
     return this.#transport.toCoordinator({ keyType: 1, key: this.#options.transactionalId }, api, request, version);
   }
 }
 
 /** Returns the error code from the response to a single-partition Produce request, or null if there is no response. */
-export function produceErrorCode(response: ProduceResponse | null): number | null {
+export function getProduceErrorCode(response: ProduceResponse | null): number | null {
   return response?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
 }
 

@@ -7,10 +7,10 @@
 import { addFieldPathToError, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
 import {
-  toFunctionCodec,
+  resolveValueCodec,
   compileStructReader,
   compileStructWriter,
-  type CallableValueCodec,
+  type ResolvedValueCodec,
   type StructCodecSpec,
   type StructField,
   type ValueCodec,
@@ -54,12 +54,12 @@ export function structDefaults(fields: Fields): StructValues {
 type IsDefault = (value: unknown) => boolean;
 
 /** Returns a predicate that checks whether a value equals the field's default, in which case it can be omitted. */
-export function compileIsDefault(field: Field): IsDefault {
+export function compileDefaultValueCheck(field: Field): IsDefault {
   const isDefault = compileIsDefaultNonNull(field);
   return (value) => value === undefined || (value === null ? field.default === null : isDefault(value));
 }
 
-/** Like `compileIsDefault`, for a value that is neither undefined nor null. */
+/** Like `compileDefaultValueCheck`, for a value that is neither undefined nor null. */
 function compileIsDefaultNonNull({ kind, element, default: defaultValue }: Field): IsDefault {
   if (defaultValue === null) return () => false;
   switch (kind) {
@@ -84,7 +84,7 @@ function compileIsDefaultNonNull({ kind, element, default: defaultValue }: Field
 }
 
 function isDefaultStruct(fields: Fields): IsDefault {
-  const checks = Object.entries(fields).map(([name, field]) => ({ name, isDefault: compileIsDefault(field) }));
+  const checks = Object.entries(fields).map(([name, field]) => ({ name, isDefault: compileDefaultValueCheck(field) }));
   return (value) => {
     for (const { name, isDefault } of checks) if (!isDefault((value as StructValues)[name])) return false;
     const unknown = (value as StructValues)['unknownTaggedFields'] as readonly UnknownTaggedField[] | undefined;
@@ -101,10 +101,10 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
   for (const [name, field] of Object.entries(fields)) {
     let codec: ValueCodec | null = null;
     if (!existsIn(field.versions, version)) {
-      if (!field.ignorable) missing.push({ name, isDefault: compileIsDefault(field) });
+      if (!field.ignorable) missing.push({ name, isDefault: compileDefaultValueCheck(field) });
     } else if (existsIn(field.tagged, version)) {
-      const inTag = toFunctionCodec(compileField(field, version, flexible, true));
-      tagged.push({ name, isDefault: compileIsDefault(field), tag: field.tag, codec: inTag });
+      const inTag = resolveValueCodec(compileField(field, version, flexible, true));
+      tagged.push({ name, isDefault: compileDefaultValueCheck(field), tag: field.tag, codec: inTag });
     } else {
       codec = compileField(field, version, flexible, false);
       bytesMin += codec.bytesMin;
@@ -127,7 +127,7 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
 const noTags: readonly UnknownTaggedField[] = [];
 
 type OptionalField = { readonly name: string; readonly isDefault: IsDefault };
-type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: CallableValueCodec };
+type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: ResolvedValueCodec };
 
 function rejectUnsupportedFields(values: StructValues, missing: readonly OptionalField[], version: number): void {
   for (let index = 0; index < missing.length; index++) {
@@ -263,7 +263,7 @@ const mayBeNull: ReadonlySet<PrimitiveKind> = new Set<PrimitiveKind>(['string', 
  */
 function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
   if (!mayBeNull.has(kind)) return nullable;
-  const codec = toFunctionCodec(nullable);
+  const codec = resolveValueCodec(nullable);
   return {
     bytesMin: codec.bytesMin,
     read: (reader) => {
@@ -279,7 +279,7 @@ function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
 }
 
 function compileArray(field: Field, version: number, flexible: boolean, nullable: boolean): ValueCodec {
-  const element = toFunctionCodec(elementCodec(field.element, version, flexible));
+  const element = resolveValueCodec(elementCodec(field.element, version, flexible));
   // In old message versions, an array element can take zero bytes. Like Kafka, assume at least one byte per element, so
   // that a huge array length is still rejected.
   const elementBytesMin = Math.max(1, element.bytesMin);

@@ -2,7 +2,7 @@
 // int16 version followed by the body, or null for a tombstone. The schemas are in messages/*-coordinator-records.ts.
 
 import { ProtocolError } from './protocol-error.ts';
-import type { LogRecordSchema, Writable } from './schema.ts';
+import type { LogRecordSchema, Encodable } from './schema.ts';
 import { WireReader, type WireReaderOptions } from './wire-reader.ts';
 import { WireWriter } from './wire-writer.ts';
 
@@ -18,10 +18,10 @@ export type AnyCoordinatorRecord = {
 export type WritableCoordinatorRecord<R extends AnyCoordinatorRecord> = R extends AnyCoordinatorRecord
   ? {
       readonly name: R['name'];
-      readonly key: Writable<R['key']>;
+      readonly key: Encodable<R['key']>;
       /** The version of the value, or −1 if the value is null. */
       readonly valueVersion: number;
-      readonly value: Writable<R['value']>;
+      readonly value: Encodable<R['value']>;
     }
   : never;
 

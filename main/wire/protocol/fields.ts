@@ -58,12 +58,12 @@ export type Struct<F extends Fields> = {
 } & { readonly unknownTaggedFields?: readonly UnknownTaggedField[] | undefined };
 
 /** The input for encoding. Any field may be omitted to use its default, and bytes may be given as a list of pieces. */
-export type Writable<T> = T extends Uint8Array
+export type Encodable<T> = T extends Uint8Array
   ? Bytes
   : T extends readonly (infer E)[]
-    ? readonly Writable<E>[]
+    ? readonly Encodable<E>[]
     : T extends object
-      ? { readonly [K in keyof T]?: Writable<T[K]> | undefined }
+      ? { readonly [K in keyof T]?: Encodable<T[K]> | undefined }
       : T;
 
 type Primitives = {

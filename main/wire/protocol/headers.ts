@@ -8,7 +8,7 @@ import { int32At } from '../../core/big-endian.ts';
 import { ApiKey, findApi } from './api-keys.ts';
 import { requestHeaderMessage, responseHeaderMessage } from './messages/headers.ts';
 import { ProtocolError } from './protocol-error.ts';
-import type { Api, EncodedChunks, Writable } from './schema.ts';
+import type { Api, EncodedChunks, Encodable } from './schema.ts';
 import type { WireReader } from './wire-reader.ts';
 import { WireWriter } from './wire-writer.ts';
 
@@ -67,7 +67,7 @@ export function encodeRequest<Q, P>(
   api: Api<Q, P>,
   apiVersion: number,
   header: { readonly correlationId: number; readonly clientId: string | null },
-  body: Writable<Q>,
+  body: Encodable<Q>,
 ): EncodedChunks {
   const writer = new WireWriter();
   writer.int32(0);
@@ -86,7 +86,7 @@ export function encodeResponse<Q, P>(
   api: Api<Q, P>,
   apiVersion: number,
   correlationId: number,
-  body: Writable<P>,
+  body: Encodable<P>,
 ): EncodedChunks {
   const writer = new WireWriter();
   writer.int32(0);

@@ -3,7 +3,7 @@
 
 import { metadataRecords, type MetadataRecord } from './messages/metadata-records.ts';
 import { ProtocolError } from './protocol-error.ts';
-import type { LogRecordSchema, Writable } from './schema.ts';
+import type { LogRecordSchema, Encodable } from './schema.ts';
 import { WireReader, type WireReaderOptions } from './wire-reader.ts';
 import { WireWriter } from './wire-writer.ts';
 
@@ -16,7 +16,7 @@ export type WritableMetadataRecord = {
   [Name in MetadataRecordName]: {
     readonly name: Name;
     readonly version: number;
-    readonly value: Writable<MetadataRecordValue<Name>>;
+    readonly value: Encodable<MetadataRecordValue<Name>>;
   };
 }[MetadataRecordName];
 

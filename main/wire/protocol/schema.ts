@@ -2,7 +2,7 @@
 // a message. TypeScript types are inferred from it, and codecs are built from it on first use (codec.ts).
 
 import { compileCodec, type Codec } from './codec.ts';
-import type { Fields, Struct, Writable } from './fields.ts';
+import type { Fields, Struct, Encodable } from './fields.ts';
 import { UnsupportedVersionError } from './protocol-error.ts';
 import { includesVersion, parseVersions, type VersionRange } from './versions.ts';
 import { WireReader, type WireReaderOptions } from './wire-reader.ts';
@@ -58,7 +58,7 @@ export class Message<T> {
     return this.#codec(version).read(reader) as T;
   }
 
-  encode(writer: WireWriter, version: number, value: Writable<T>): void {
+  encode(writer: WireWriter, version: number, value: Encodable<T>): void {
     this.#codec(version).write(writer, value as Record<string, unknown>);
   }
 
@@ -71,7 +71,7 @@ export class Message<T> {
    * Encodes the message body into a single buffer, without a header. To encode a request or response frame, use
    * headers.ts.
    */
-  encodeToBuffer(version: number, value: Writable<T>): Buffer {
+  encodeToBuffer(version: number, value: Encodable<T>): Buffer {
     const writer = new WireWriter();
     this.encode(writer, version, value);
     return writer.toBuffer();

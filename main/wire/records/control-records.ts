@@ -1,7 +1,7 @@
 // Reads and builds control batches, which hold transaction markers and raft's own records. The record values are
 // protocol messages. This module adds the key and the enclosing batch.
 
-import { present } from '../../core/assert.ts';
+import { assertDefined } from '../../core/assert.ts';
 import {
   ControlRecordType,
   endTxnMarker,
@@ -184,7 +184,7 @@ type BodyCodec<T> = { decodeFrom(buffer: Buffer, version: number): T; readonly v
 function readBody<T>(message: BodyCodec<T>, value: Buffer | null, what: string): T {
   const bytes = value?.length ?? 0;
   if (bytes < 2) throw invalidRecord(`Control record (${what}) has a body of ${bytes} bytes`);
-  const body = present(value, 'control record body');
+  const body = assertDefined(value, 'control record body');
   try {
     return message.decodeFrom(body, Math.min(body.readInt16BE(0), message.versions.max));
   } catch (error) {

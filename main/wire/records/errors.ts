@@ -17,7 +17,7 @@ export class RecordsError extends Error {
   }
 }
 
-export function corruptRecord(message: string): RecordsError {
+export function createCorruptRecordError(message: string): RecordsError {
   return new RecordsError(ErrorCode.CORRUPT_MESSAGE, message);
 }
 

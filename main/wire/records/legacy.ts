@@ -7,7 +7,7 @@ import { crc32 } from 'node:zlib';
 import { compressionTypeFromId } from './compression-type.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import { decompress } from './compression/compression.ts';
-import { corruptRecord, invalidRecord } from './errors.ts';
+import { createCorruptRecordError, invalidRecord } from './errors.ts';
 
 const logOverheadBytes = 12;
 const crcAt = 12;
@@ -118,7 +118,9 @@ function readInnerMessages(inner: Buffer, wrapperMagic: number, logAppendTime: n
   while (inner.length - position >= logOverheadBytes) {
     const size = inner.readInt32BE(position + 8);
     if (size < legacyMessageBytesMin) {
-      throw corruptRecord(`Record size ${size} is less than the minimum record overhead (${legacyMessageBytesMin})`);
+      throw createCorruptRecordError(
+        `Record size ${size} is less than the minimum record overhead (${legacyMessageBytesMin})`,
+      );
     }
     if (inner.length - position - logOverheadBytes < size) break;
     const magic = inner.readInt8(position + magicAt);
@@ -157,12 +159,14 @@ function withAbsoluteOffsets(messages: LegacyMessage[], wrapperOffset: number): 
 
 function ensureValidMessage(buffer: Buffer, position: number, size: number, magic: number): void {
   if (size < legacyMessageOverheadBytes(magic)) {
-    throw corruptRecord(`Record is corrupt (crc could not be retrieved as the record is too small, size = ${size})`);
+    throw createCorruptRecordError(
+      `Record is corrupt (crc could not be retrieved as the record is too small, size = ${size})`,
+    );
   }
   const stored = buffer.readUInt32BE(position + crcAt);
   const computed = computeLegacyChecksum(buffer, position);
   if (stored !== computed) {
-    throw corruptRecord(`Record is corrupt (stored crc = ${stored}, computed crc = ${computed})`);
+    throw createCorruptRecordError(`Record is corrupt (stored crc = ${stored}, computed crc = ${computed})`);
   }
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { buildBatch } from './batch-builder.ts';
 import { RecordsError } from './errors.ts';
-import { iterateBatches, forEachBatch, incrementSequence, RecordBatch, completeBatchSize } from './record-batch.ts';
+import { iterateBatches, forEachBatch, incrementSequence, RecordBatch, sizeOfCompleteBatch } from './record-batch.ts';
 import { readBatchRecords } from './record.ts';
 
 const record = { key: Buffer.from('k'), value: Buffer.from('v'), timestamp: 1000 };
@@ -29,10 +29,10 @@ test('forEachBatch stops after the batch for which the visitor returns false', (
 test('completeBatchSize reports an invalid magic or length as corruption, not truncation', () => {
   const buffer = threeBatches();
   buffer.writeInt8(3, 16);
-  expect(() => completeBatchSize(buffer, 0)).toThrow(RecordsError);
+  expect(() => sizeOfCompleteBatch(buffer, 0)).toThrow(RecordsError);
   buffer.writeInt8(2, 16);
   buffer.writeInt32BE(-7, 8);
-  expect(() => completeBatchSize(buffer, 0)).toThrow('Record size -7 is less than the minimum record overhead (14)');
+  expect(() => sizeOfCompleteBatch(buffer, 0)).toThrow('Record size -7 is less than the minimum record overhead (14)');
 });
 
 test('setting the offsets and the leader epoch keeps the checksum valid', () => {

@@ -4,7 +4,7 @@
 import { int16At, int32At, int64At, int8At, putInt16, putInt32, putInt64, uint32At } from '../../core/big-endian.ts';
 import { compressionTypeFromId, type CompressionType } from './compression-type.ts';
 import { crc32c } from './crc32c.ts';
-import { corruptRecord } from './errors.ts';
+import { createCorruptRecordError } from './errors.ts';
 import { readLegacyBaseOffset, computeLegacyChecksum, legacyMessageOverheadBytes } from './legacy.ts';
 
 /** The size of the base offset and length fields, which the batch length does not include. */
@@ -12,7 +12,7 @@ export const logOverheadBytes = 12;
 /** The header size of a format 2 batch, and therefore the size of an empty batch. */
 export const recordBatchOverheadBytes = 61;
 /** The number of bytes needed to determine a batch's size and format. */
-export const batchHeaderThroughMagicBytes = 17;
+export const headerSizeUpToMagic = 17;
 const recordBytesMin = 14;
 
 const lengthAt = 8;
@@ -227,7 +227,7 @@ export class RecordBatch {
     const size = this.sizeInBytes;
     const least = this.isLegacy ? logOverheadBytes + legacyMessageOverheadBytes(this.magic) : recordBatchOverheadBytes;
     if (size < least) {
-      throw corruptRecord(
+      throw createCorruptRecordError(
         this.isLegacy
           ? `Record is corrupt (crc could not be retrieved as the record is too small, size = ${size - logOverheadBytes})`
           : `Record batch is corrupt (the size ${size} is smaller than the minimum allowed overhead ${least})`,
@@ -235,7 +235,7 @@ export class RecordBatch {
     }
     const computed = this.computeChecksum();
     if (computed !== this.crc) {
-      throw corruptRecord(`Record is corrupt (stored crc = ${this.crc}, computed crc = ${computed})`);
+      throw createCorruptRecordError(`Record is corrupt (stored crc = ${this.crc}, computed crc = ${computed})`);
     }
   }
 
@@ -291,16 +291,18 @@ export class RecordBatch {
  * Returns the size of the batch at `position`, or 0 if it is truncated at `end`, which is not an error. Throws
  * RecordsError CORRUPT_MESSAGE if its length or magic is invalid.
  */
-export function completeBatchSize(buffer: Buffer, position: number, end = buffer.length): number {
+export function sizeOfCompleteBatch(buffer: Buffer, position: number, end = buffer.length): number {
   const remaining = end - position;
   if (remaining < logOverheadBytes) return 0;
   const length = int32At(buffer, position + lengthAt);
   if (length < recordBytesMin) {
-    throw corruptRecord(`Record size ${length} is less than the minimum record overhead (${recordBytesMin})`);
+    throw createCorruptRecordError(
+      `Record size ${length} is less than the minimum record overhead (${recordBytesMin})`,
+    );
   }
-  if (remaining < batchHeaderThroughMagicBytes) return 0;
+  if (remaining < headerSizeUpToMagic) return 0;
   const magic = int8At(buffer, position + magicAt);
-  if (magic < 0 || magic > 2) throw corruptRecord(`Invalid magic found in record: ${magic}`);
+  if (magic < 0 || magic > 2) throw createCorruptRecordError(`Invalid magic found in record: ${magic}`);
   return remaining < length + logOverheadBytes ? 0 : length + logOverheadBytes;
 }
 
@@ -320,7 +322,7 @@ export function forEachBatch(
   const batch = new RecordBatch(buffer, start);
   let position = start;
   for (;;) {
-    const size = completeBatchSize(buffer, position, end);
+    const size = sizeOfCompleteBatch(buffer, position, end);
     if (size === 0) return position;
     batch.moveTo(buffer, position);
     position += size;
@@ -335,7 +337,7 @@ export function* iterateBatches(
   end = buffer.length,
 ): Generator<RecordBatch, void, undefined> {
   for (let position = start; ;) {
-    const size = completeBatchSize(buffer, position, end);
+    const size = sizeOfCompleteBatch(buffer, position, end);
     if (size === 0) return;
     yield new RecordBatch(buffer, position);
     position += size;

@@ -4,7 +4,7 @@
 import { decodeHeaderName } from '../../core/header-name.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import { decompress, type DecompressOptions } from './compression/compression.ts';
-import { corruptRecord, invalidRecord, type RecordsError } from './errors.ts';
+import { createCorruptRecordError, invalidRecord, type RecordsError } from './errors.ts';
 import { readVarlongAsBigInt } from './varints.ts';
 import { readLegacyMessages, type LegacyMessage } from './legacy.ts';
 import { incrementSequence, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
@@ -82,7 +82,7 @@ export class RecordCursor {
   open(batch: RecordBatch, options: DecompressOptions = {}): this {
     const size = batch.sizeInBytes;
     if (size < recordBatchOverheadBytes) {
-      throw corruptRecord(
+      throw createCorruptRecordError(
         `Record batch is corrupt (the size ${size} is smaller than the minimum allowed overhead ${recordBatchOverheadBytes})`,
       );
     }

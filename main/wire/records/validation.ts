@@ -5,9 +5,9 @@ import { ErrorCode } from '../protocol/errors.ts';
 import { unreachable } from '../../core/assert.ts';
 import type { AppendOrigin, LeaderAppendSettings } from './append-settings.ts';
 import type { CompressionType } from './compression-type.ts';
-import { corruptRecord, invalidRecord, type RecordError, RecordsError } from './errors.ts';
+import { createCorruptRecordError, invalidRecord, type RecordError, RecordsError } from './errors.ts';
 import { assignOffsets } from './offset-assignment.ts';
-import { forEachBatch, RecordBatch, recordBatchOverheadBytes, completeBatchSize } from './record-batch.ts';
+import { forEachBatch, RecordBatch, recordBatchOverheadBytes, sizeOfCompleteBatch } from './record-batch.ts';
 
 export type { AppendOrigin, LeaderAppendSettings };
 
@@ -78,7 +78,7 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
   return asFailure(() => {
     if (apiVersion < 3) return;
     const bytes = records ?? nothingToAppend.records;
-    const firstSize = completeBatchSize(bytes, 0);
+    const firstSize = sizeOfCompleteBatch(bytes, 0);
     const request = `Produce requests with version ${apiVersion}`;
     if (firstSize === 0) throw invalidRecord(`${request} must have at least one record batch per partition`);
     const batch = new RecordBatch(bytes);
@@ -91,7 +91,7 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
         `${request} are not allowed to use ZStandard compression`,
       );
     }
-    if (completeBatchSize(bytes, firstSize) !== 0) {
+    if (sizeOfCompleteBatch(bytes, firstSize) !== 0) {
       throw invalidRecord(`${request} are only allowed to contain exactly one record batch per partition`);
     }
   });
@@ -250,7 +250,9 @@ function checkBatch(batch: RecordBatch, settings: AnalysisSettings, isFollower: 
     );
   }
   if (!batch.isValid) {
-    throw corruptRecord(`Record is corrupt (stored crc = ${batch.crc}) in topic partition ${topicPartition}.`);
+    throw createCorruptRecordError(
+      `Record is corrupt (stored crc = ${batch.crc}) in topic partition ${topicPartition}.`,
+    );
   }
 }
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Trash from '@lucide/svelte/icons/trash';
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -55,7 +55,7 @@
     try {
       await cluster.bridge.request('access.createAcls', { acls: [acl] });
     } catch (error) {
-      notices.refused('The entry could not be restored', toRefusal(error));
+      notices.refused('The entry could not be restored', toDisplayableError(error));
     }
     await reload();
   }
@@ -68,7 +68,7 @@
         run: () => void restoreAcl(acl),
       });
     } catch (error) {
-      notices.refused('The entry could not be deleted', toRefusal(error));
+      notices.refused('The entry could not be deleted', toDisplayableError(error));
     }
     await reload();
   }

@@ -23,7 +23,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { createFlashOnChange } from '../../ui/flash.ts';
   import { isExternalBroker } from '../../state/actions.ts';
-  import { buildBrokerMenu, brokerLossImpactLines } from './broker-menu.ts';
+  import { buildBrokerMenu, formatBrokerLossImpact } from './broker-menu.ts';
 
   /** The shortest event-loop pause that the card shows. Users would not notice shorter ones. */
   const pauseShownFromMs = 50;
@@ -63,7 +63,7 @@
     {/if}
     <Menu
       heading="Broker {broker.id}"
-      notes={() => brokerLossImpactLines(model.current, broker.id)}
+      notes={() => formatBrokerLossImpact(model.current, broker.id)}
       items={buildBrokerMenu(broker, actions, screen)}
     >
       {#snippet trigger({ props })}

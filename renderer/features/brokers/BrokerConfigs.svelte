@@ -5,7 +5,7 @@
   import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { ConfigSource, ConfigView } from '../../../main/contract/endpoints/topics.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { configSourceLabels } from '../../text/config-source.ts';
@@ -184,7 +184,7 @@
       </section>
       {#snippet before()}
         {#if edited?.source === 'broker' || edited?.source === 'cluster'}
-          <Button onclick={() => save(null).catch((error: unknown) => (refusal = toRefusal(error)))}
+          <Button onclick={() => save(null).catch((error: unknown) => (refusal = toDisplayableError(error)))}
             >Remove the setting</Button
           >
         {/if}

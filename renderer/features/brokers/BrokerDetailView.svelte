@@ -13,7 +13,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tabs from '../../ui/Tabs.svelte';
   import NeedsLocal from '../shell/NeedsLocal.svelte';
-  import { buildBrokerMenu, brokerLossImpactLines } from './broker-menu.ts';
+  import { buildBrokerMenu, formatBrokerLossImpact } from './broker-menu.ts';
   import BrokerConfigs from './BrokerConfigs.svelte';
   import BrokerLogDirs from './BrokerLogDirs.svelte';
   import BrokerLoggers from './BrokerLoggers.svelte';
@@ -49,7 +49,7 @@
     <Menu
       items={buildBrokerMenu(broker, clusterActions, screen)}
       heading="Broker {broker.id}"
-      notes={() => brokerLossImpactLines(model.current, broker.id)}
+      notes={() => formatBrokerLossImpact(model.current, broker.id)}
     >
       {#snippet trigger({ props })}<Button {...props} size="small">Actions</Button>{/snippet}
     </Menu>

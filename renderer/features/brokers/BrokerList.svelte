@@ -11,7 +11,7 @@
     formatPercent,
     formatRate,
     plural,
-    unknown,
+    unknownValueText,
   } from '../../text/format.ts';
   import { brokerStatusStyles } from '../../state/status-styles.ts';
   import Button from '../../ui/Button.svelte';
@@ -53,7 +53,7 @@
       mono: true,
       text: (broker) => `${broker.host}:${broker.port}`,
     },
-    { id: 'rack', label: 'Rack', width: 70, quiet: true, text: (broker) => broker.rack ?? unknown },
+    { id: 'rack', label: 'Rack', width: 70, quiet: true, text: (broker) => broker.rack ?? unknownValueText },
     {
       id: 'leaders',
       label: 'Leaders',
@@ -109,7 +109,7 @@
       width: 70,
       align: 'end',
       tip: 'Share of one core; sampled',
-      text: (broker) => (hasNoProcess(broker) ? unknown : formatPercent(broker.cpuShare)),
+      text: (broker) => (hasNoProcess(broker) ? unknownValueText : formatPercent(broker.cpuShare)),
       sortBy: (broker) => broker.cpuShare,
     },
     {
@@ -119,7 +119,7 @@
       width: 84,
       align: 'end',
       tip: 'Resident set of the process; sampled',
-      text: (broker) => (hasNoProcess(broker) ? unknown : formatBytes(broker.residentBytes)),
+      text: (broker) => (hasNoProcess(broker) ? unknownValueText : formatBytes(broker.residentBytes)),
       sortBy: (broker) => broker.residentBytes,
     },
     {
@@ -129,7 +129,7 @@
       width: 76,
       align: 'end',
       quiet: true,
-      text: (broker) => (broker.pid === null ? unknown : String(broker.pid)),
+      text: (broker) => (broker.pid === null ? unknownValueText : String(broker.pid)),
     },
   ];
 </script>
@@ -149,7 +149,7 @@
 
 {#snippet diskCell(broker: BrokerView)}
   {@const bytes = disk.get(broker.id)}
-  {#if bytes === undefined}{unknown}{:else}
+  {#if bytes === undefined}{unknownValueText}{:else}
     <span class="meter" aria-hidden="true"><i style:width="{(bytes / fullest) * 100}%"></i></span>{formatBytes(bytes)}
   {/if}
 {/snippet}

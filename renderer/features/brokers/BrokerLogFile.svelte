@@ -1,7 +1,7 @@
 <!-- Tails a broker's application log file while the page is visible. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount, plural } from '../../text/format.ts';
@@ -48,7 +48,7 @@
         lines = all.slice(-linesMax);
         if (follow) void tick().then(() => scroller?.scrollTo({ top: scroller.scrollHeight }));
       } catch (error) {
-        if (!ended) refusal = toRefusal(error);
+        if (!ended) refusal = toDisplayableError(error);
       } finally {
         busy = false;
       }

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { LoggerView } from '../../../main/contract/endpoints/brokers.ts';
   import { type LogLevel, logLevels } from '../../../main/core/loggers.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -29,7 +29,7 @@
       await cluster.bridge.request('broker.setLogLevel', { brokerId, logger: logger.name, level });
       notices.done(`${logger.name} of broker ${brokerId} now logs at ${level ?? 'the root logger’s level'}.`);
     } catch (error) {
-      notices.refused(`The level of ${logger.name} could not be changed`, toRefusal(error));
+      notices.refused(`The level of ${logger.name} could not be changed`, toDisplayableError(error));
     }
     await reload();
   }

@@ -1,6 +1,10 @@
 <!-- Charts of a broker's last five minutes, from its own counters or, for an external broker, from polled offsets. -->
 <script lang="ts">
-  import { sampleIntervalMs, samplesMax, type BrokerSample } from '../../../main/contract/sample-views.ts';
+  import {
+    sampleIntervalMs,
+    maxRetainedMetricsSamples,
+    type BrokerSample,
+  } from '../../../main/contract/sample-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { MetricSamples } from '../../state/samples.svelte.ts';
   import { formatBytes, formatByteRate, formatPercent, formatRate } from '../../text/format.ts';
@@ -26,7 +30,7 @@
       : undefined,
   );
   const times = $derived(samples.list.map((sample) => sample.wallMs));
-  const spanMs = samplesMax * sampleIntervalMs;
+  const spanMs = maxRetainedMetricsSamples * sampleIntervalMs;
   /** The expected interval between samples. An external cluster is sampled once per poll. */
   const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
   const common = $derived({ spanMs, everyMs, syncKey: 'broker', height: 150 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { BrokerView, GroupView, QuorumView } from '../../../main/contract/views.ts';
 import { predictBrokerLossImpact } from './blast-radius.ts';
 import { type ClusterModel, buildClusterModel } from '../../state/cluster-model.ts';
-import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
+import { testPartition, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, process, registration: 'active' }) as BrokerView;
@@ -17,7 +17,7 @@ const node = (id: number): QuorumView['nodes'][number] => ({
 
 function cluster(brokers: readonly BrokerView[]): ClusterModel {
   return buildClusterModel(
-    testClusterView({
+    buildTestClusterView({
       brokers,
       quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [1, 2, 3].map(node) },
       partitions: [
@@ -60,7 +60,7 @@ test('computes the quorum majority over all voters, including voters that are do
   const voting = [1, 2, 3].map(node);
   const of = (...all: BrokerView[]): ClusterModel =>
     buildClusterModel(
-      testClusterView({ brokers: all, quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: voting } }),
+      buildTestClusterView({ brokers: all, quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: voting } }),
     );
   expect(predictBrokerLossImpact(of(...brokers), 3)).toMatchObject({ losesMajority: true });
   expect(predictBrokerLossImpact(of(...brokers, added), 6)).toMatchObject({ losesMajority: false });

@@ -1,6 +1,6 @@
 // Summarizes the predicted impact of losing a broker, from the same cluster model that the screens show.
 
-import { predictEffects, resolveOutage } from '../../../main/contract/outage/predict-outage.ts';
+import { predictEffects, determineOutageConditions } from '../../../main/contract/outage/predict-outage.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { buildOutagePredictorInput } from '../../state/outage-input.ts';
 
@@ -37,7 +37,7 @@ export type BrokerLossImpact = {
 export function predictBrokerLossImpact(model: ClusterModel, brokerId: number): BrokerLossImpact | null {
   const cluster = buildOutagePredictorInput(model);
   if (!cluster.brokers.some(({ id, isUp }) => id === brokerId && isUp)) return null;
-  const { quorum, conditions } = resolveOutage(cluster, [{ kind: 'broker', id: brokerId }]);
+  const { quorum, conditions } = determineOutageConditions(cluster, [{ kind: 'broker', id: brokerId }]);
   const counts = { moved: 0, leaderless: 0, mayBeLeaderless: 0, writesRefused: 0, shrunk: 0 };
   const { groupsStopped } = predictEffects(cluster, conditions, ({ leader, inSyncReplicas }, outcome) => {
     if (!inSyncReplicas.includes(brokerId)) return;
@@ -49,7 +49,9 @@ export function predictBrokerLossImpact(model: ClusterModel, brokerId: number): 
       counts.shrunk += 1;
     }
   });
-  const stoppedBefore = new Set(predictEffects(cluster, resolveOutage(cluster, []).conditions).groupsStopped);
+  const stoppedBefore = new Set(
+    predictEffects(cluster, determineOutageConditions(cluster, []).conditions).groupsStopped,
+  );
   let uncommitted = 0;
   for (const { leader, logEndOffset, highWatermark } of [...model.partitions.values()].flat()) {
     if (leader !== brokerId || logEndOffset === null || highWatermark === null) continue;

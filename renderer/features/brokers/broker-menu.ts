@@ -39,7 +39,7 @@ const actionIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> 
  * Returns the sentences about the impact of losing the broker, which the menu shows above its actions. There are none
  * if the broker is already down.
  */
-export function brokerLossImpactLines(model: ClusterModel, brokerId: number): readonly string[] {
+export function formatBrokerLossImpact(model: ClusterModel, brokerId: number): readonly string[] {
   const radius = predictBrokerLossImpact(model, brokerId);
   return radius === null ? [] : ['Impact if it goes down:', ...describeBrokerLossImpact(radius)];
 }

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ConnectorDetails } from '../../../main/contract/connect-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatCount, unknown } from '../../text/format.ts';
+  import { formatCount, unknownValueText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -10,7 +10,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { clusterModelIfUsedByWorkers } from './connector-figures.ts';
+  import { findConnectKafkaCluster } from './connector-figures.ts';
   import { listSinkOffsets } from './offset-plan.ts';
   import OffsetsDialog from './OffsetsDialog.svelte';
   import { PolledRequestState } from './polled.svelte.ts';
@@ -28,7 +28,7 @@
       ? listSinkOffsets(
           offsets,
           [...topics, ...(details.usedTopics ?? [])],
-          clusterModelIfUsedByWorkers(model.current, details),
+          findConnectKafkaCluster(model.current, details),
         )
       : [],
   );
@@ -81,7 +81,7 @@
         label: 'Offset',
         width: 140,
         align: 'end',
-        text: (row) => (row.offset === '' ? unknown : formatCount(Number(row.offset))),
+        text: (row) => (row.offset === '' ? unknownValueText : formatCount(Number(row.offset))),
       },
       { id: 'end', label: 'Log end', width: 140, align: 'end', text: (row) => formatCount(row.logEndOffset) },
     ]}
@@ -95,7 +95,14 @@
     tone={() => (polled.refusal ? 'muted' : null)}
     columns={[
       { id: 'partition', label: 'Partition', width: 280, grow: true, mono: true, text: (row) => row.partition },
-      { id: 'offset', label: 'Offset', width: 280, grow: true, mono: true, text: (row) => row.offset ?? unknown },
+      {
+        id: 'offset',
+        label: 'Offset',
+        width: 280,
+        grow: true,
+        mono: true,
+        text: (row) => row.offset ?? unknownValueText,
+      },
     ]}
     {empty}
   />

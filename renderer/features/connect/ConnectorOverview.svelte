@@ -5,13 +5,13 @@
 <script lang="ts">
   import type { ConnectorDetails, ConnectorOrTaskView } from '../../../main/contract/connect-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatCount, pluralEstimate, unknown } from '../../text/format.ts';
+  import { formatCount, formatEstimatedCount, unknownValueText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import DataTable from '../../ui/DataTable.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import { hasConnectorFailure } from './connector-actions.ts';
-  import { summarizeDeadLetterTopic, findSinkConsumerGroup, clusterModelIfUsedByWorkers } from './connector-figures.ts';
+  import { summarizeDeadLetterTopic, findSinkConsumerGroup, findConnectKafkaCluster } from './connector-figures.ts';
   import { connectorStateStyles } from './connector-styles.ts';
 
   type Props = { details: ConnectorDetails; blocked: string | null; onrestart: (task: number) => void };
@@ -20,7 +20,7 @@
   const clusterModel = getModel();
 
   const { connector, config, traces, usedTopics } = $derived(details);
-  const model = $derived(clusterModelIfUsedByWorkers(clusterModel.current, details));
+  const model = $derived(findConnectKafkaCluster(clusterModel.current, details));
   const topics = $derived([...new Set([...connector.topics, ...(usedTopics ?? [])])]);
   const group = $derived(findSinkConsumerGroup(model, connector));
   const letters = $derived(summarizeDeadLetterTopic(model, connector));
@@ -77,7 +77,7 @@
     <dt>Dead letters</dt>
     <dd>
       {#if letters}
-        {pluralEstimate(letters.records, 'record')} in
+        {formatEstimatedCount(letters.records, 'record')} in
         <a href={router.href('messages', [letters.topic])}>{letters.topic}</a>
         {#if letters.isGrowing}<span class="degraded">and more are arriving</span>{/if}
       {:else if connector.deadLetterTopic !== null}
@@ -103,7 +103,7 @@
       width: 190,
       text: ({ state, isStale }) => (isStale ? `${state} (may be outdated)` : state),
     },
-    { id: 'worker', label: 'Worker', width: 170, mono: true, text: ({ worker }) => worker ?? unknown },
+    { id: 'worker', label: 'Worker', width: 170, mono: true, text: ({ worker }) => worker ?? unknownValueText },
     { id: 'cause', label: 'Root cause', width: 260, grow: true, text: ({ rootCause }) => rootCause ?? '' },
     { id: 'restart', label: 'Actions', hidesLabel: true, width: 90, align: 'end', cell: restartCell },
   ]}

@@ -2,7 +2,7 @@
 
 import type { ConnectorView } from '../../../main/contract/connect-views.ts';
 import type { InputOf } from '../../../main/contract/contract.ts';
-import { toRefusal } from '../../engine/engine-link.ts';
+import { toDisplayableError } from '../../engine/engine-link.ts';
 import type { ClusterPageState } from '../../state/context.ts';
 
 /** Returns why the connectors cannot be changed, or null if they can. */
@@ -52,7 +52,7 @@ export class ConnectorActions {
     try {
       notices.done(await action(), null, `connector ${name}`);
     } catch (error) {
-      notices.refused(`${name} ${failed}`, toRefusal(error));
+      notices.refused(`${name} ${failed}`, toDisplayableError(error));
     } finally {
       this.#refresh();
     }

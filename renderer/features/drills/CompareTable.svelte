@@ -1,7 +1,7 @@
 <!-- Compares the verdicts of two drill runs, showing only the metrics that differ. -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { measureLabel, measureText } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import { formatMeasureLabel, formatMeasureValue } from '../../../main/rehearsal/timeline/measure-words.ts';
 
   const { one, other }: { one: DrillVerdict; other: DrillVerdict } = $props();
 
@@ -17,8 +17,8 @@
       .filter((name) => (one.measures[name] ?? null) !== (other.measures[name] ?? null) && !isRedundantRow(name))
       .map((name) => ({
         name,
-        here: measureText(name, one.measures[name] ?? null),
-        there: measureText(name, other.measures[name] ?? null),
+        here: formatMeasureValue(name, one.measures[name] ?? null),
+        there: formatMeasureValue(name, other.measures[name] ?? null),
       })),
   );
 </script>
@@ -35,7 +35,8 @@
     <tbody>
       {#each rows as row (row.name)}
         <tr
-          ><th scope="row">{measureLabel(row.name)}</th><td class="end">{row.here}</td><td class="end">{row.there}</td
+          ><th scope="row">{formatMeasureLabel(row.name)}</th><td class="end">{row.here}</td><td class="end"
+            >{row.there}</td
           ></tr
         >
       {:else}

@@ -7,7 +7,7 @@
   import Play from '@lucide/svelte/icons/play';
   import type { DrillRunSummary, DrillSummary } from '../../../main/contract/drill-views.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { drillLevelLabels, runStateLabels } from './drill-words.ts';
   import { matchesDrill } from './drill-search.ts';
@@ -135,7 +135,7 @@
       await cluster.bridge.request('drill.run', { source, predictions, mayRunPrograms });
       router.go('drills', ['run']);
     } catch (error) {
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
     } finally {
       starting = false;
     }

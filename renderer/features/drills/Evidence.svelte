@@ -4,7 +4,11 @@
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';
-  import { extractCopierMetrics, measureLabel, measureText } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import {
+    extractCopierMetrics,
+    formatMeasureLabel,
+    formatMeasureValue,
+  } from '../../../main/rehearsal/timeline/measure-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = { verdict: DrillVerdict; onseek?: (atMs: number) => void };
@@ -178,8 +182,8 @@
     {#each verdict.expectations as each (each.measure)}
       <li>
         <StateGlyph shape={each.passed ? 'disc' : 'cross'} tone={each.passed ? 'muted' : 'lost'} />
-        <span>{measureLabel(each.measure)}</span>
-        <strong>{measureText(each.measure, each.actual)}</strong>
+        <span>{formatMeasureLabel(each.measure)}</span>
+        <strong>{formatMeasureValue(each.measure, each.actual)}</strong>
         <span class="because">{each.passed ? 'as expected:' : 'expected'} {each.expected}</span>
       </li>
     {/each}

@@ -1,11 +1,11 @@
 <!-- The legend of a timeline, which explains its bars and point markers. -->
 <script lang="ts">
-  import { buildLaneLegend, timelineSymbolSvgPaths } from '../../../main/rehearsal/timeline/lane-legend.ts';
+  import { buildTimelineLegend, timelineSymbolSvgPaths } from '../../../main/rehearsal/timeline/lane-legend.ts';
   import type { TimelineLane } from '../../../main/rehearsal/timeline/lane-types.ts';
 
   const { lanes }: { lanes: readonly TimelineLane[] } = $props();
 
-  const entries = $derived(buildLaneLegend(lanes));
+  const entries = $derived(buildTimelineLegend(lanes));
 </script>
 
 {#if entries.length > 0}

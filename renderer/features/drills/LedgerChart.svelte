@@ -1,13 +1,13 @@
 <!-- A stacked bar for each client that shows the outcomes of its records, such as written once, duplicated or lost. -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { buildRecordOutcomeBars, ledgerChartTitle } from '../../../main/rehearsal/timeline/ledger-bars.ts';
+  import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../../main/rehearsal/timeline/ledger-bars.ts';
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 </script>
 
 <figure>
-  <figcaption>{ledgerChartTitle}</figcaption>
+  <figcaption>{recordOutcomeChartTitle}</figcaption>
   {#each buildRecordOutcomeBars(verdict) as { label, parts } (label)}
     <span>{label}</span>
     <span class="bar" aria-hidden="true">

@@ -5,7 +5,7 @@
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import type { TimedEvent } from '../../../main/rehearsal/timeline/lane-types.ts';
-  import { quorumLeaderAndEpoch, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
+  import { quorumLeaderAndEpoch, buildDrillTimelineLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
@@ -33,7 +33,7 @@
   /** The active controller when this view opened. Later changes come from the events. */
   const controllerBefore = untrack(() => quorumLeaderAndEpoch(shown.facts));
   const brokers = $derived(shown.brokers.map((broker) => broker.id));
-  const lanes = $derived(buildRunLanes({ ...run, events, brokers, controllerBefore, gaps: null }));
+  const lanes = $derived(buildDrillTimelineLanes({ ...run, events, brokers, controllerBefore, gaps: null }));
   let stopping = $state(false);
 
   $effect(() => {

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { ClientOutage, DrillSample } from '../../../main/contract/drill-views.ts';
-  import { epochTones } from '../../../main/rehearsal/timeline/lane-types.ts';
+  import { epochColors } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { buildRunCharts, type RunChart } from '../../../main/rehearsal/timeline/run-charts.ts';
   import TimeChart, { type ChartSeries } from '../../ui/TimeChart.svelte';
   import { sampleIndexesAt } from './samples-at.ts';
@@ -73,7 +73,7 @@
     const owners = [...new Set(lines.map(({ owner }) => owner))];
     return lines.map(({ label, owner, isDashed, values, indexes }) => ({
       label,
-      colour: epochTones[owners.indexOf(owner) % epochTones.length] ?? 'accent',
+      colour: epochColors[owners.indexOf(owner) % epochColors.length] ?? 'accent',
       dashed: isDashed,
       values: indexes.map((index) => (index === null ? null : (values[index] ?? null))),
     }));

@@ -15,7 +15,7 @@
   } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { timelineInputFromRun, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
+  import { timelineInputFromRun, buildDrillTimelineLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
   import { buildRunCharts, chooseMainChart } from '../../../main/rehearsal/timeline/run-charts.ts';
   import { findOutageAt, reconstructOutages } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
@@ -73,8 +73,8 @@
   const run = $derived(loaded.value);
   const other = $derived(otherId === '' ? null : beside.value);
   let replay = $state<Replay>();
-  const lanes = $derived(run === null ? [] : buildRunLanes(timelineInputFromRun(run)));
-  const otherLanes = $derived(other === null ? [] : buildRunLanes(timelineInputFromRun(other)));
+  const lanes = $derived(run === null ? [] : buildDrillTimelineLanes(timelineInputFromRun(run)));
+  const otherLanes = $derived(other === null ? [] : buildDrillTimelineLanes(timelineInputFromRun(other)));
   const gaps = $derived(run?.verdict?.gaps ?? null);
   const mainChart = $derived(
     run === null ? null : chooseMainChart(run.verdict, buildRunCharts({ samples: run.samples, gaps })),

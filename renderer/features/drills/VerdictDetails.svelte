@@ -6,7 +6,7 @@
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { findLongestElectionOutage, layOutElectionPhases } from '../../../main/rehearsal/timeline/election-phases.ts';
   import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
-  import { buildVerdictFigures } from '../../../main/rehearsal/timeline/verdict-figures.ts';
+  import { buildDrillSummaryStatistics } from '../../../main/rehearsal/timeline/verdict-figures.ts';
   import { formatDuration } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tiles from '../../ui/Tiles.svelte';
@@ -18,7 +18,7 @@
 </script>
 
 <section aria-label="Details">
-  <Tiles label="Client results compared with the logs" tiles={buildVerdictFigures(verdict)} />
+  <Tiles label="Client results compared with the logs" tiles={buildDrillSummaryStatistics(verdict)} />
   {#if verdict.questions.length > 0 || outage !== null}<div class="why">
       {#if verdict.questions.length > 0}
         <dl>

@@ -1,15 +1,15 @@
 <!-- A waterfall chart of each client's recovery phases, from the fault to the next acknowledged record. -->
 <script lang="ts">
   import {
-    type ReconstructedOutage,
+    type ClientPartitionOutage,
     type OutagePhase,
     totalPhaseDurationMs,
     splitOutageIntoPhases,
     outagePhaseLabels,
   } from '../../../main/rehearsal/timeline/waterfall.ts';
-  import { formatDuration, unknown } from '../../text/format.ts';
+  import { formatDuration, unknownValueText } from '../../text/format.ts';
 
-  type Props = { outages: readonly ReconstructedOutage[]; lengthMs: number; onseek: (atMs: number) => void };
+  type Props = { outages: readonly ClientPartitionOutage[]; lengthMs: number; onseek: (atMs: number) => void };
   const { outages, lengthMs, onseek }: Props = $props();
 
   /** Maximum number of rows. A caption reports any that are omitted. */
@@ -83,7 +83,7 @@
                   <button type="button" class="link" onclick={() => onseek(decidedAtMs)}
                     >election of broker {leader}, epoch {epoch}</button
                   >
-                {:else}{unknown}{/if}
+                {:else}{unknownValueText}{/if}
               </td>
             </tr>
           {/each}

@@ -8,7 +8,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import ListFilter from '@lucide/svelte/icons/list-filter';
   import { untrack } from 'svelte';
-  import { journalEventsKeptMax } from '../../../main/contract/views.ts';
+  import { maxRetainedJournalEvents } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { type EventBurst, groupIntoBursts } from '../../state/bursts.ts';
   import { describeEventBurst } from './burst-sentences.ts';
@@ -19,7 +19,7 @@
   import Panel from '../../ui/Panel.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EventDetails from './EventDetails.svelte';
-  import { eventSubjectText } from './event-subject.ts';
+  import { formatAffectedBroker } from './event-subject.ts';
   import { foldRoutineEvents } from './routine-folds.ts';
   import { eventToneStyles } from './tone-styles.ts';
 
@@ -114,8 +114,8 @@
 
 <Panel
   title="Events"
-  meta={model.current.events.length >= journalEventsKeptMax
-    ? `the last ${formatCount(journalEventsKeptMax)}`
+  meta={model.current.events.length >= maxRetainedJournalEvents
+    ? `the last ${formatCount(maxRetainedJournalEvents)}`
     : formatCount(model.current.events.length)}
 >
   {#snippet actions()}
@@ -187,7 +187,7 @@
               <StateGlyph shape={eventStyle.shape} tone={eventStyle.tone} size={10} />
               <span class="label {reading.tone}">{reading.label}</span>
               {#if burst.events.length > 1}<span class="times">×{burst.events.length}</span>{/if}
-              <span class="source">{eventSubjectText(burst.events)}</span>
+              <span class="source">{formatAffectedBroker(burst.events)}</span>
               <span class="gap"></span>
               {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Time since the previous fault (exact)"
                   >+{formatDuration(burst.sinceFaultMs)}</span

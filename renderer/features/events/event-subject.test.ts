@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../../main/contract/views.ts';
-import { eventSubjectText } from './event-subject.ts';
+import { formatAffectedBroker } from './event-subject.ts';
 
 const fromBroker1 = (...entries: JournalEntry[]) =>
-  eventSubjectText(entries.map((entry) => ({ source: 'broker-1', entry })));
+  formatAffectedBroker(entries.map((entry) => ({ source: 'broker-1', entry })));
 const fenced = (brokerId: number): JournalEntry => ({ kind: 'broker.fenced', brokerId, reason: 'session expired' });
 
 test('eventSubjectText returns the broker that an event is about, not the controller that recorded the event', () => {

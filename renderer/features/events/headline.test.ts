@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { clusterStatus } from '../../state/cluster-status.ts';
-import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
+import { testPartition, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 import { buildClusterHeadline } from './headline.ts';
 
 const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
@@ -31,7 +31,7 @@ const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
 });
 const brokers = [broker(1), broker(2), broker(3)];
 const headlineOf = (changes: Partial<ClusterView> = {}, extrapolatedMs = 0) =>
-  buildClusterHeadline(buildClusterModel(testClusterView({ brokers, ...changes })), extrapolatedMs);
+  buildClusterHeadline(buildClusterModel(buildTestClusterView({ brokers, ...changes })), extrapolatedMs);
 
 test('describes the current state of the brokers and partitions', () => {
   expect(headlineOf()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });
@@ -53,8 +53,8 @@ test('reports a problem while writes are rejected or the workload is blocked', (
     sentence: '1 partition refuses writes with acks=all: fewer replicas are in sync than min.insync.replicas.',
     tone: 'bad',
   });
-  expect(clusterStatus(buildClusterModel(testClusterView({ brokers, partitions: refusing })))).toBe('unavailable');
-  const workload = { ...testClusterView().workload, running: true, unavailableForMs: 900 };
+  expect(clusterStatus(buildClusterModel(buildTestClusterView({ brokers, partitions: refusing })))).toBe('unavailable');
+  const workload = { ...buildTestClusterView().workload, running: true, unavailableForMs: 900 };
   expect(headlineOf({ workload })).toMatchObject({ tone: 'good' });
   expect(headlineOf({ workload }, 2300)).toEqual({
     sentence: 'The workload has written nothing for 3.2 s.',
@@ -67,9 +67,9 @@ test('reports a problem while writes are rejected or the workload is blocked', (
 test('reports an external cluster as unreachable when no broker responds', () => {
   const external = { environment: 'test', isReadOnly: false, everyMs: 2000, lookedWallMs: 0, gaps: [] } as const;
   const gone = brokers.map((each) => ({ ...each, process: 'unreachable' as const }));
-  expect(clusterStatus(buildClusterModel(testClusterView({ brokers: gone, external })))).toBe('unreachable');
+  expect(clusterStatus(buildClusterModel(buildTestClusterView({ brokers: gone, external })))).toBe('unreachable');
   expect(headlineOf({ brokers: gone, external })).toMatchObject({ tone: 'bad' });
-  expect(clusterStatus(buildClusterModel(testClusterView({ brokers: [...gone.slice(1), broker(1)], external })))).toBe(
-    'degraded',
-  );
+  expect(
+    clusterStatus(buildClusterModel(buildTestClusterView({ brokers: [...gone.slice(1), broker(1)], external }))),
+  ).toBe('degraded');
 });

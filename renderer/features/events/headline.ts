@@ -14,7 +14,7 @@ import {
   type TopicHealthSummary,
 } from '../../state/matrix-rows.ts';
 
-export type ClusterHeadline = {
+export type ClusterStatusSummary = {
   readonly sentence: string;
   readonly tone: EventTone;
   /**
@@ -44,7 +44,7 @@ const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
  * Builds the headline for the cluster's current state. `extrapolatedMs` is the time since the last cluster update, and
  * is added to the reported duration of a write outage.
  */
-export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number): ClusterHeadline {
+export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number): ClusterStatusSummary {
   const { facts, brokers } = model;
   if (isUnreachable(model)) return bad('No broker is responding. The page shows the last known state.');
   if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
@@ -86,11 +86,11 @@ export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number
   return { sentence: `${all} up, and every replica is in sync.`, tone: 'good' };
 }
 
-function bad(sentence: string): ClusterHeadline {
+function bad(sentence: string): ClusterStatusSummary {
   return { sentence, tone: 'bad' };
 }
 
-function warn(sentence: string): ClusterHeadline {
+function warn(sentence: string): ClusterStatusSummary {
   return { sentence, tone: 'warn' };
 }
 

@@ -1,7 +1,7 @@
 <!-- A dialog that adds an `error` fault, which makes a broker respond to client requests with a chosen error code. -->
 <script lang="ts">
-  import type { ErrorFault } from '../../../main/contract/views.ts';
-  import { errorFaultApis, hasPerTopicErrorCodes } from '../../../main/core/error-fault-apis.ts';
+  import type { ErrorResponseFault } from '../../../main/contract/views.ts';
+  import { apisWithInjectableErrors, hasPerTopicErrorCodes } from '../../../main/core/error-fault-apis.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -14,18 +14,18 @@
   const { cluster } = getPage();
   const model = getModel();
   const uid = $props.id();
-  const otherApis = errorFaultApis.filter((name) => !commonApis.includes(name)).sort();
+  const otherApis = apisWithInjectableErrors.filter((name) => !commonApis.includes(name)).sort();
 
   let api = $state('Produce');
   let code = $state('');
   let topic = $state('');
   let clientId = $state('');
   let count = $state<number | null>(null);
-  let fail = $state<NonNullable<ErrorFault['fail']>>('request');
+  let fail = $state<NonNullable<ErrorResponseFault['fail']>>('request');
   const suggested = $derived(listCommonErrors(api));
 
   async function add(): Promise<void> {
-    const fault: ErrorFault = {
+    const fault: ErrorResponseFault = {
       kind: 'error',
       brokerId,
       api,

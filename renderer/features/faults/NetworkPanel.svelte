@@ -7,9 +7,9 @@
   import { predictNetworkEffects } from './network-prediction.ts';
   import {
     findChangedLinks,
-    draftedLinkCondition,
+    getLinkConditionAfterEdits,
     type NetworkLink,
-    type DraftLinkConditions,
+    type NetworkLinkEdits,
     linkKey,
     allNetworkLinks,
     planFaults,
@@ -31,13 +31,13 @@
   const faults = $derived(model.current.facts.faults);
   const ids = $derived(model.current.brokers.map(({ id }) => id));
   const links = $derived(allNetworkLinks(ids));
-  let draft = $state.raw<DraftLinkConditions>(new Map());
+  let draft = $state.raw<NetworkLinkEdits>(new Map());
   let chosen = $state.raw<readonly NetworkLink[]>([]);
   let bothWays = $state(true);
   const changed = $derived(findChangedLinks(faults, draft, links));
   const changedKeys = $derived(new Set(changed.map(linkKey)));
   const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
-  const conditionAt = $derived((link: NetworkLink) => draftedLinkCondition(faults, draft, link));
+  const conditionAt = $derived((link: NetworkLink) => getLinkConditionAfterEdits(faults, draft, link));
 
   const predictionLines = $derived(describeNetworkPrediction(predictNetworkEffects(model.current, conditionAt)));
   const noFaultsPreset = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { faultFreeLink, computeLinkCondition, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
-import { draftedLinkCondition, type NetworkLink, linkKey, allNetworkLinks, planFaults } from './network-plan.ts';
+import { getLinkConditionAfterEdits, type NetworkLink, linkKey, allNetworkLinks, planFaults } from './network-plan.ts';
 
 const ids = [1, 2, 3];
 const cut: LinkCondition = { ...faultFreeLink, isCut: true };
@@ -37,7 +37,7 @@ test("healing one link of an isolated broker leaves the broker's other links cut
   expect(plan.clear).toEqual(['fault-1']);
   const links = after(faults, plan);
   for (const link of allNetworkLinks(ids))
-    expect(links.get(linkKey(link))).toEqual(draftedLinkCondition(faults, wanted, link));
+    expect(links.get(linkKey(link))).toEqual(getLinkConditionAfterEdits(faults, wanted, link));
 });
 
 test('applies several impairments to the same link', () => {

@@ -20,7 +20,7 @@ export type NetworkLink = { readonly from: LinkEnd; readonly to: LinkEnd };
  * The state that the user wants for each edited network link (cut, delayed and so on), keyed by `linkKey`. Links
  * without an entry stay unchanged.
  */
-export type DraftLinkConditions = ReadonlyMap<string, LinkCondition>;
+export type NetworkLinkEdits = ReadonlyMap<string, LinkCondition>;
 
 export type FaultsToClearAndAdd = { readonly clear: string[]; readonly add: Fault[] };
 
@@ -37,16 +37,16 @@ export function allNetworkLinks(brokerIds: readonly number[]): readonly NetworkL
   return ends.flatMap((from) => ends.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
-export function draftedLinkCondition(
+export function getLinkConditionAfterEdits(
   faults: readonly ActiveFault[],
-  draft: DraftLinkConditions,
+  draft: NetworkLinkEdits,
   link: NetworkLink,
 ): LinkCondition {
   return draft.get(linkKey(link)) ?? computeLinkCondition(faults, link.from, link.to);
 }
 
 /** Whether two network links have the same faults, such as cuts and delays. Ignores when a link started flapping. */
-export function isSameCondition(one: LinkCondition, other: LinkCondition): boolean {
+export function haveSameLinkFaults(one: LinkCondition, other: LinkCondition): boolean {
   // Compare to nine decimal places, to ignore floating-point errors.
   const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toFixed(9)) : value);
   const text = (link: LinkCondition) => JSON.stringify(linkConditionToFaults(link), rounded);
@@ -56,18 +56,18 @@ export function isSameCondition(one: LinkCondition, other: LinkCondition): boole
 /** Returns the network links whose faults would change if the user's edits in `draft` were applied. */
 export function findChangedLinks(
   faults: readonly ActiveFault[],
-  draft: DraftLinkConditions,
+  draft: NetworkLinkEdits,
   links: readonly NetworkLink[],
 ): readonly NetworkLink[] {
   return links.filter((link) => {
     const wanted = draft.get(linkKey(link));
-    return wanted !== undefined && !isSameCondition(wanted, computeLinkCondition(faults, link.from, link.to));
+    return wanted !== undefined && !haveSameLinkFaults(wanted, computeLinkCondition(faults, link.from, link.to));
   });
 }
 
 export function planFaults(
   faults: readonly ActiveFault[],
-  draft: DraftLinkConditions,
+  draft: NetworkLinkEdits,
   brokerIds: readonly number[],
 ): FaultsToClearAndAdd {
   const links = allNetworkLinks(brokerIds);

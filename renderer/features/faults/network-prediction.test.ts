@@ -2,15 +2,15 @@ import { expect, test } from 'vitest';
 import { faultFreeLink } from '../../../main/core/link-conditions.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
-import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
+import { testPartition, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 import { predictNetworkEffects } from './network-prediction.ts';
-import { linkKey, type DraftLinkConditions } from './network-plan.ts';
+import { linkKey, type NetworkLinkEdits } from './network-plan.ts';
 import { buildNetworkPresets } from './network-presets.ts';
 
 const broker = (id: number) => ({ id, process: 'running', registration: 'active', leaderCount: 4 - id }) as BrokerView;
 const node = (id: number) => ({ id, role: 'follower', epoch: 1, votedFor: null, logEndOffset: 1, deadlineInMs: null });
 const model = buildClusterModel(
-  testClusterView({
+  buildTestClusterView({
     brokers: [1, 2, 3].map(broker),
     quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [1, 2, 3].map(node) },
     partitions: [
@@ -20,9 +20,9 @@ const model = buildClusterModel(
     ],
   }),
 );
-const predictForDraft = (draft: DraftLinkConditions) =>
+const predictForDraft = (draft: NetworkLinkEdits) =>
   predictNetworkEffects(model, (link) => draft.get(linkKey(link)) ?? faultFreeLink);
-function preset(label: string): DraftLinkConditions {
+function preset(label: string): NetworkLinkEdits {
   const found = buildNetworkPresets(model).find((each) => each.label === label);
   if (found === undefined) throw new Error(`no preset ${label}`);
   return found.draft;
@@ -45,11 +45,11 @@ test('the quorum majority counts voters that are down, but not brokers that were
   const added = { ...broker(6), isAdded: true };
   const nodes = [...[1, 2, 3].map(node), { ...node(6), role: 'observer' }];
   const quorum = { leaderId: 1, epoch: 1, highWatermark: 1, nodes };
-  const cut = (...ends: number[]): DraftLinkConditions =>
+  const cut = (...ends: number[]): NetworkLinkEdits =>
     new Map(ends.map((to) => [linkKey({ from: 1, to }), { ...faultFreeLink, isCut: true }] as const));
-  const predictControllers = (brokers: readonly BrokerView[], draft: DraftLinkConditions) =>
+  const predictControllers = (brokers: readonly BrokerView[], draft: NetworkLinkEdits) =>
     predictNetworkEffects(
-      buildClusterModel(testClusterView({ brokers, quorum })),
+      buildClusterModel(buildTestClusterView({ brokers, quorum })),
       (link) => draft.get(linkKey(link)) ?? faultFreeLink,
     ).controllers;
   expect(predictControllers([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
@@ -89,7 +89,7 @@ test('predicts no election when a leader is unreachable only for clients', () =>
 
 test('uses each topic’s own min.insync.replicas', () => {
   const partitions = [2, 3].map((inSyncMin) => testPartition(`minimum-${inSyncMin}`, 0, { inSyncMin }));
-  const view = testClusterView({ brokers: [1, 2, 3].map(broker), quorum: model.facts.quorum, partitions });
+  const view = buildTestClusterView({ brokers: [1, 2, 3].map(broker), quorum: model.facts.quorum, partitions });
   const prediction = predictNetworkEffects(buildClusterModel(view), ({ from }) => ({
     ...faultFreeLink,
     isCut: from === 3,

@@ -8,7 +8,7 @@ import { buildOutagePredictorInput } from '../../state/outage-input.ts';
 import type { NetworkLink } from './network-plan.ts';
 import { quorumVoterIds } from '../../state/quorum-voters.ts';
 
-export type NetworkPrediction = {
+export type PredictedNetworkFaultEffects = {
   /** Voters that can reach a majority and could therefore be the active controller. */
   readonly controllers: readonly number[];
   /** Whether the current controller keeps its majority. */
@@ -32,7 +32,7 @@ export type NetworkPrediction = {
 export function predictNetworkEffects(
   model: ClusterModel,
   conditionOf: (link: NetworkLink) => LinkCondition,
-): NetworkPrediction {
+): PredictedNetworkFaultEffects {
   const cluster = buildOutagePredictorInput(model);
   const ids = cluster.brokers.filter(({ isUp }) => isUp).map(({ id }) => id);
   // Two endpoints can communicate only if neither direction is cut, because a request and its response travel in

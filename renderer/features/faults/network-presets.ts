@@ -2,12 +2,12 @@
 
 import { faultFreeLink, type LinkCondition, type LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { linkKey, type DraftLinkConditions } from './network-plan.ts';
+import { linkKey, type NetworkLinkEdits } from './network-plan.ts';
 
 export type NetworkPreset = {
   readonly label: string;
   readonly hint: string;
-  readonly draft: DraftLinkConditions;
+  readonly draft: NetworkLinkEdits;
 };
 
 const cut: LinkCondition = { ...faultFreeLink, isCut: true };
@@ -90,7 +90,7 @@ export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset
   ];
 }
 
-function both(some: readonly LinkEnd[], others: readonly LinkEnd[], condition: LinkCondition): DraftLinkConditions {
+function both(some: readonly LinkEnd[], others: readonly LinkEnd[], condition: LinkCondition): NetworkLinkEdits {
   return draftOf(
     [
       [some, others],
@@ -100,7 +100,7 @@ function both(some: readonly LinkEnd[], others: readonly LinkEnd[], condition: L
   );
 }
 
-function draftOf(sides: readonly Sides[], condition: LinkCondition): DraftLinkConditions {
+function draftOf(sides: readonly Sides[], condition: LinkCondition): NetworkLinkEdits {
   return new Map(
     sides.flatMap(([from, to]) =>
       from.flatMap((one) => to.map((other) => [linkKey({ from: one, to: other }), condition] as const)),

@@ -2,7 +2,7 @@
 
 import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
 import { linkConditionToFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
-import type { NetworkPrediction } from './network-prediction.ts';
+import type { PredictedNetworkFaultEffects } from './network-prediction.ts';
 import type { NetworkLink } from './network-plan.ts';
 import { formatDuration, formatList, plural } from '../../text/format.ts';
 
@@ -16,7 +16,7 @@ export function linkConditionText(link: LinkCondition): string {
   return faults.map(networkMatrixLabel).join(' ');
 }
 
-export function describeNetworkPrediction(prediction: NetworkPrediction): readonly string[] {
+export function describeNetworkPrediction(prediction: PredictedNetworkFaultEffects): readonly string[] {
   const { controllers, keepsController, fenced, moved, leaderless, belowMinInSync, stuck, unreachable, addedMs } =
     prediction;
   const lines = [

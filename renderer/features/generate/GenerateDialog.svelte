@@ -17,12 +17,12 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import InternalTopicConsent from '../messages/InternalTopicConsent.svelte';
   import { keySkewChoices, keySkewDescriptions } from './generate-words.ts';
-  import { GenerateForm } from './generate-form.svelte.ts';
+  import { MessageGeneratorForm } from './generate-form.svelte.ts';
 
   const { topic, workspace }: { topic: string; workspace: string | null } = $props();
   const { cluster, generations, screen, workspaces, clusterPreferences } = getPage();
   const model = getModel();
-  const form = new GenerateForm(cluster.bridge);
+  const form = new MessageGeneratorForm(cluster.bridge);
   // Load the schemas only once. `topic` never changes, because the dialog is recreated for each topic.
   untrack(() => void form.load(topic, Boolean(model.current.facts.schemaRegistryUrl)));
 

@@ -5,7 +5,7 @@
 <script lang="ts">
   import Factory from '@lucide/svelte/icons/factory';
   import { getPage } from '../../state/context.ts';
-  import { formatCount, formatDuration, formatRate, plural, unknown } from '../../text/format.ts';
+  import { formatCount, formatDuration, formatRate, plural, unknownValueText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
 
   const { generations, router } = getPage();
@@ -19,7 +19,7 @@
       <p class="truncate">
         Generating messages into <b>{topic}</b>:
         <span data-tip="Acknowledged by the brokers, over the last 5 s"
-          >{run.perSecond === null ? unknown : formatRate(run.perSecond)}/s</span
+          >{run.perSecond === null ? unknownValueText : formatRate(run.perSecond)}/s</span
         >
         of {formatCount(perSecond)}/s wanted, {formatCount(run.written)} written
       </p>

@@ -1,7 +1,7 @@
 // The state of the "Generate messages" dialog. It tracks how keys and values are generated, and builds an example
 // value.
 
-import type { Bridge, ErrorResponse } from '../../../main/contract/contract.ts';
+import type { EngineTransport, ErrorResponse } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { jsonMembers } from '../../../main/serde/json/exact-json.ts';
 import type {
@@ -9,11 +9,11 @@ import type {
   KeyOrValueGenerationPlan,
 } from '../../../main/serde/generator/message-generator.ts';
 import { fillTemplate, templateExample } from '../../../main/serde/generator/text-template.ts';
-import { toRefusal } from '../../engine/engine-link.ts';
-import { unseededRandom, SchemaWriter } from '../messages/produce/schema-writer.ts';
+import { toDisplayableError } from '../../engine/engine-link.ts';
+import { unseededRandom, SchemaCodec } from '../messages/produce/schema-writer.ts';
 import { candidateSubjects } from '../messages/produce/subjects-for.ts';
 
-export class GenerateForm {
+export class MessageGeneratorForm {
   subjects = $state.raw<readonly string[]>([]);
   /** The subject whose schema generates the values, or null to use the template. */
   subject = $state<string | null>(null);
@@ -30,11 +30,11 @@ export class GenerateForm {
    * success, so that the flag stays set if a request throws.
    */
   #failed = $state({ key: false, value: false });
-  #value = $state.raw<SchemaWriter | null>(null);
-  #keys = $state.raw<SchemaWriter | null>(null);
-  readonly #bridge: Bridge;
+  #value = $state.raw<SchemaCodec | null>(null);
+  #keys = $state.raw<SchemaCodec | null>(null);
+  readonly #bridge: EngineTransport;
 
-  constructor(bridge: Bridge) {
+  constructor(bridge: EngineTransport) {
     this.#bridge = bridge;
   }
 
@@ -85,7 +85,7 @@ export class GenerateForm {
         [this.keySubject, this.key, this.#failed.key] = [keys.subject, 'schema', false];
       }
     } catch (error) {
-      this.problem = { refusal: toRefusal(error), onretry: () => this.load(topic, hasRegistry) };
+      this.problem = { refusal: toDisplayableError(error), onretry: () => this.load(topic, hasRegistry) };
     } finally {
       this.#isLoading = false;
     }
@@ -98,7 +98,7 @@ export class GenerateForm {
       [this.subject, this.message, this.#failed.value] = [subject, null, false];
     } catch (error) {
       this.#failed.value = true;
-      const refusal = toRefusal(error);
+      const refusal = toDisplayableError(error);
       const message = `${subject} can’t be used: ${refusal.message}`;
       this.problem = { refusal: { ...refusal, message }, onretry: () => this.chooseSubject(subject) };
     }
@@ -126,12 +126,12 @@ export class GenerateForm {
     return { kind: 'field', field: this.key.slice('field:'.length) };
   }
 
-  async #writerOf(subject: string): Promise<SchemaWriter> {
-    return SchemaWriter.load(await this.#bridge.request('schemas.forWriting', { subject }));
+  async #writerOf(subject: string): Promise<SchemaCodec> {
+    return SchemaCodec.load(await this.#bridge.request('schemas.forWriting', { subject }));
   }
 }
 
-function schemaPlan(writer: SchemaWriter | null, message: string | null): KeyOrValueGenerationPlan | null {
+function schemaPlan(writer: SchemaCodec | null, message: string | null): KeyOrValueGenerationPlan | null {
   if (writer === null) return null;
   const { id, kind, text } = writer.schema;
   return { kind: 'schema', schema: { id, kind, text }, message };

@@ -1,11 +1,11 @@
 <!-- The page of one group: lag, members, rebalances, and actions on its offsets. -->
 <script lang="ts">
-  import type { GroupSample } from '../../../main/contract/sample-views.ts';
+  import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView, JournalEvent } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { mergeOlderEvents } from '../../state/older-events.ts';
-  import { formatCount, plural, unknown } from '../../text/format.ts';
+  import { formatCount, plural, unknownValueText } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -55,7 +55,7 @@
     if (own.length !== seen.length || own[0]?.id !== seen[0]?.id || own.at(-1)?.id !== seen.at(-1)?.id) seen = own;
     return seen;
   });
-  let sample = $state.raw<GroupSample>();
+  let sample = $state.raw<GroupMetricsSample>();
   $effect(() => cluster.bridge.subscribe('cluster.sample', ({ groups }) => (sample = groups[groupId])));
   const drain = $derived.by(() => {
     const text = timeToDrainText(sample, group.members.length);
@@ -139,7 +139,9 @@
     {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
     <span>{plural(group.members.length, 'member')}</span>
     {#if tab !== 'lag'}<span>lag {lagText(group)}</span>{/if}
-    {#if drain !== unknown}<span data-tip="Lag divided by (consume rate − produce rate); estimated">{drain}</span>{/if}
+    {#if drain !== unknownValueText}<span data-tip="Lag divided by (consume rate − produce rate); estimated"
+        >{drain}</span
+      >{/if}
     <span>generation {formatCount(group.generation)}</span>
     <span>coordinator broker {group.coordinator}</span>
   {/snippet}

@@ -2,12 +2,16 @@
   A group's lag summary, charts of its lag and rates, and a table of each partition's offsets, lag and time behind.
 -->
 <script lang="ts">
-  import { groupReadOffset } from '../../../main/contract/lag-views.ts';
-  import { samplesMax, sampleIntervalMs, type GroupSample } from '../../../main/contract/sample-views.ts';
+  import { getGroupPosition } from '../../../main/contract/lag-views.ts';
+  import {
+    maxRetainedMetricsSamples,
+    sampleIntervalMs,
+    type GroupMetricsSample,
+  } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { MetricSamples } from '../../state/samples.svelte.ts';
-  import { formatCount, formatRate, formatCompactNumber, unknown } from '../../text/format.ts';
+  import { formatCount, formatRate, formatCompactNumber, unknownValueText } from '../../text/format.ts';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import Sparkline from '../../ui/Sparkline.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -15,13 +19,13 @@
   import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
   import GroupLagHistory from './GroupLagHistory.svelte';
   import GroupLagSummary from './GroupLagSummary.svelte';
-  import { timeUntilDeletionText, timeUntilDeletionTip, timeBehindText, timeBehindTip } from './lag-text.ts';
-  import { LagTimesFeed } from './lag-times.svelte.ts';
+  import { formatTimeUntilRecordDeletion, timeUntilDeletionTip, timeBehindText, timeLagTooltip } from './lag-text.ts';
+  import { GroupTimeLagPoller } from './lag-times.svelte.ts';
 
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
   const model = getModel();
-  const samples = new MetricSamples<GroupSample>();
+  const samples = new MetricSamples<GroupMetricsSample>();
   const groupId = $derived(group.groupId);
   const isConnected = $derived(cluster.connected);
   // Reload the history after a reconnect, because the engine kept the samples that the page missed.
@@ -35,14 +39,14 @@
       : undefined,
   );
 
-  const feed = new LagTimesFeed();
+  const feed = new GroupTimeLagPoller();
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 2000 : 5000);
   $effect(() => (isConnected ? feed.follow(cluster.bridge, () => [groupId], lagTimesIntervalMs) : undefined));
   const lagTimes = $derived(feed.byGroup.get(groupId));
   const timesByKey = $derived(new Map(lagTimes?.partitions.map((each) => [`${each.topic}-${each.partition}`, each])));
   const isShareGroup = $derived(group.protocolType === 'share');
 
-  const spanMs = samplesMax * sampleIntervalMs;
+  const spanMs = maxRetainedMetricsSamples * sampleIntervalMs;
   /** The expected interval between samples. An external cluster is sampled once per poll. */
   const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
   const times = $derived(samples.list.map((sample) => sample.wallMs));
@@ -134,15 +138,21 @@
       text: (row) => row.key,
       sortBy: (row) => row.key,
     },
-    { id: 'owner', label: 'Member', width: 160, text: (row) => row.owner ?? unknown, sortBy: (row) => row.owner },
+    {
+      id: 'owner',
+      label: 'Member',
+      width: 160,
+      text: (row) => row.owner ?? unknownValueText,
+      sortBy: (row) => row.owner,
+    },
     {
       id: 'committed',
       label: isShareGroup ? 'Start offset' : 'Committed',
       width: 100,
       align: 'end',
       tip: 'From the group’s coordinator; exact',
-      text: (row) => formatCount(groupReadOffset(row)),
-      sortBy: groupReadOffset,
+      text: (row) => formatCount(getGroupPosition(row)),
+      sortBy: getGroupPosition,
     },
     {
       id: 'end',
@@ -167,7 +177,7 @@
       label: 'Time behind',
       width: 104,
       align: 'end',
-      tip: timeBehindTip,
+      tip: timeLagTooltip,
       text: (row) => timeBehindText(timesByKey.get(row.key)),
       sortBy: (row) => timesByKey.get(row.key)?.timeBehindMs ?? null,
     },
@@ -177,7 +187,7 @@
       width: 116,
       align: 'end',
       tip: timeUntilDeletionTip,
-      text: (row) => timeUntilDeletionText(timesByKey.get(row.key)),
+      text: (row) => formatTimeUntilRecordDeletion(timesByKey.get(row.key)),
     },
     {
       id: 'peak',

@@ -2,16 +2,16 @@
 <script lang="ts">
   import { listLagWarnings, type GroupLagTimes } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
-  import { unknown } from '../../text/format.ts';
+  import { unknownValueText } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import { lagText } from './group-rows.ts';
   import {
-    timeUntilDeletionText,
+    formatTimeUntilRecordDeletion,
     timeUntilDeletionTip,
     lagStatusStyles,
     timeBehindText,
-    timeBehindTip,
+    timeLagTooltip,
     unknownLagStatusTooltip,
   } from './lag-text.ts';
 
@@ -26,7 +26,7 @@
   const tiles: readonly MetricTile[] = $derived([
     {
       label: 'Status',
-      value: style?.word ?? unknown,
+      value: style?.word ?? unknownValueText,
       tip: style?.meaning ?? unknownLagStatusTooltip,
       tone: style?.tone === 'lost' || style?.tone === 'degraded' ? style.tone : undefined,
     },
@@ -35,10 +35,10 @@
       value: lagText(group),
       note: group.totalLag === null && group.partitions.length > 0 ? 'incomplete' : undefined,
     },
-    { label: 'Time behind', value: timeBehindText(times), tip: timeBehindTip },
+    { label: 'Time behind', value: timeBehindText(times), tip: timeLagTooltip },
     {
       label: 'Time until deletion',
-      value: timeUntilDeletionText(times),
+      value: formatTimeUntilRecordDeletion(times),
       tip: timeUntilDeletionTip,
       tone: times?.expiresInMs === 0 ? 'lost' : undefined,
     },

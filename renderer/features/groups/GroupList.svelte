@@ -1,10 +1,10 @@
 <!-- The table of all groups, with their status, members, lag, time behind and time to drain. -->
 <script lang="ts">
-  import { lagTimesGroupsMax, listLagWarnings, sumKnownLag } from '../../../main/contract/lag-views.ts';
-  import type { GroupSample } from '../../../main/contract/sample-views.ts';
+  import { maxGroupsPerLagRequest, listLagWarnings, sumKnownLag } from '../../../main/contract/lag-views.ts';
+  import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatCount, formatRate, plural, unknown } from '../../text/format.ts';
+  import { formatCount, formatRate, plural, unknownValueText } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
@@ -18,25 +18,25 @@
     lagStatusStyles,
     lagStatusSortRank,
     timeBehindText,
-    timeBehindTip,
+    timeLagTooltip,
     unknownLagStatusTooltip,
   } from './lag-text.ts';
-  import { LagTimesFeed } from './lag-times.svelte.ts';
+  import { GroupTimeLagPoller } from './lag-times.svelte.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
   const { cluster, router } = getPage();
   const model = getModel();
-  let samples = $state.raw<Readonly<Record<string, GroupSample>>>({});
+  let samples = $state.raw<Readonly<Record<string, GroupMetricsSample>>>({});
   $effect(() => cluster.bridge.subscribe('cluster.sample', (sample) => (samples = sample.groups)));
 
   const text = $derived(router.query('q').toLowerCase());
   const rows = $derived(model.current.groups.filter((group) => group.groupId.toLowerCase().includes(text)));
   let sort = $state<TableSortOrder | null>(null);
-  const sampleOf = (group: GroupView): GroupSample | undefined => samples[group.groupId];
+  const sampleOf = (group: GroupView): GroupMetricsSample | undefined => samples[group.groupId];
   const perSecond = (value: number | null | undefined): string =>
-    typeof value === 'number' ? formatRate(value) : unknown;
+    typeof value === 'number' ? formatRate(value) : unknownValueText;
 
-  const feed = new LagTimesFeed();
+  const feed = new GroupTimeLagPoller();
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 3000 : 15_000);
   /**
    * Returns the ids of the listed groups that have the most lag. "Time behind" is measured only for these groups,
@@ -47,7 +47,7 @@
       .map((group) => ({ groupId: group.groupId, lag: sumKnownLag(group) ?? 0 }))
       .filter(({ lag }) => lag > 0)
       .sort((a, b) => b.lag - a.lag)
-      .slice(0, lagTimesGroupsMax)
+      .slice(0, maxGroupsPerLagRequest)
       .map(({ groupId }) => groupId);
   $effect(() => {
     void text;
@@ -59,7 +59,7 @@
   {#if group.status}
     {@const style = lagStatusStyles[group.status]}
     <StateGlyph shape={style.shape} tone={style.tone} size={10} /><span data-tip={style.meaning}>{style.word}</span>
-  {:else}<span data-tip={unknownLagStatusTooltip}>{unknown}</span>{/if}
+  {:else}<span data-tip={unknownLagStatusTooltip}>{unknownValueText}</span>{/if}
 {/snippet}
 {#snippet lagCell(group: GroupView)}
   {@const warning = listLagWarnings(group).join(' ')}
@@ -134,7 +134,7 @@
       label: 'Time behind',
       width: 104,
       align: 'end',
-      tip: `${timeBehindTip}; measured for the ${lagTimesGroupsMax} listed groups with the most lag`,
+      tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag`,
       text: (group) => (group.totalLag === 0 ? '0 s' : timeBehindText(feed.byGroup.get(group.groupId))),
       sortBy: (group) => (group.totalLag === 0 ? 0 : (feed.byGroup.get(group.groupId)?.timeBehindMs ?? null)),
     },

@@ -7,7 +7,7 @@
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatCount, unknown } from '../../text/format.ts';
+  import { formatCount, unknownValueText } from '../../text/format.ts';
   import { formatPartitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -41,7 +41,7 @@
 {#if detail.value}
   <p class="facts">
     Protocol <b>{protocolNames[detail.value.type]}</b> · assignor
-    <b>{detail.value.protocol || unknown}</b> · coordinator <b>broker {detail.value.coordinator}</b>
+    <b>{detail.value.protocol || unknownValueText}</b> · coordinator <b>broker {detail.value.coordinator}</b>
   </p>
 {/if}
 <DataTable
@@ -51,7 +51,7 @@
   columns={[
     { id: 'client', label: 'Client', width: 160, text: (member) => member.clientId },
     { id: 'member', label: 'Member', width: 320, mono: true, quiet: true, text: (member) => member.memberId },
-    { id: 'instance', label: 'Static id', width: 110, text: (member) => member.instanceId ?? unknown },
+    { id: 'instance', label: 'Static id', width: 110, text: (member) => member.instanceId ?? unknownValueText },
     { id: 'host', label: 'Host', width: 100, quiet: true, text: (member) => member.host.replace(/^\//, '') },
     { id: 'count', label: 'Partitions', width: 84, align: 'end', text: (member) => formatCount(countOf(member)) },
     { id: 'assignment', label: 'Assignment', width: 220, grow: true, text: assignmentText },

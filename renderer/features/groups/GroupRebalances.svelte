@@ -4,7 +4,7 @@
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
-  import { formatCount, formatDuration, unknown } from '../../text/format.ts';
+  import { formatCount, formatDuration, unknownValueText } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
@@ -26,11 +26,11 @@
 
   function changeText({ joined, removed }: Rebalance): string {
     const joinedText = joined.length === 0 ? '' : `+${joined.length}`;
-    return [joinedText, removed.length === 0 ? '' : `−${removed.length}`].filter(Boolean).join(' ') || unknown;
+    return [joinedText, removed.length === 0 ? '' : `−${removed.length}`].filter(Boolean).join(' ') || unknownValueText;
   }
   function gapText(row: Rebalance): string {
     const longest = longestUnownedMs(row);
-    return longest === null ? unknown : formatDuration(longest);
+    return longest === null ? unknownValueText : formatDuration(longest);
   }
 </script>
 
@@ -64,14 +64,18 @@
           align: 'end',
           tip: 'From the first trigger until stable; exact, from the coordinator',
           text: (row) =>
-            row.tookMs === null ? (row.members === null ? 'in progress' : unknown) : formatDuration(row.tookMs),
+            row.tookMs === null
+              ? row.members === null
+                ? 'in progress'
+                : unknownValueText
+              : formatDuration(row.tookMs),
         },
         {
           id: 'kind',
           label: 'Type',
           width: 92,
           tip: 'Eager or cooperative, judged by whether members kept partitions when they joined again',
-          text: (row) => row.kind ?? unknown,
+          text: (row) => row.kind ?? unknownValueText,
         },
         { id: 'generation', label: 'Generation', width: 84, align: 'end', text: (row) => formatCount(row.generation) },
         {
@@ -106,8 +110,8 @@
           tip: 'The longest time that a partition was unassigned; exact, the coordinator’s clock',
           text: gapText,
         },
-        { id: 'assignor', label: 'Assignor', width: 150, quiet: true, text: (row) => row.assignor ?? unknown },
-        { id: 'reason', label: 'Reason', width: 160, grow: true, text: (row) => row.reason || unknown },
+        { id: 'assignor', label: 'Assignor', width: 150, quiet: true, text: (row) => row.assignor ?? unknownValueText },
+        { id: 'reason', label: 'Reason', width: 160, grow: true, text: (row) => row.reason || unknownValueText },
       ] satisfies Column<Rebalance>[]}
     >
       {#snippet empty()}

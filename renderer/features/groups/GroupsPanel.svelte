@@ -3,7 +3,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatCount, plural, unknown } from '../../text/format.ts';
+  import { formatCount, plural, unknownValueText } from '../../text/format.ts';
   import CutText from '../../ui/CutText.svelte';
   import Panel from '../../ui/Panel.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -71,7 +71,7 @@
                   <span class="where"><CutText text="{partition.topic}-{partition.partition}" /></span>
                   {#if partition.memberId === null}<span class="owner">unassigned</span>{:else}<span></span>{/if}
                   <span class="bar"><span style:width="{((partition.lag ?? 0) / worst) * 100}%"></span></span>
-                  <span class="lag">{partition.lag === null ? unknown : formatCount(partition.lag)}</span>
+                  <span class="lag">{partition.lag === null ? unknownValueText : formatCount(partition.lag)}</span>
                 </li>
               {/each}
               {#if group.partitions.length > partitionsShownMax}

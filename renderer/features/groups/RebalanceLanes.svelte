@@ -4,7 +4,7 @@
   import { formatTimeOfDayWithMillis, formatDuration, plural } from '../../text/format.ts';
   import {
     diagramTimeAxis,
-    overlapsDiagram,
+    isSpanInTimeRange,
     isWithinTimeRange,
     type RebalanceDiagram,
   } from '../../../main/rehearsal/timeline/rebalance-diagram.ts';
@@ -61,7 +61,7 @@
       <li>
         <span class="name truncate" data-tip={lane.memberId}>{lane.name}</span>
         <span class="lane">
-          {#each lane.holdings.filter((each) => overlapsDiagram(picture, each)) as holding (holding.fromMs)}
+          {#each lane.holdings.filter((each) => isSpanInTimeRange(picture, each)) as holding (holding.fromMs)}
             <span
               class="bar"
               style:left="{axis.percentOf(holding.fromMs)}%"

@@ -1,6 +1,6 @@
 <!-- Details of the selected rebalance: its protocol, its timeline and the partitions that changed owner. -->
 <script lang="ts">
-  import { formatDuration, plural, unknown } from '../../text/format.ts';
+  import { formatDuration, plural, unknownValueText } from '../../text/format.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -34,7 +34,7 @@
   function gapText(move: PartitionMove): string {
     const gap = gapOf(move);
     if (gap !== null) return formatDuration(gap);
-    return move.to === null ? 'still unassigned' : unknown;
+    return move.to === null ? 'still unassigned' : unknownValueText;
   }
 </script>
 

@@ -1,7 +1,7 @@
 <!-- The button that turns a group's alerts on and off. -->
 <script lang="ts">
   import type { GroupView } from '../../../main/contract/views.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
 
@@ -17,7 +17,7 @@
     try {
       await cluster.bridge.request('groups.watch', { groupId: group.groupId, isWatched });
     } catch (error) {
-      notices.refused(`Could not ${isWatched ? 'watch' : 'unwatch'} ${group.groupId}`, toRefusal(error));
+      notices.refused(`Could not ${isWatched ? 'watch' : 'unwatch'} ${group.groupId}`, toDisplayableError(error));
     }
   }
 </script>

@@ -1,10 +1,10 @@
 // Labels, lag values and partition rows for the consumer group screens.
 
 import { sumKnownLag } from '../../../main/contract/lag-views.ts';
-import type { GroupSample } from '../../../main/contract/sample-views.ts';
+import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { buildMemberDisplayNames } from '../../../main/rehearsal/timeline/member-name.ts';
-import { formatCount, formatDuration, unknown } from '../../text/format.ts';
+import { formatCount, formatDuration, unknownValueText } from '../../text/format.ts';
 import type { StatusStyle } from '../../state/status-styles.ts';
 
 export function groupStatusStyle(state: string): StatusStyle {
@@ -52,15 +52,16 @@ export function groupTypeBadge(protocolType: string): { readonly word: string; r
 export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions'>): string {
   if (group.totalLag !== null) return formatCount(group.totalLag);
   const lag = sumKnownLag(group);
-  return lag === null ? unknown : `≥ ${formatCount(lag)}`;
+  return lag === null ? unknownValueText : `≥ ${formatCount(lag)}`;
 }
 
 /** Formats the estimated time until the lag reaches zero at the recent rates. */
-export function timeToDrainText(sample: GroupSample | undefined, members: number): string {
-  if (sample === undefined || sample.lag === null) return unknown;
-  if (members === 0 && (sample.consumedPerSecond ?? 0) === 0) return sample.lag === 0 ? unknown : 'no consumers';
+export function timeToDrainText(sample: GroupMetricsSample | undefined, members: number): string {
+  if (sample === undefined || sample.lag === null) return unknownValueText;
+  if (members === 0 && (sample.consumedPerSecond ?? 0) === 0)
+    return sample.lag === 0 ? unknownValueText : 'no consumers';
   if (sample.timeToDrainMs !== null && sample.timeToDrainMs < 1000) return '< 1 s';
-  if (sample.consumedPerSecond === null || sample.producedPerSecond === null) return unknown;
+  if (sample.consumedPerSecond === null || sample.producedPerSecond === null) return unknownValueText;
   return sample.timeToDrainMs === null ? 'not draining' : `≈ ${formatDuration(sample.timeToDrainMs)}`;
 }
 

@@ -4,7 +4,7 @@
 import type { GroupLagTimes, PartitionLagTimes } from '../../../main/contract/lag-views.ts';
 import type { GroupStatus } from '../../../main/contract/views.ts';
 import type { StatusStyle } from '../../state/status-styles.ts';
-import { formatDuration, unknown } from '../../text/format.ts';
+import { formatDuration, unknownValueText } from '../../text/format.ts';
 
 /** The display style of each lag status, ordered from the most to the least urgent. */
 export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
@@ -50,13 +50,13 @@ export function lagStatusSortRank(status: GroupStatus | null = null): number | n
 const ageText = (ms: number): string => (ms === 0 ? '0 s' : ms < 1000 ? '< 1 s' : formatDuration(ms));
 
 export function timeBehindText(times: GroupLagTimes | PartitionLagTimes | undefined): string {
-  if (times === undefined || times.timeBehindMs === null) return unknown;
+  if (times === undefined || times.timeBehindMs === null) return unknownValueText;
   if (!('isPartial' in times) || !times.isPartial) return ageText(times.timeBehindMs);
-  return times.timeBehindMs < 1000 ? unknown : `≥ ${ageText(times.timeBehindMs)}`;
+  return times.timeBehindMs < 1000 ? unknownValueText : `≥ ${ageText(times.timeBehindMs)}`;
 }
 
-export function timeUntilDeletionText(times: GroupLagTimes | PartitionLagTimes | undefined): string {
-  if (times === undefined || times.expiresInMs === null) return unknown;
+export function formatTimeUntilRecordDeletion(times: GroupLagTimes | PartitionLagTimes | undefined): string {
+  if (times === undefined || times.expiresInMs === null) return unknownValueText;
   const { expiresInMs } = times;
   const partitions = 'partitions' in times ? times.partitions : [times];
   const hasSizeLimit = partitions.some((each) => each.hasSizeLimit);
@@ -67,6 +67,6 @@ export function timeUntilDeletionText(times: GroupLagTimes | PartitionLagTimes |
   return `${isUpperBound ? '≤ ' : ''}${ageText(expiresInMs)}`;
 }
 
-export const timeBehindTip = 'The age of the oldest unread record, by its timestamp';
+export const timeLagTooltip = 'The age of the oldest unread record, by its timestamp';
 export const timeUntilDeletionTip =
   'The time until retention.ms allows the broker to delete the oldest unread record. retention.bytes can delete it sooner';

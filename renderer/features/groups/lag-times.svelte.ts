@@ -1,10 +1,10 @@
 // Polls the time lag (the age of the oldest unread record) of selected groups while a screen shows it.
 
-import type { Bridge, ErrorResponse } from '../../../main/contract/contract.ts';
+import type { EngineTransport, ErrorResponse } from '../../../main/contract/contract.ts';
 import type { GroupLagTimes } from '../../../main/contract/lag-views.ts';
-import { toRefusal } from '../../engine/engine-link.ts';
+import { toDisplayableError } from '../../engine/engine-link.ts';
 
-export class LagTimesFeed {
+export class GroupTimeLagPoller {
   byGroup = $state.raw<ReadonlyMap<string, GroupLagTimes>>(new Map());
   refusal = $state.raw<ErrorResponse | null>(null);
 
@@ -12,7 +12,7 @@ export class LagTimesFeed {
    * Requests the groups' time lag now, and again `intervalMs` after each response. No request is sent while the page is
    * hidden. Returns a function that stops the polling.
    */
-  follow(bridge: Bridge, groupIds: () => readonly string[], intervalMs: number): () => void {
+  follow(bridge: EngineTransport, groupIds: () => readonly string[], intervalMs: number): () => void {
     let isEnded = false;
     const load = async (): Promise<void> => {
       try {
@@ -24,7 +24,7 @@ export class LagTimesFeed {
       } catch (error) {
         if (isEnded) return;
         this.byGroup = new Map();
-        this.refusal = toRefusal(error);
+        this.refusal = toDisplayableError(error);
       }
       timer = setTimeout(() => void load(), intervalMs);
     };

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { healthCheckNames, type Finding } from '../../../main/contract/findings.ts';
   import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
-  import { whyNotRehearsable } from '../../../main/contract/rehearsal-views.ts';
+  import { explainWhyRehearsalUnavailable } from '../../../main/contract/rehearsal-views.ts';
   import { targetName } from '../../../main/rehearsal/timeline/check-words.ts';
   import { getPage } from '../../state/context.ts';
   import { formatList } from '../../text/format.ts';
@@ -10,7 +10,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import FindingFix from './FindingFix.svelte';
-  import { findingLevelStyles } from './health-styles.ts';
+  import { healthSeverityStyles } from './health-styles.ts';
   import { listAffectedByFinding } from './subjects.ts';
   import SubjectTable from './SubjectTable.svelte';
   import { formatOutageTargetsParameter } from './what-if-address.ts';
@@ -18,7 +18,7 @@
   const { finding }: { finding: Finding } = $props();
   const { router } = getPage();
 
-  const level = $derived(findingLevelStyles[finding.level]);
+  const level = $derived(healthSeverityStyles[finding.level]);
   /**
    * The brokers or the rack whose outage the finding warns about. The list is empty if the finding is not about an
    * outage.
@@ -49,7 +49,7 @@
         <RehearseButton subject={{ findingId: finding.id }} />
       </div>
     {:else}
-      <p class="not-rehearsable">{whyNotRehearsable(finding)}</p>
+      <p class="not-rehearsable">{explainWhyRehearsalUnavailable(finding)}</p>
     {/if}
     <FindingFix {finding} />
   </div>

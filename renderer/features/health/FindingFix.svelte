@@ -10,7 +10,7 @@
   import CopyButton from '../../ui/CopyButton.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import HangingDialog from '../transactions/HangingDialog.svelte';
-  import { reassignmentForFix, buildFixScript, configPagesForFix } from './fix-steps.ts';
+  import { reassignmentForFix, buildFixScript, buildTopicConfigLinks } from './fix-steps.ts';
 
   const { finding }: { finding: Finding } = $props();
   const { router, screen } = getPage();
@@ -28,7 +28,7 @@
   );
   const reassignment = $derived(reassignmentForFix(finding));
   const abortsTransaction = $derived(finding.fix.actions.some(({ kind }) => kind === 'abort-transaction'));
-  const pages = $derived(configPagesForFix(finding));
+  const pages = $derived(buildTopicConfigLinks(finding));
   const settingItems = $derived(
     pages.slice(0, menuItemsMax).map(({ label, screen: name, path, query }) => ({
       kind: 'action' as const,

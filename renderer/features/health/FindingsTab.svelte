@@ -1,13 +1,17 @@
 <!-- Lists the findings of a health check, most severe first, beside the details of the selected finding. -->
 <script lang="ts">
-  import { healthCheckNames, findingLevels, type HealthCheckReport } from '../../../main/contract/findings.ts';
+  import {
+    healthCheckNames,
+    healthFindingSeverities,
+    type HealthCheckReport,
+  } from '../../../main/contract/findings.ts';
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import FindingDetails from './FindingDetails.svelte';
-  import { findingLevelStyles } from './health-styles.ts';
+  import { healthSeverityStyles } from './health-styles.ts';
 
   type Props = {
     report: HealthCheckReport;
@@ -49,8 +53,8 @@
       {#if isOutdated}
         <p class="outdated"><strong>Out of date.</strong> These findings are from before the cluster changed.</p>
       {/if}
-      {#each findingLevels as level (level)}
-        {@const { label, shape, tone } = findingLevelStyles[level]}
+      {#each healthFindingSeverities as level (level)}
+        {@const { label, shape, tone } = healthSeverityStyles[level]}
         {@const ofLevel = findings.filter((finding) => finding.level === level)}
         {#if ofLevel.length > 0}
           <h2 class="caption">{label}</h2>

@@ -13,7 +13,7 @@
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
-  import { listAffectedByOutage } from './subjects.ts';
+  import { listResourcesAffectedByOutage } from './subjects.ts';
   import SubjectTable from './SubjectTable.svelte';
 
   type Props = { shape: ClusterShape; targets: readonly OutageTarget[]; onclear: () => void };
@@ -59,7 +59,7 @@
     {#each describePrediction(prediction) as sentence (sentence)}<li>{sentence}</li>{/each}
     {#each prediction.unknown.reasons as reason (reason)}<li class="unknown">{reason}</li>{/each}
   </ul>
-  <SubjectTable lists={listAffectedByOutage(prediction)} />
+  <SubjectTable lists={listResourcesAffectedByOutage(prediction)} />
 </section>
 
 <style>

@@ -10,7 +10,7 @@
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { restartVerdictGlyphs } from './health-styles.ts';
+  import { restartSafetyIcons } from './health-styles.ts';
 
   type Props = {
     rows: readonly OutageTableRow[];
@@ -46,7 +46,7 @@
 </script>
 
 {#snippet verdictCell({ verdict }: OutageTableRow)}
-  {@const { shape, tone } = restartVerdictGlyphs[verdict]}
+  {@const { shape, tone } = restartSafetyIcons[verdict]}
   <span class="verdict"><StateGlyph {shape} {tone} size={10} />{verdictLabels[verdict]}</span>
 {/snippet}
 

@@ -5,7 +5,7 @@ import type { Finding } from '../../../main/contract/findings.ts';
 import type { RouteQuery, ScreenName } from '../../state/route.ts';
 import type { ReassignmentDialogTarget } from '../../state/screen.svelte.ts';
 
-export type ConfigFixLink = {
+export type TopicConfigEditorLink = {
   readonly label: string;
   readonly screen: ScreenName;
   readonly path: readonly string[];
@@ -27,11 +27,11 @@ export function reassignmentForFix({ fix }: Finding): ReassignmentDialogTarget |
 }
 
 /** Returns a link for each topic config that the fix changes. The link opens the editor for that config. */
-export function configPagesForFix({ fix }: Finding): ConfigFixLink[] {
+export function buildTopicConfigLinks({ fix }: Finding): TopicConfigEditorLink[] {
   return fix.actions.flatMap((action) =>
     action.kind !== 'set-topic-settings'
       ? []
-      : Object.entries(action.settings).map(([config, value]): ConfigFixLink => ({
+      : Object.entries(action.settings).map(([config, value]): TopicConfigEditorLink => ({
           label: `Set ${config} to ${value} on ${action.topic}…`,
           screen: 'topics',
           path: [action.topic],

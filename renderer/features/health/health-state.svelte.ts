@@ -3,7 +3,7 @@
 // changes.
 
 import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { HealthCheckReport } from '../../../main/contract/findings.ts';
 import { RequestState } from '../../state/loaded.svelte.ts';
 
@@ -17,10 +17,10 @@ export class HealthState {
    * sample.
    */
   readonly shape = new RequestState<Snapshot<ClusterShape>>();
-  readonly #bridge: Bridge;
+  readonly #bridge: EngineTransport;
   readonly #fingerprint: () => number;
 
-  constructor(bridge: Bridge, fingerprint: () => number) {
+  constructor(bridge: EngineTransport, fingerprint: () => number) {
     this.#bridge = bridge;
     this.#fingerprint = fingerprint;
   }

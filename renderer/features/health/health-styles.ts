@@ -6,13 +6,13 @@ import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
 
 type Style = { readonly label: string; readonly shape: GlyphShape; readonly tone: GlyphTone };
 
-export const findingLevelStyles: Readonly<Record<FindingLevel, Style>> = {
+export const healthSeverityStyles: Readonly<Record<FindingLevel, Style>> = {
   critical: { label: 'Critical', shape: 'cross', tone: 'lost' },
   warning: { label: 'Warning', shape: 'triangle', tone: 'degraded' },
   info: { label: 'Info', shape: 'hollow-diamond', tone: 'muted' },
 };
 
-export const restartVerdictGlyphs: Readonly<Record<OutageTableRow['verdict'], Omit<Style, 'label'>>> = {
+export const restartSafetyIcons: Readonly<Record<OutageTableRow['verdict'], Omit<Style, 'label'>>> = {
   safe: { shape: 'disc', tone: 'ok' },
   unsafe: { shape: 'cross', tone: 'lost' },
   unknown: { shape: 'half', tone: 'degraded' },

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { clusterShape, groupShape, topicShape } from '../../../main/contract/cluster-shape.test-kit.ts';
+import { clusterShape, buildTestGroup, buildTestTopic } from '../../../main/contract/cluster-shape.test-kit.ts';
 import { toClusterBeforeOutage } from '../../../main/contract/outage/from-shape.ts';
 import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
 import { predictOutage } from '../../../main/contract/outage/predict-outage.ts';
 import type { PartitionView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
-import { testClusterView, testPartition } from '../../state/fixtures.test-data.ts';
+import { buildTestClusterView, testPartition } from '../../state/fixtures.test-data.ts';
 import { replicationFingerprint } from './fingerprint.ts';
 import { buildFixScript } from './fix-steps.ts';
-import { listAffectedByOutage, routeForAffectedItem } from './subjects.ts';
+import { listResourcesAffectedByOutage, routeForAffectedItem } from './subjects.ts';
 import { parseOutageTargetsParameter, formatOutageTargetsParameter } from './what-if-address.ts';
 
 test('outage targets round-trip through the URL, including rack names with commas, and malformed entries are reported', () => {
@@ -24,17 +24,17 @@ test('outage targets round-trip through the URL, including rack names with comma
 
 test('the replication fingerprint changes with the ISR or min.insync.replicas, but not with offsets', () => {
   const of = (changes: Partial<PartitionView>): number =>
-    replicationFingerprint(buildClusterModel(testClusterView({ partitions: [testPartition('t', 0, changes)] })));
+    replicationFingerprint(buildClusterModel(buildTestClusterView({ partitions: [testPartition('t', 0, changes)] })));
   expect(of({ highWatermark: 7 })).toBe(of({}));
   expect(new Set([of({}), of({ inSyncReplicas: [1, 2] }), of({ inSyncMin: 3 })]).size).toBe(3);
 });
 
 test('listAffectedByOutage lists the affected partitions and groups, and marks the ones that were already failing', () => {
-  const topic = topicShape('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
-  const shape = clusterShape({ topics: [topic], groups: [groupShape('billing', [topic])] });
-  const rows = listAffectedByOutage(predictOutage(toClusterBeforeOutage(shape), [{ kind: 'broker', id: 1 }])).flatMap(
-    (list) => list.rows,
-  );
+  const topic = buildTestTopic('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
+  const shape = clusterShape({ topics: [topic], groups: [buildTestGroup('billing', [topic])] });
+  const rows = listResourcesAffectedByOutage(
+    predictOutage(toClusterBeforeOutage(shape), [{ kind: 'broker', id: 1 }]),
+  ).flatMap((list) => list.rows);
   expect(rows.map((row) => [routeForAffectedItem(row), row.note])).toEqual([
     [['topics', ['my-topic', '0']], 'Offline'],
     [['topics', ['my-topic', '1']], 'Offline (already the case)'],

@@ -45,7 +45,7 @@ export function listAffectedByFinding({ details, affected }: Finding): AffectedI
 }
 
 /** Lists the partitions and the groups that an outage affects. Each list starts with the most severe effects. */
-export function listAffectedByOutage(prediction: OutagePrediction): AffectedItemList[] {
+export function listResourcesAffectedByOutage(prediction: OutagePrediction): AffectedItemList[] {
   const { already, unknown } = prediction;
   const partitions = (names: readonly string[], note: string, before: readonly string[] = []): AffectedItem[] => {
     const known = new Set(before);

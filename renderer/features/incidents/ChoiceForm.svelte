@@ -1,7 +1,7 @@
 <!-- A form for choosing a diagnosis or a repair, and the broker, topic or client that it applies to. -->
 <script lang="ts" generics="Kind extends string">
   import type { IncidentTargetKind, IncidentTargets } from '../../../main/contract/incident-views.ts';
-  import { incidentTargetText } from './incident-words.ts';
+  import { formatBrokerTopicOrClient } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
 
@@ -40,7 +40,8 @@
     <Field label={where} wide>
       {#snippet control(props)}<select {...props} disabled={disabled || at === null} bind:value={place}>
           <option value="">Choose …</option>
-          {#if at !== null}{#each fitting as each (each)}<option value={each}>{incidentTargetText(at, each)}</option
+          {#if at !== null}{#each fitting as each (each)}<option value={each}
+                >{formatBrokerTopicOrClient(at, each)}</option
               >{/each}{/if}
         </select>{/snippet}
     </Field>

@@ -3,9 +3,12 @@
   and fix the problem, and explains the cause and its symptoms.
 -->
 <script lang="ts">
-  import { incidentCauses, formatCauseOrRepair, type IncidentReport } from '../../../main/contract/incident-views.ts';
+  import { incidentCauses, formatIncidentChoice, type IncidentReport } from '../../../main/contract/incident-views.ts';
   import { incidentLessonText } from '../../../main/rehearsal/timeline/incident-lesson.ts';
-  import { buildIncidentFigures, timeSinceFailureText } from '../../../main/rehearsal/timeline/verdict-figures.ts';
+  import {
+    buildIncidentSummaryStatistics,
+    timeSinceFailureText,
+  } from '../../../main/rehearsal/timeline/verdict-figures.ts';
   import Tiles from '../../ui/Tiles.svelte';
 
   type Props = { report: IncidentReport; onseek: (atMs: number) => void };
@@ -17,12 +20,12 @@
 </script>
 
 <section aria-label="Incident summary">
-  <Tiles label="Time since the failure" tiles={buildIncidentFigures(report)} />
+  <Tiles label="Time since the failure" tiles={buildIncidentSummaryStatistics(report)} />
   <div class="told">
     <div>
       {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
       {#if lastDiagnosis !== undefined && onCall?.diagnosedAtMs === null}
-        <p>Your diagnosis: {formatCauseOrRepair(incidentCauses[lastDiagnosis.cause], [lastDiagnosis.place])}.</p>
+        <p>Your diagnosis: {formatIncidentChoice(incidentCauses[lastDiagnosis.cause], [lastDiagnosis.place])}.</p>
       {/if}
       <p class="why"><b>Cause</b> {report.why}</p>
       <p class="why"><b>Fix</b> {report.cure}</p>

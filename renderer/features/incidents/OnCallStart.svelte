@@ -2,7 +2,7 @@
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { difficultyLabels } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -30,7 +30,7 @@
       });
       router.go('drills', ['run']);
     } catch (error) {
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
     } finally {
       starting = false;
     }

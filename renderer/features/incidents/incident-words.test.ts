@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatStopwatch, logRepetitionText } from './incident-words.ts';
+import { formatStopwatch, formatLogRepeatCount } from './incident-words.ts';
 
 test('logRepetitionText indicates whether a repeated log line is still recurring', () => {
   const mark = {
@@ -10,7 +10,7 @@ test('logRepetitionText indicates whether a repeated log line is still recurring
     count: 1200,
     untilMs: 9000,
   } as const;
-  expect(logRepetitionText(mark, 9500)).toBe('1,200 times, ongoing');
-  expect(logRepetitionText(mark, 60_000)).toBe('1,200 times, for 8.0 s');
+  expect(formatLogRepeatCount(mark, 9500)).toBe('1,200 times, ongoing');
+  expect(formatLogRepeatCount(mark, 60_000)).toBe('1,200 times, for 8.0 s');
   expect(formatStopwatch(247_900)).toBe('4:07');
 });

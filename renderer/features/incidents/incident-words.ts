@@ -7,7 +7,7 @@ import { formatCount, formatDuration } from '../../text/format.ts';
 export const difficultyLabels = { first: 'Easy', basic: 'Medium', advanced: 'Hard' } as const;
 
 /** Formats an incident target. Brokers become `broker 2`; topics and clients are shown by name. */
-export function incidentTargetText(kind: IncidentTargetKind, place: string): string {
+export function formatBrokerTopicOrClient(kind: IncidentTargetKind, place: string): string {
   return kind === 'broker' ? `broker ${place}` : place;
 }
 
@@ -24,7 +24,7 @@ const recurringWithinMs = 2_500;
  * Describes how often a client logged a line and whether it still does. Returns an empty string for a single
  * occurrence.
  */
-export function logRepetitionText({ atMs, count, untilMs }: ClientTimelineEvent, nowMs: number): string {
+export function formatLogRepeatCount({ atMs, count, untilMs }: ClientTimelineEvent, nowMs: number): string {
   if (count === 1) return '';
   const times = `${formatCount(count)} times`;
   if (nowMs - untilMs < recurringWithinMs) return `${times}, ongoing`;

@@ -8,15 +8,15 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import {
     consumerVariants,
-    generateDeliveryLabDrill,
+    generateDeliverySemanticsDrill,
     deliveryDrillName,
     type DeliveryFault,
     deliveryFaults,
-    type DeliveryVariant,
+    type DeliveryClientConfig,
     producerVariants,
   } from '../../../main/rehearsal/labs/models/delivery-lab.ts';
   import type { DrillRunSummary, LedgerCounts } from '../../../main/contract/drill-views.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { runStateLabels } from '../drills/drill-words.ts';
@@ -44,7 +44,7 @@
       deliveryFaults.map(({ name }) => [name, runs.value?.find(({ drill }) => drill === deliveryDrillName(name))]),
     ),
   );
-  const ledgerOf = ({ name }: DeliveryFault, { client }: DeliveryVariant): LedgerCounts | undefined =>
+  const ledgerOf = ({ name }: DeliveryFault, { client }: DeliveryClientConfig): LedgerCounts | undefined =>
     newest.get(name)?.ledgers.find((each) => each.client === client);
   const isRunning = ({ name }: DeliveryFault): boolean => running?.drill === deliveryDrillName(name);
 
@@ -62,10 +62,10 @@
     refusal = null;
     starting = true;
     try {
-      await cluster.bridge.request('drill.run', { source: generateDeliveryLabDrill(fault) });
+      await cluster.bridge.request('drill.run', { source: generateDeliverySemanticsDrill(fault) });
     } catch (error) {
       waiting = [];
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
     } finally {
       starting = false;
     }
@@ -96,7 +96,7 @@
   {/if}
 {/snippet}
 
-{#snippet rows(variants: readonly DeliveryVariant[], what: string)}
+{#snippet rows(variants: readonly DeliveryClientConfig[], what: string)}
   <tbody>
     <tr class="part"><th scope="rowgroup" colspan={deliveryFaults.length + 1}>{what}</th></tr>
     {#each variants as variant (variant.client)}

@@ -6,10 +6,10 @@
   import type { SkewMetrics } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { formatByteRate, formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
   import {
-    bandViewBoxWidth,
+    flowDiagramViewBoxWidth,
     type FlowDiagramData,
     type FlowDiagramConsumerOrBroker,
-    type PartitionFlowRow,
+    type PartitionLoadRow,
     layOutFlowDiagram,
     bandwidthSaturationThreshold,
   } from './flow-picture.ts';
@@ -39,7 +39,7 @@
     new Map(load.flows.map(({ key }, index) => [key, key === null ? 'var(--text-3)' : `var(--epoch-${index})`])),
   );
   /** Splits a partition's bar into one segment per key. */
-  const partsOf = (row: PartitionFlowRow) => {
+  const partsOf = (row: PartitionLoadRow) => {
     const parts = load.flows.map(({ key, to }) => ({ key, share: to.get(row.partition) ?? 0 }));
     const total = parts.reduce((sum, { share }) => sum + share, 0);
     return parts
@@ -59,7 +59,7 @@
         : `${formatPercent(busyShare)} of its ${capacity} ${isLive ? 'used in the last 2 s' : 'needed'}`;
     return `${name}: ${share}, ${formatRate(perSecond)} records/s${isOfBrokers ? ' written' : ''}`;
   }
-  function tipOf(row: PartitionFlowRow): string {
+  function tipOf(row: PartitionLoadRow): string {
     const leader = row.leader === null ? '' : `, led by broker ${row.leader}`;
     return `Partition ${row.partition}${leader}: ${formatRate(row.perSecond)} records/s, ${formatByteRate(row.perSecond * recordBytes)}, ${formatPercent(row.share)} of all\n${isLive ? 'sampled: acknowledged in the last 2 s' : 'exact: computed from the shares of the keys'}`;
   }
@@ -92,7 +92,7 @@
       </li>
     {/each}
   </ul>
-  <svg viewBox="0 0 {bandViewBoxWidth} {picture.height}" preserveAspectRatio="none" aria-hidden="true">
+  <svg viewBox="0 0 {flowDiagramViewBoxWidth} {picture.height}" preserveAspectRatio="none" aria-hidden="true">
     {#each picture.bands as band (`${band.key ?? ''}/${band.partition}`)}
       <path d={band.path} fill={colours.get(band.key)} class:others={band.key === null} />
     {/each}

@@ -3,7 +3,7 @@
   key, both in the current setup and with the proposed fix for key skew.
 -->
 <script lang="ts">
-  import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
+  import type { KeySkewLabSetup, KeySkewLabTuning } from '../../../main/contract/lab-views.ts';
   import { findPartitionsForKey, computeRangeAssignment } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { type HashedKey, hashKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { formatPartitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
@@ -12,12 +12,12 @@
   import Field from '../../ui/Field.svelte';
   import { labConsumerName } from './flow-picture.ts';
 
-  type Props = { setup: KeyLabSetup; keys: readonly HashedKey[]; cured: KeyLabLayout };
+  type Props = { setup: KeySkewLabSetup; keys: readonly HashedKey[]; cured: KeySkewLabTuning };
   const { setup, keys, cured }: Props = $props();
   const { router } = getPage();
   const key = $derived(router.query('key'));
 
-  function partitionAndConsumerText(layout: KeyLabLayout): string {
+  function partitionAndConsumerText(layout: KeySkewLabTuning): string {
     const partitions = findPartitionsForKey(setup, keys, layout, key);
     if (partitions.length === 0) return 'any partition';
     const owners = computeRangeAssignment(layout);

@@ -8,12 +8,12 @@
     findPartitionsForKey,
     findRequiredConsumerCount,
   } from '../../../main/rehearsal/labs/models/key-load.ts';
-  import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
+  import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { suggestMoreConsumers, describeLayoutDrawbacks } from './lab-sentences.ts';
+  import { suggestMoreConsumers, describeKeySkewFixDrawbacks } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KeyLookup from './KeyLookup.svelte';
-  import { keyLabParameterRanges, readProposedKeyLabLayout, readKeyLabSetup, usableBrokerIds } from './key-setup.ts';
+  import { keySkewParameterRanges, readProposedKeySkewFix, readKeySkewSetup, usableBrokerIds } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import LoadPane from './LoadPane.svelte';
   import NumberField from './NumberField.svelte';
@@ -27,12 +27,12 @@
   // `usableBrokerIds` returns a new array after every cluster update. Depend on its JSON text instead, so that an
   // update causes the loads to be recomputed only if the ids change.
   const brokerIdsText = $derived(JSON.stringify(usableBrokerIds(model.current)));
-  const setup = $derived(readKeyLabSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
+  const setup = $derived(readKeySkewSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
   const streamText = $derived(JSON.stringify(setup.stream));
   // Depend on the key distribution's settings as a JSON string, so that the keys are hashed again only when a setting
   // changes.
-  const keys = $derived(expandKeyStream(JSON.parse(streamText) as typeof setup.stream));
-  const fixedLayout = $derived(readProposedKeyLabLayout(query, setup.layout));
+  const keys = $derived(expandKeyDistribution(JSON.parse(streamText) as typeof setup.stream));
+  const fixedLayout = $derived(readProposedKeySkewFix(query, setup.layout));
   const before = $derived(computeKeyLoad(setup, keys));
   const after = $derived(computeKeyLoad(setup, keys, fixedLayout));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
@@ -43,7 +43,7 @@
   const cheaper = $derived.by(() => {
     const fix =
       fixedLayout.keying.kind === 'composite' && setup.brokers === undefined
-        ? findRequiredConsumerCount(setup, keys, fixedLayout, keyLabParameterRanges.members[1])
+        ? findRequiredConsumerCount(setup, keys, fixedLayout, keySkewParameterRanges.members[1])
         : null;
     if (fix === null) return null;
     const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${fix.members}` });
@@ -89,7 +89,7 @@
       {most}
       {room}
       marked={markedIn(fixedLayout)}
-      price={describeLayoutDrawbacks(setup, keys, fixedLayout)}
+      price={describeKeySkewFixDrawbacks(setup, keys, fixedLayout)}
       {cheaper}
       {onkey}
     >

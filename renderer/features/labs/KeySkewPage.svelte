@@ -6,14 +6,14 @@
   import Play from '@lucide/svelte/icons/play';
   import { onMount } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { KeyLabFeed } from './key-lab-feed.svelte.ts';
+  import { KeySkewRunTracker } from './key-lab-feed.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { isHotBrokerCase, readKeyLabSetup, usableBrokerIds } from './key-setup.ts';
+  import { isHotBrokerCase, readKeySkewSetup, usableBrokerIds } from './key-setup.ts';
   import KeySkewLab from './KeySkewLab.svelte';
   import KeySkewRun from './KeySkewRun.svelte';
   import LabFrame from './LabFrame.svelte';
@@ -23,7 +23,7 @@
   const model = getModel();
   /** Whether the cluster is external. The lab can compute loads for any cluster, but a live run needs a local one. */
   const isExternal = $derived(model.current.facts.external !== null);
-  const feed = new KeyLabFeed(cluster.bridge);
+  const feed = new KeySkewRunTracker(cluster.bridge);
   onMount(() => feed.follow());
 
   const showsRun = $derived(router.route.path[1] === 'run');
@@ -36,12 +36,12 @@
       await request;
       return true;
     } catch (error) {
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
       return false;
     }
   }
   const watch = (): void => router.go('labs', ['keys', 'run'], router.route.query);
-  const setup = $derived(readKeyLabSetup((name) => router.query(name), kept.keyList, usableBrokerIds(model.current)));
+  const setup = $derived(readKeySkewSetup((name) => router.query(name), kept.keyList, usableBrokerIds(model.current)));
   const hasKeys = $derived(setup.stream.kind !== 'list' || setup.stream.list.length > 0);
   async function run(): Promise<void> {
     if (await awaitRequest(cluster.bridge.request('labs.runKeys', setup))) watch();

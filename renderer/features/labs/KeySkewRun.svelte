@@ -3,10 +3,10 @@
   keys during the run, and reports how long the lag then takes to drain.
 -->
 <script lang="ts">
-  import { epochTones } from '../../../main/rehearsal/timeline/lane-types.ts';
+  import { epochColors } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { areLayoutsEqual, computeKeyLoad, computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
-  import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
-  import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
+  import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
+  import type { KeySkewLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import {
     formatByteRate,
@@ -15,30 +15,30 @@
     formatPercent,
     formatRate,
     plural,
-    unknown,
+    unknownValueText,
   } from '../../text/format.ts';
-  import { describeLayoutDrawbacks, describeKeyLabRun } from './lab-sentences.ts';
+  import { describeKeySkewFixDrawbacks, describeKeySkewRun } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import TimeChart from '../../ui/TimeChart.svelte';
   import Narrator from '../drills/Narrator.svelte';
-  import { buildMeasuredFlowData } from './flow-picture.ts';
+  import { buildLiveRunDiagramData } from './flow-picture.ts';
   import KeyFlow from './KeyFlow.svelte';
-  import { readProposedKeyLabLayout } from './key-setup.ts';
+  import { readProposedKeySkewFix } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import { observeSize } from '../../ui/observe-size.ts';
 
-  type Props = { run: KeyLabRunView; onchange: (layout: KeyLabRunView['layout']) => Promise<void> };
+  type Props = { run: KeySkewLabRunView; onchange: (layout: KeySkewLabRunView['layout']) => Promise<void> };
   const { run, onchange }: Props = $props();
   const { router } = getPage();
 
   const setupText = $derived(JSON.stringify(run.setup));
   const setup = $derived(JSON.parse(setupText) as typeof run.setup);
-  const keys = $derived(expandKeyStream(setup.stream));
+  const keys = $derived(expandKeyDistribution(setup.stream));
   const layoutText = $derived(JSON.stringify(run.layout));
   const load = $derived(computeKeyLoad(setup, keys, JSON.parse(layoutText) as typeof run.layout));
-  const measured = $derived(buildMeasuredFlowData(run, load));
+  const measured = $derived(buildLiveRunDiagramData(run, load));
   const skew = $derived(computeSkew(run.partitions.map(({ perSecond }) => perSecond)));
   /**
    * The scale of the bars: a partition that receives this fraction of all records gets a full bar. It is predicted from
@@ -50,7 +50,7 @@
       ...load.partitions.map(({ share }) => share),
     ),
   );
-  const wanted = $derived(readProposedKeyLabLayout((name) => router.query(name), run.setup.layout));
+  const wanted = $derived(readProposedKeySkewFix((name) => router.query(name), run.setup.layout));
   const isNew = $derived(!areLayoutsEqual(wanted, run.layout));
   let applying = $state(false);
   /** Height in pixels reserved for the header and padding. */
@@ -59,7 +59,7 @@
 
   const lag = $derived(run.samples.at(-1)?.lag ?? 0);
   const last = $derived(run.changes.at(-1));
-  const formatDurationOf = (ms: number | null): string => (ms === null ? unknown : formatDuration(ms));
+  const formatDurationOf = (ms: number | null): string => (ms === null ? unknownValueText : formatDuration(ms));
   const tiles = $derived<readonly MetricTile[]>([
     {
       label: 'Records',
@@ -94,7 +94,7 @@
   }
 </script>
 
-<Narrator>{describeKeyLabRun(run)}</Narrator>
+<Narrator>{describeKeySkewRun(run)}</Narrator>
 <Tiles label="Run summary" {tiles} />
 <div class="sides" {@attach observeSize((view) => (height = view.height))}>
   <section aria-label="Measured">
@@ -126,8 +126,8 @@
       {/snippet}
     </PanelHead>
     <div class="fields"><LayoutFields layout={wanted} /></div>
-    {#if describeLayoutDrawbacks(setup, keys, wanted)}<p class="price">
-        {describeLayoutDrawbacks(setup, keys, wanted)}
+    {#if describeKeySkewFixDrawbacks(setup, keys, wanted)}<p class="price">
+        {describeKeySkewFixDrawbacks(setup, keys, wanted)}
       </p>{/if}
     {#if setup.brokers}
       <div class="chart">
@@ -153,7 +153,7 @@
         times={run.samples.map(({ atMs }) => atMs)}
         series={names.map((name, index) => ({
           label: name,
-          colour: epochTones[index % epochTones.length] ?? 'accent',
+          colour: epochColors[index % epochColors.length] ?? 'accent',
           fill: index === 0,
           values: run.samples.map(({ lagByMember }) => lagByMember[name] ?? null),
         }))}

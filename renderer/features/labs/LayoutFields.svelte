@@ -1,11 +1,11 @@
 <!-- Fields for the proposed fix for key skew: the partition count, the consumer count and the keying strategy. -->
 <script lang="ts">
-  import type { KeyLabLayout } from '../../../main/contract/lab-views.ts';
+  import type { KeySkewLabTuning } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import { keyingStrategyKinds } from './key-setup.ts';
   import NumberField from './NumberField.svelte';
 
-  const { layout }: { layout: KeyLabLayout } = $props();
+  const { layout }: { layout: KeySkewLabTuning } = $props();
   const { router } = getPage();
   const words: Readonly<Record<(typeof keyingStrategyKinds)[number], string>> = {
     composite: 'hot keys split',

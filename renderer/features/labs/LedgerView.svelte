@@ -7,7 +7,7 @@
   import type { DrillRunRecord, LedgerOutcome, LedgerRecord } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatCount, formatList, unknown } from '../../text/format.ts';
+  import { formatCount, formatList, unknownValueText } from '../../text/format.ts';
   import { deliveryOutcomeLabels, formatDeliveryOutcomes } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -54,7 +54,7 @@
             label: 'Sent',
             width: 80,
             align: 'end',
-            text: ({ sending }) => (sending ? seconds(sending.sentMs) : unknown),
+            text: ({ sending }) => (sending ? seconds(sending.sentMs) : unknownValueText),
             sortBy: ({ sending }) => sending?.sentMs ?? null,
           },
           {
@@ -62,7 +62,7 @@
             label: 'Attempts',
             width: 76,
             align: 'end',
-            text: ({ sending }) => String(sending?.attempts ?? unknown),
+            text: ({ sending }) => String(sending?.attempts ?? unknownValueText),
             sortBy: ({ sending }) => sending?.attempts ?? null,
           },
           {
@@ -72,7 +72,7 @@
             grow: true,
             text: ({ sending }) =>
               sending === null
-                ? unknown
+                ? unknownValueText
                 : `${sending.told}${sending.endMs === null ? '' : `, after ${formatCount(sending.endMs - sending.sentMs)} ms`}`,
           },
         ] satisfies Column<LedgerRecord>[])),

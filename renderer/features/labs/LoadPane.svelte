@@ -3,12 +3,12 @@
   current setup or the proposed fix.
 -->
 <script lang="ts">
-  import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
+  import type { KeySkewLabSetup, KeySkewLabTuning } from '../../../main/contract/lab-views.ts';
   import type { Snippet } from 'svelte';
   import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
   import type { KeyLoadDistribution } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatPercent, unknown } from '../../text/format.ts';
+  import { formatPercent, unknownValueText } from '../../text/format.ts';
   import { describeBrokerLoad, describeConsumerLoad } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
@@ -19,8 +19,8 @@
 
   type Props = {
     title: string;
-    setup: KeyLabSetup;
-    layout: KeyLabLayout;
+    setup: KeySkewLabSetup;
+    layout: KeySkewLabTuning;
     load: KeyLoadDistribution;
     most: number;
     room: number;
@@ -46,7 +46,7 @@
   });
   const spreadTile = $derived<MetricTile>({
     label: 'p99 / median',
-    value: load.skew.p99OverMedian === null ? unknown : `${load.skew.p99OverMedian.toFixed(1)}×`,
+    value: load.skew.p99OverMedian === null ? unknownValueText : `${load.skew.p99OverMedian.toFixed(1)}×`,
     tip: '99th percentile of partition loads over the median; — when half of them get no records',
   });
   const tiles = $derived<readonly MetricTile[]>([

@@ -5,7 +5,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -20,8 +20,8 @@
     cleanupScenarios,
     retentionCheckMs,
     tombstoneRecord,
-    updatesPerWrite,
-    generateUpdateRecords,
+    keyedSampleRecordCount,
+    generateKeyedSampleRecords,
   } from './log-lab.ts';
 
   const { cluster, router } = getPage();
@@ -46,12 +46,14 @@
     const topic = checkedTopic;
     if (topic === undefined || !cluster.connected) return;
     const timer = setInterval(() => {
-      cluster.bridge.request('labs.checkRetention', { topic }).catch((error: unknown) => (refusal = toRefusal(error)));
+      cluster.bridge
+        .request('labs.checkRetention', { topic })
+        .catch((error: unknown) => (refusal = toDisplayableError(error)));
     }, retentionCheckMs);
     return () => clearInterval(timer);
   });
 
-  async function write(records: ReturnType<typeof generateUpdateRecords>): Promise<void> {
+  async function write(records: ReturnType<typeof generateKeyedSampleRecords>): Promise<void> {
     if (scenario === undefined) return;
     refusal = null;
     busy = true;
@@ -67,7 +69,7 @@
       }
       // Split the records into two batches, because all the updates together exceed Kafka's default batch size limit of
       // about 1 MB.
-      for (const some of [records.slice(0, updatesPerWrite / 2), records.slice(updatesPerWrite / 2)]) {
+      for (const some of [records.slice(0, keyedSampleRecordCount / 2), records.slice(keyedSampleRecordCount / 2)]) {
         if (some.length === 0) continue;
         const input = { topic: scenario.topic, compression: 'none', acks: -1, records: some } as const;
         const { results } = await cluster.bridge.request('messages.produceMany', input);
@@ -77,12 +79,12 @@
         }
       }
     } catch (error) {
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
     } finally {
       busy = false;
     }
   }
-  const update = (): Promise<void> => write(generateUpdateRecords(written()));
+  const update = (): Promise<void> => write(generateKeyedSampleRecords(written()));
 </script>
 
 {#snippet actions()}
@@ -94,7 +96,7 @@
     >
   {/if}
   <Button look="primary" disabled={busy} onclick={() => void update()}
-    ><Play size={14} /> Write {formatCount(updatesPerWrite)} updates</Button
+    ><Play size={14} /> Write {formatCount(keyedSampleRecordCount)} updates</Button
   >
 {/snippet}
 
@@ -114,7 +116,7 @@
   {:else}
     <EmptyState title="Nothing written yet">
       The first click creates the topic {scenario?.topic}, with segments of 1 MB, and writes {formatCount(
-        updatesPerWrite,
+        keyedSampleRecordCount,
       )} updates of {keyCount} keys. After three or four clicks, there are records to remove.
     </EmptyState>
   {/if}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import NumberField from '../../ui/NumberField.svelte';
-  import { type NumericParameterName, readNumericParameter, keyLabParameterRanges } from './key-setup.ts';
+  import { type NumericParameterName, readNumericParameter, keySkewParameterRanges } from './key-setup.ts';
 
   type Props = {
     label: string;
@@ -16,7 +16,7 @@
   };
   const { label, name, as = name, value, width = 64, step = 1 }: Props = $props();
   const { router } = getPage();
-  const [min, max] = $derived(keyLabParameterRanges[name]);
+  const [min, max] = $derived(keySkewParameterRanges[name]);
   const shown = $derived(
     router.query(as) === '' && value !== undefined
       ? value

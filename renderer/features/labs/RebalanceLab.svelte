@@ -8,15 +8,15 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
   import {
-    generateRebalanceLabDrill,
+    generateRebalanceComparisonDrill,
     rebalanceDrillName,
     rebalanceEvents,
     type RebalanceEvent,
     rebalanceVariants,
   } from '../../../main/rehearsal/labs/models/rebalance-lab.ts';
   import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
-  import { findRunRebalances } from '../../../main/rehearsal/timeline/rebalance-comparison.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { findRebalancesInRun } from '../../../main/rehearsal/timeline/rebalance-comparison.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { runStateLabels } from '../drills/drill-words.ts';
@@ -50,16 +50,16 @@
     return newest === undefined ? null : cluster.bridge.request('drill.get', { runId: newest.runId });
   }
 
-  const rebalances = $derived(last.value ? findRunRebalances(last.value) : []);
+  const rebalances = $derived(last.value ? findRebalancesInRun(last.value) : []);
   const timeouts = $derived(shortenedTimeoutsText(last.value?.verdict?.shortTimeouts));
 
   async function run(): Promise<void> {
     refusal = null;
     if (event === undefined) return;
     try {
-      await cluster.bridge.request('drill.run', { source: generateRebalanceLabDrill(event) });
+      await cluster.bridge.request('drill.run', { source: generateRebalanceComparisonDrill(event) });
     } catch (error) {
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
     }
   }
   const titleOf = (groupId: string): string =>

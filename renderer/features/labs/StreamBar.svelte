@@ -10,10 +10,10 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import { keyListLengthMax, parseHotKeys, parseKeyList } from './key-list.ts';
   import {
-    readHotKeysText,
+    readHotRecordKeysParameter,
     readKeyDistributionKind,
     readNumericParameter,
-    keyLabParameterRanges,
+    keySkewParameterRanges,
     type KeyDistributionKind,
   } from './key-setup.ts';
   import NumberField from './NumberField.svelte';
@@ -21,7 +21,7 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const kind = $derived(readKeyDistributionKind(query));
-  const hot = $derived(readHotKeysText(query));
+  const hot = $derived(readHotRecordKeysParameter(query));
   const exponent = $derived(readNumericParameter(query, 'exponent'));
   const list = $derived(parseKeyList(kept.keyList));
 
@@ -66,8 +66,8 @@
       <input
         type="range"
         aria-label="Exponent"
-        min={keyLabParameterRanges.exponent[0]}
-        max={keyLabParameterRanges.exponent[1]}
+        min={keySkewParameterRanges.exponent[0]}
+        max={keySkewParameterRanges.exponent[1]}
         step="0.05"
         value={exponent}
         oninput={(event) => router.setQuery({ exponent: event.currentTarget.value })}

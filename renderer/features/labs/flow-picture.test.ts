@@ -1,17 +1,17 @@
-import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
+import type { KeySkewLabRunView, KeySkewLabSetup } from '../../../main/contract/lab-views.ts';
 import { expect, test } from 'vitest';
 import { computeKeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { buildPredictedFlowData, buildMeasuredFlowData, layOutFlowDiagram } from './flow-picture.ts';
+import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { buildPredictedFlowData, buildLiveRunDiagramData, layOutFlowDiagram } from './flow-picture.ts';
 
-const setup: KeyLabSetup = {
+const setup: KeySkewLabSetup = {
   stream: { kind: 'hot', keys: 100, hot: [{ key: 'shoes', share: 0.5 }] },
   perSecond: 200,
   recordBytes: 100,
   workMs: 5,
   layout: { partitions: 4, members: 2, keying: { kind: 'plain' } },
 };
-const load = computeKeyLoad(setup, expandKeyStream(setup.stream));
+const load = computeKeyLoad(setup, expandKeyDistribution(setup.stream));
 
 test("layOutFlowDiagram stacks record keys vertically, and scales their flows to fill the busiest partition's row", () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
@@ -34,7 +34,7 @@ test('builds one block per range of adjacent partitions that a consumer owns, fo
     ['worker-1', 0, 2],
     ['worker-2', 2, 2],
   ]);
-  const run: KeyLabRunView = {
+  const run: KeySkewLabRunView = {
     state: 'running',
     topic: 'lab',
     setup,
@@ -50,7 +50,7 @@ test('builds one block per range of adjacent partitions that a consumer owns, fo
     samples: [],
     problem: null,
   };
-  const measured = buildMeasuredFlowData(run, load);
+  const measured = buildLiveRunDiagramData(run, load);
   expect(measured.rows.map(({ share }) => share)).toEqual([0.25, 0.25, 0.25, 0.25]);
   expect(measured.blocks.map(({ row, rows }) => [row, rows])).toEqual([
     [0, 2],

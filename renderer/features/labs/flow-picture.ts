@@ -1,11 +1,11 @@
 // Computes the geometry of the Sankey diagram that shows how records flow from keys to partitions. Predicted and
 // measured loads use the same layout.
 
-import type { KeyLabRunView, KeyLabSetup, MeasuredBroker } from '../../../main/contract/lab-views.ts';
+import type { KeySkewLabRunView, KeySkewLabSetup, KeySkewLabBrokerMetrics } from '../../../main/contract/lab-views.ts';
 import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
 import type { KeyLoadDistribution } from '../../../main/rehearsal/labs/models/key-load.ts';
 
-export type PartitionFlowRow = {
+export type PartitionLoadRow = {
   readonly partition: number;
   readonly perSecond: number;
   /** Fraction of all records. */
@@ -37,7 +37,7 @@ export type FlowDiagramConsumerOrBroker = {
 export type FlowDiagramData = {
   readonly flows: KeyLoadDistribution['flows'];
   /** The partitions in display order. */
-  readonly rows: readonly PartitionFlowRow[];
+  readonly rows: readonly PartitionLoadRow[];
   /** Whether the diagram shows consumers or partition leaders beside the partitions. */
   readonly side: 'Consumers' | 'Brokers';
   readonly blocks: readonly FlowDiagramConsumerOrBroker[];
@@ -45,7 +45,7 @@ export type FlowDiagramData = {
 
 export const labConsumerName = (member: number): string => `worker-${member + 1}`;
 
-export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoadDistribution): FlowDiagramData {
+export function buildPredictedFlowData(setup: KeySkewLabSetup, load: KeyLoadDistribution): FlowDiagramData {
   const { perSecond } = setup;
   const brokers = computeBrokerLoads(setup, load);
   const rows = load.partitions.map(({ partition, share }) => {
@@ -69,7 +69,7 @@ export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoadDistribu
  * Builds the diagram data for a live run. Rates and lag are measured in `run`. Only the flows from keys to partitions
  * come from the prediction in `load`.
  */
-export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribution): FlowDiagramData {
+export function buildLiveRunDiagramData(run: KeySkewLabRunView, load: KeyLoadDistribution): FlowDiagramData {
   const total = run.partitions.reduce((sum, { perSecond }) => sum + perSecond, 0);
   const rows = run.partitions.map(({ partition, perSecond, leader, lag }) => {
     return { partition, perSecond, leader, lag, share: total === 0 ? 0 : perSecond / total };
@@ -94,7 +94,10 @@ export const bandwidthSaturationThreshold = 0.85;
  * The measured rate can exceed the limit, because it includes all of a response that began before the measuring window.
  * The result is therefore capped at 1.
  */
-export function brokerBandwidthUtilization({ bytesPerSecond, bytesPerSecondMax }: MeasuredBroker): number | null {
+export function brokerBandwidthUtilization({
+  bytesPerSecond,
+  bytesPerSecondMax,
+}: KeySkewLabBrokerMetrics): number | null {
   return bytesPerSecondMax === null ? null : Math.min(1, bytesPerSecond / bytesPerSecondMax);
 }
 
@@ -104,7 +107,7 @@ export function brokerBandwidthUtilization({ bytesPerSecond, bytesPerSecondMax }
  */
 function groupByLeader(
   { flows }: KeyLoadDistribution,
-  partitions: readonly PartitionFlowRow[],
+  partitions: readonly PartitionLoadRow[],
   busyShares: ReadonlyMap<number, number | null>,
 ): FlowDiagramData {
   const rows = partitions.toSorted((a, b) => (a.leader ?? -1) - (b.leader ?? -1));
@@ -133,18 +136,18 @@ function blocksOf(partitions: readonly number[]): readonly { readonly row: numbe
   return blocks;
 }
 
-export type FlowDiagramKeyNode = {
+export type RecordKeyDiagramNode = {
   readonly key: string | null;
   readonly share: number;
   readonly top: number;
   readonly height: number;
 };
-export type KeyFlowBand = { readonly key: string | null; readonly partition: number; readonly path: string };
+export type KeyToPartitionSvgPath = { readonly key: string | null; readonly partition: number; readonly path: string };
 export type FlowDiagramLayout = {
   readonly height: number;
   readonly rowHeight: number;
-  readonly keys: readonly FlowDiagramKeyNode[];
-  readonly bands: readonly KeyFlowBand[];
+  readonly keys: readonly RecordKeyDiagramNode[];
+  readonly bands: readonly KeyToPartitionSvgPath[];
 };
 
 /** Row heights are computed as if at least this many pixels were available, even if the pane is smaller. */
@@ -154,7 +157,7 @@ const rowHeightMax = 48;
 const keyGap = 6;
 const keyHeightMin = 18;
 /** Width of the SVG view box that holds the curves from keys to partitions. The SVG is stretched to fit. */
-export const bandViewBoxWidth = 100;
+export const flowDiagramViewBoxWidth = 100;
 
 /**
  * Lays out the Sankey diagram of records flowing from keys to partitions.
@@ -178,9 +181,9 @@ export function layOutFlowDiagram(
     for (const [partition, share] of to) filled.set(partition, (filled.get(partition) ?? 0) + widthOf(share));
   }
   const used = new Map<number, number>();
-  const bands: KeyFlowBand[] = [];
+  const bands: KeyToPartitionSvgPath[] = [];
   let top = 0;
-  const keys = flows.map(({ key, share, to }): FlowDiagramKeyNode => {
+  const keys = flows.map(({ key, share, to }): RecordKeyDiagramNode => {
     const node = { key, share, top, height: keyHeightMin + share * free };
     top += node.height + keyGap;
     let from = node.top;
@@ -198,10 +201,10 @@ export function layOutFlowDiagram(
 }
 
 function bandPath(from: number, fromHeight: number, to: number, toHeight: number): string {
-  const middle = bandViewBoxWidth / 2;
+  const middle = flowDiagramViewBoxWidth / 2;
   const at = (value: number): string => value.toFixed(1);
   return (
-    `M0 ${at(from)}C${middle} ${at(from)} ${middle} ${at(to)} ${bandViewBoxWidth} ${at(to)}` +
+    `M0 ${at(from)}C${middle} ${at(from)} ${middle} ${at(to)} ${flowDiagramViewBoxWidth} ${at(to)}` +
     `V${at(to + toHeight)}C${middle} ${at(to + toHeight)} ${middle} ${at(from + fromHeight)} 0 ${at(from + fromHeight)}Z`
   );
 }

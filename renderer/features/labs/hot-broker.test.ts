@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
 import { computeKeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { buildPredictedFlowData, brokerBandwidthUtilization } from './flow-picture.ts';
-import { readKeyLabSetup, readProposedKeyLabLayout } from './key-setup.ts';
+import { readKeySkewSetup, readProposedKeySkewFix } from './key-setup.ts';
 import { describeBrokerLoad } from './lab-sentences.ts';
 
 const query = (name: string): string => (name === 'case' ? 'broker' : '');
-const setup = readKeyLabSetup(query, '', [4, 5, 6]);
-const keys = expandKeyStream(setup.stream);
+const setup = readKeySkewSetup(query, '', [4, 5, 6]);
+const keys = expandKeyDistribution(setup.stream);
 
 test('the `case=broker` scenario overloads exactly one broker and no consumer', () => {
   const load = computeKeyLoad(setup, keys);
@@ -24,7 +24,7 @@ test('the `case=broker` scenario overloads exactly one broker and no consumer', 
 });
 
 test('splitting the hot keys keeps every broker below 85 % of its bandwidth', () => {
-  const fixed = computeKeyLoad(setup, keys, readProposedKeyLabLayout(query, setup.layout));
+  const fixed = computeKeyLoad(setup, keys, readProposedKeySkewFix(query, setup.layout));
   expect(Math.max(...computeBrokerLoads(setup, fixed).map(({ utilisation }) => utilisation))).toBeLessThan(0.85);
 });
 

@@ -1,14 +1,14 @@
 // Tracks the key-skew lab's live run. It requests the run's history once, and then receives updates from the engine.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
-import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
+import type { KeySkewLabRunView } from '../../../main/contract/lab-views.ts';
 
-export class KeyLabFeed {
+export class KeySkewRunTracker {
   /** The current or most recent run, or null if there has been none. */
-  run = $state.raw<KeyLabRunView | null>(null);
-  readonly #bridge: Bridge;
+  run = $state.raw<KeySkewLabRunView | null>(null);
+  readonly #bridge: EngineTransport;
 
-  constructor(bridge: Bridge) {
+  constructor(bridge: EngineTransport) {
     this.#bridge = bridge;
   }
 
@@ -24,7 +24,7 @@ export class KeyLabFeed {
     return end;
   }
 
-  #take(view: KeyLabRunView): void {
+  #take(view: KeySkewLabRunView): void {
     // If the elapsed time went backwards, a new run has started, so discard the old samples.
     const known = this.run !== null && this.run.elapsedMs <= view.elapsedMs ? this.run.samples : [];
     const newest = known.at(-1)?.atMs ?? -1;

@@ -4,7 +4,12 @@
 // the records. All three hot keys go to one consumer. With `case=broker`, they go to one broker instead, and each
 // broker's bandwidth is limited.
 
-import type { KeyLabSetup, KeyDistribution, KeyingStrategy, KeyLabLayout } from '../../../main/contract/lab-views.ts';
+import type {
+  KeySkewLabSetup,
+  KeyDistribution,
+  KeyingStrategy,
+  KeySkewLabTuning,
+} from '../../../main/contract/lab-views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
 
@@ -26,7 +31,7 @@ const hotBrokerDefaults: Partial<Record<NumericParameterName, number>> = { bytes
 const brokersMax = 3;
 
 /** The minimum, maximum and default of each numeric parameter. */
-export const keyLabParameterRanges = {
+export const keySkewParameterRanges = {
   keys: [1, 50_000, 2000],
   exponent: [0, 3, 1],
   rate: [1, 2000, 400],
@@ -38,14 +43,14 @@ export const keyLabParameterRanges = {
   /** Each broker's bandwidth towards clients, in kB/s. */
   link: [100, 100_000, 400],
 } as const satisfies Readonly<Record<string, readonly [number, number, number]>>;
-export type NumericParameterName = keyof typeof keyLabParameterRanges;
+export type NumericParameterName = keyof typeof keySkewParameterRanges;
 
 type Query = (name: string) => string;
 const fractions: readonly NumericParameterName[] = ['exponent', 'work'];
 
 export const isHotBrokerCase = (query: Query): boolean => query('case') === 'broker';
 
-export function readHotKeysText(query: Query): string {
+export function readHotRecordKeysParameter(query: Query): string {
   return query('hot') || (isHotBrokerCase(query) ? hotBrokerKeys : hotConsumerKeys);
 }
 
@@ -60,7 +65,7 @@ export function usableBrokerIds({ brokers }: Pick<ClusterModel, 'brokers'>): rea
 
 /** Reads a numeric URL parameter, clamped to its range. Returns the default if it is missing or not a number. */
 export function readNumericParameter(query: Query, name: NumericParameterName, as: string = name): number {
-  const [least, most, usual] = keyLabParameterRanges[name];
+  const [least, most, usual] = keySkewParameterRanges[name];
   const first = (isHotBrokerCase(query) ? hotBrokerDefaults[name] : undefined) ?? usual;
   const text = query(as);
   const value = fractions.includes(name) ? Number(text) : Math.round(Number(text));
@@ -75,7 +80,7 @@ export function readKeyDistributionKind(query: Query): KeyDistributionKind {
  * Reads the settings of the key-skew experiment from the URL parameters. `list` is the text of the record keys that the
  * user pasted, which is too long for the URL.
  */
-export function readKeyLabSetup(query: Query, list: string, brokerIds: readonly number[]): KeyLabSetup {
+export function readKeySkewSetup(query: Query, list: string, brokerIds: readonly number[]): KeySkewLabSetup {
   const brokers = { ids: brokerIds, bytesPerSecond: readNumericParameter(query, 'link') * 1000 };
   return {
     ...(isHotBrokerCase(query) ? { brokers } : {}),
@@ -100,7 +105,7 @@ function readStream(query: Query, list: string): KeyDistribution {
     case 'zipf':
       return { kind, keys, exponent: readNumericParameter(query, 'exponent') };
     case 'hot':
-      return { kind, keys, hot: parseHotKeys(readHotKeysText(query)).keys };
+      return { kind, keys, hot: parseHotKeys(readHotRecordKeysParameter(query)).keys };
     case 'list':
       return { kind, list: parseKeyList(list).keys };
   }
@@ -112,7 +117,7 @@ export const keyingStrategyKinds = ['composite', 'plain', 'none'] as const;
  * Reads the proposed fix for key skew from the URL parameters. By default, the fix keeps the current partition and
  * consumer counts and uses a composite key.
  */
-export function readProposedKeyLabLayout(query: Query, { partitions, members }: KeyLabLayout): KeyLabLayout {
+export function readProposedKeySkewFix(query: Query, { partitions, members }: KeySkewLabTuning): KeySkewLabTuning {
   const kind = keyingStrategyKinds.find((each) => each === query('keying')) ?? 'composite';
   const keying: KeyingStrategy =
     kind === 'composite' ? { kind, suffixes: readNumericParameter(query, 'suffixes') } : { kind };

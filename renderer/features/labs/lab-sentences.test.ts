@@ -1,22 +1,22 @@
-import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
+import type { KeySkewLabRunView, KeySkewLabSetup } from '../../../main/contract/lab-views.ts';
 import { expect, test } from 'vitest';
 import { computeKeyLoad, findRequiredConsumerCount } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import {
   describeConsumerLoad,
   suggestMoreConsumers,
-  describeLayoutDrawbacks,
-  describeKeyLabRun,
+  describeKeySkewFixDrawbacks,
+  describeKeySkewRun,
 } from './lab-sentences.ts';
 
-const setup: KeyLabSetup = {
+const setup: KeySkewLabSetup = {
   stream: { kind: 'list', list: [{ key: 'shoes', weight: 1 }] },
   perSecond: 400,
   recordBytes: 100,
   workMs: 5,
   layout: { partitions: 2, members: 2, keying: { kind: 'plain' } },
 };
-const keys = expandKeyStream(setup.stream);
+const keys = expandKeyDistribution(setup.stream);
 
 test('describeConsumerLoad reports how fast an overloaded consumer falls behind', () => {
   // 400 records per second at 5 ms each need two seconds of work per second. One consumer handles 200.
@@ -31,14 +31,14 @@ test('describeConsumerLoad reports how fast an overloaded consumer falls behind'
 
 test('describeLayoutDrawbacks explains the cost of each fix for key skew', () => {
   const { layout } = setup;
-  expect(describeLayoutDrawbacks(setup, keys, layout)).toBeNull();
-  expect(describeLayoutDrawbacks(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
+  expect(describeKeySkewFixDrawbacks(setup, keys, layout)).toBeNull();
+  expect(describeKeySkewFixDrawbacks(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
     'Records without a key have no order',
   );
-  expect(describeLayoutDrawbacks(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
+  expect(describeKeySkewFixDrawbacks(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
     /^Records of shoes keep their order by composite key only\. After the change, new records are read before the backlog\./,
   );
-  expect(describeLayoutDrawbacks(setup, keys, { ...layout, members: 3 })).toBe(
+  expect(describeKeySkewFixDrawbacks(setup, keys, { ...layout, members: 3 })).toBe(
     '1 consumer will idle: in a consumer group a partition has one consumer.',
   );
 });
@@ -46,8 +46,13 @@ test('describeLayoutDrawbacks explains the cost of each fix for key skew', () =>
 test('suggests adding consumers when more consumers alone would remove the overload', () => {
   const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
-  const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
-  const requiredConsumers = findRequiredConsumerCount(blackFriday, expandKeyStream(blackFriday.stream), layout, 12);
+  const blackFriday: KeySkewLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
+  const requiredConsumers = findRequiredConsumerCount(
+    blackFriday,
+    expandKeyDistribution(blackFriday.stream),
+    layout,
+    12,
+  );
   expect(requiredConsumers && suggestMoreConsumers(requiredConsumers)).toBe(
     'Or keep the plain keys and their order: with 12 consumers the busiest needs 47 % of its time.',
   );
@@ -56,7 +61,7 @@ test('suggests adding consumers when more consumers alone would remove the overl
 });
 
 test('describeKeyLabRun reports whether the lag drained after the key skew was fixed', () => {
-  const run: KeyLabRunView = {
+  const run: KeySkewLabRunView = {
     state: 'running',
     topic: 'lab',
     setup,
@@ -73,8 +78,8 @@ test('describeKeyLabRun reports whether the lag drained after the key skew was f
     problem: null,
   };
   const after = (lag: number, drainedMs: number | null): string =>
-    describeKeyLabRun({ ...run, changes: [{ atMs: 5000, layout: setup.layout, lag, drainedMs }] });
-  expect(describeKeyLabRun(run)).toContain('Watch the lag');
+    describeKeySkewRun({ ...run, changes: [{ atMs: 5000, layout: setup.layout, lag, drainedMs }] });
+  expect(describeKeySkewRun(run)).toContain('Watch the lag');
   expect(after(2000, null)).toContain('Lag was 2,000 records when the fix was applied; not drained yet');
   expect(after(2000, 12_300)).toContain('drained in 12.3 s');
   expect(after(100, null)).toBe(

@@ -1,7 +1,7 @@
 // Builds the key-skew lab's explanatory sentences, such as which consumer is overloaded and what a proposed fix would
 // cost.
 
-import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
+import type { KeySkewLabRunView, KeySkewLabSetup, KeySkewLabTuning } from '../../../main/contract/lab-views.ts';
 import type { BrokerLoad } from '../../../main/rehearsal/labs/models/broker-load.ts';
 import {
   type KeyLoadDistribution,
@@ -16,7 +16,7 @@ import { brokerBandwidthUtilization, bandwidthSaturationThreshold, labConsumerNa
 const namedMax = 3;
 
 /** Describes whether the busiest consumer is overloaded, and how fast its lag grows. */
-export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: KeyLoadDistribution): string {
+export function describeConsumerLoad({ perSecond }: KeySkewLabSetup, { members }: KeyLoadDistribution): string {
   const busiest = members.reduce((most, each) => (each.utilisation > most.utilisation ? each : most), {
     member: 0,
     utilisation: 0,
@@ -32,7 +32,7 @@ export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: Ke
 }
 
 /** Describes whether the busiest broker has enough bandwidth, and if not, how fast the lag of its partitions grows. */
-export function describeBrokerLoad({ perSecond }: KeyLabSetup, brokers: readonly BrokerLoad[]): string {
+export function describeBrokerLoad({ perSecond }: KeySkewLabSetup, brokers: readonly BrokerLoad[]): string {
   const [busiest] = brokers.toSorted((a, b) => b.utilisation - a.utilisation);
   if (busiest === undefined || busiest.utilisation <= 1)
     return `No broker needs more than ${formatPercent(busiest?.utilisation ?? 0)} of its bandwidth.`;
@@ -47,7 +47,7 @@ export function describeBrokerLoad({ perSecond }: KeyLabSetup, brokers: readonly
  * Returns a sentence that names the run's saturated broker. Returns null unless the run has several brokers and exactly
  * one of them is saturated.
  */
-function describeSaturation({ brokers }: KeyLabRunView): string | null {
+function describeSaturation({ brokers }: KeySkewLabRunView): string | null {
   const [busiest, next] = brokers
     .map((each) => ({ id: each.id, load: brokerBandwidthUtilization(each) ?? 0 }))
     .toSorted((a, b) => b.load - a.load);
@@ -62,10 +62,10 @@ function describeSaturation({ brokers }: KeyLabRunView): string | null {
 }
 
 /** Describes the drawbacks of `layout` compared with the current setup, or returns null if there are none. */
-export function describeLayoutDrawbacks(
-  setup: KeyLabSetup,
+export function describeKeySkewFixDrawbacks(
+  setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
-  layout: KeyLabLayout,
+  layout: KeySkewLabTuning,
 ): string | null {
   const before = setup.layout;
   const sentences: string[] = [];
@@ -106,7 +106,7 @@ function moveSentence(keys: readonly HashedKey[], before: number, after: number)
 }
 
 /** Describes the run's current state or its result. */
-export function describeKeyLabRun(run: KeyLabRunView): string {
+export function describeKeySkewRun(run: KeySkewLabRunView): string {
   const { state, setup, changes, maxLag, problem } = run;
   const last = changes.at(-1);
   const isOver = state === 'ending' || state === 'ended';

@@ -1,7 +1,7 @@
 // Computes a topic's Lorenz curve: its partitions ranked by load, with cumulative shares. The area between the curve
 // and an even distribution is half the Gini coefficient.
 
-export type RankedPartition = {
+export type PartitionRankedByLoad = {
   readonly partition: number;
   readonly share: number;
   /** The combined share of this partition and all partitions before it in ascending order of load. */
@@ -11,7 +11,7 @@ export type RankedPartition = {
 /** Sorts partitions by ascending load. Partitions with equal load keep their order. */
 export function rankPartitionsByLoad(
   loads: readonly { readonly partition: number; readonly share: number }[],
-): readonly RankedPartition[] {
+): readonly PartitionRankedByLoad[] {
   let cumulative = 0;
   return loads
     .toSorted((a, b) => a.share - b.share)
@@ -22,7 +22,7 @@ export function rankPartitionsByLoad(
 }
 
 /** Returns the smallest number of partitions that together hold at least half of the records, and their share. */
-export function partitionsHoldingHalfTheLoad(ranked: readonly RankedPartition[]): {
+export function partitionsHoldingHalfTheLoad(ranked: readonly PartitionRankedByLoad[]): {
   readonly count: number;
   readonly share: number;
 } {

@@ -1,10 +1,16 @@
 import { expect, test } from 'vitest';
 import { isDrillOrLabResource } from '../../../main/core/own-clients.ts';
-import { keyCount, cleanupScenarios, tombstoneRecord, updatesPerWrite, generateUpdateRecords } from './log-lab.ts';
+import {
+  keyCount,
+  cleanupScenarios,
+  tombstoneRecord,
+  keyedSampleRecordCount,
+  generateKeyedSampleRecords,
+} from './log-lab.ts';
 
 test('a thousand updates of twenty keys fill a segment', () => {
-  const records = generateUpdateRecords(3000);
-  expect(records).toHaveLength(updatesPerWrite);
+  const records = generateKeyedSampleRecords(3000);
+  expect(records).toHaveLength(keyedSampleRecordCount);
   expect(new Set(records.map(({ key }) => key)).size).toBe(keyCount);
   const values = records.map(({ value }) => atob(value ?? ''));
   expect(JSON.parse(values[7] ?? '')).toMatchObject({ update: 3007 });
@@ -13,7 +19,7 @@ test('a thousand updates of twenty keys fill a segment', () => {
 });
 
 test('a tombstone has a null value and the key of an earlier update', () => {
-  expect(generateUpdateRecords(0).map(({ key }) => key)).toContain(tombstoneRecord(23).key);
+  expect(generateKeyedSampleRecords(0).map(({ key }) => key)).toContain(tombstoneRecord(23).key);
   expect(tombstoneRecord(23).value).toBeNull();
 });
 

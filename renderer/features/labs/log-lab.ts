@@ -42,7 +42,7 @@ export const cleanupScenarios: readonly CleanupScenario[] = [
   },
 ];
 
-export const updatesPerWrite = 1000;
+export const keyedSampleRecordCount = 1000;
 export const keyCount = 20;
 const valueBytes = 1100;
 
@@ -58,8 +58,8 @@ const record = (key: string, value: string | null): LabRecord => ({
 });
 
 /** Returns a thousand update records, numbered from `written`. */
-export function generateUpdateRecords(written: number): LabRecord[] {
-  return Array.from({ length: updatesPerWrite }, (_, index) => {
+export function generateKeyedSampleRecords(written: number): LabRecord[] {
+  return Array.from({ length: keyedSampleRecordCount }, (_, index) => {
     const text = JSON.stringify({ update: written + index, note: '' });
     return record(keyAt(index), btoa(text.replace('""', `"${'.'.repeat(valueBytes - text.length)}"`)));
   });

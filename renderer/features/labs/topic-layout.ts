@@ -2,14 +2,14 @@
 
 import type { TopicView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { keyLabParameterRanges } from './key-setup.ts';
+import { keySkewParameterRanges } from './key-setup.ts';
 
 /** Maximum length of the topic list, because a cluster may have thousands of topics. */
 const topicsMax = 500;
 
 /** Returns up to `topicsMax` non-internal topics that have few enough partitions for the key-skew experiment. */
 export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): readonly TopicView[] {
-  const [, most] = keyLabParameterRanges.partitions;
+  const [, most] = keySkewParameterRanges.partitions;
   return topics.filter(({ internal, partitionCount }) => !internal && partitionCount <= most).slice(0, topicsMax);
 }
 
@@ -29,6 +29,6 @@ export function countPartitionsAndConsumers(
   const most = Math.max(0, ...readers.map(({ size }) => size));
   return {
     partitions: topics.find((each) => each.topic === topic)?.partitionCount ?? null,
-    members: most === 0 ? null : Math.min(most, keyLabParameterRanges.members[1]),
+    members: most === 0 ? null : Math.min(most, keySkewParameterRanges.members[1]),
   };
 }

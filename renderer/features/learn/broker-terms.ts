@@ -3,7 +3,7 @@
 
 import { drillLink, defineCommonTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
 
-export const logTerms = [
+export const logGlossaryTerms = [
   defineCommonTerm(
     'Cluster',
     glossaryLinkTargets.cluster,
@@ -141,7 +141,7 @@ export const logTerms = [
   ),
 ];
 
-export const replicationTerms = [
+export const replicationGlossaryTerms = [
   defineCommonTerm('Replica|replication', glossaryLinkTargets.replicas, 'One broker’s copy of a partition’s log.'),
   defineTerm(
     'Replication factor|RF',
@@ -251,7 +251,7 @@ export const replicationTerms = [
   ),
 ];
 
-export const kraftTerms = [
+export const kraftGlossaryTerms = [
   defineTerm(
     'KRaft|Raft',
     glossaryLinkTargets.quorum,

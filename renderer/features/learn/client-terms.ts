@@ -3,7 +3,7 @@
 
 import { drillLink, defineCommonTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
 
-export const producerTerms = [
+export const producerGlossaryTerms = [
   defineCommonTerm(
     'Producer',
     glossaryLinkTargets.presets,
@@ -126,7 +126,7 @@ export const producerTerms = [
   ),
 ];
 
-export const consumerTerms = [
+export const consumerGlossaryTerms = [
   defineCommonTerm(
     'Consumer',
     glossaryLinkTargets.groups,
@@ -220,7 +220,7 @@ export const consumerTerms = [
   ),
 ];
 
-export const accessTerms = [
+export const accessGlossaryTerms = [
   defineTerm(
     'Bootstrap servers|bootstrap|bootstrap.servers',
     glossaryLinkTargets.connect,

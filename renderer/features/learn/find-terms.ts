@@ -22,7 +22,7 @@ const alternatives = [...termsBySpelling.keys(), ...otherSenses]
   .map((spelling) => spelling.replaceAll('.', String.raw`\.`).replaceAll(' ', String.raw`\s+`));
 const pattern = new RegExp(String.raw`(?<![\w.-])(${alternatives.join('|')})(?:e?s)?(?![\w-]|\.\w)`, 'gi');
 
-export function findTerms(text: string): readonly TermMatch[] {
+export function findGlossaryTerms(text: string): readonly TermMatch[] {
   return [...text.matchAll(pattern)].flatMap(({ 0: whole, 1: spelling = '', index }) => {
     const term = termsBySpelling.get(spelling.toLowerCase().replaceAll(/\s+/g, ' '));
     return term === undefined ? [] : [{ term, start: index, end: index + whole.length }];
@@ -31,7 +31,7 @@ export function findTerms(text: string): readonly TermMatch[] {
 
 /** Returns the distinct glossary terms in `texts`, in order of their first appearance. */
 export function distinctTermsIn(texts: readonly string[]): readonly GlossaryTerm[] {
-  return [...new Set(texts.flatMap((text) => findTerms(text).map(({ term }) => term)))];
+  return [...new Set(texts.flatMap((text) => findGlossaryTerms(text).map(({ term }) => term)))];
 }
 
 /**

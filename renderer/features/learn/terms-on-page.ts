@@ -4,8 +4,8 @@
 // Two attributes adjust the search. `data-no-terms` excludes an element. `data-term` treats an element as a label, so
 // that even very common terms in it get a tooltip.
 
-import type { TooltipTermExplainer, TermExplanation } from '../../ui/explainer.ts';
-import { distinctTermsIn, findTerms } from './find-terms.ts';
+import type { GlossaryLookup, TermExplanation } from '../../ui/explainer.ts';
+import { distinctTermsIn, findGlossaryTerms } from './find-terms.ts';
 import type { GlossaryTerm } from './glossary-term.ts';
 
 /** A selector for labels and headings. Very common terms such as "topic" get a tooltip only in these elements. */
@@ -31,13 +31,13 @@ function isSearched(node: Text): boolean {
   return excludedBy === null || (excludedBy.matches('.mono') && isConfigName(node.data));
 }
 
-export const termExplainer: TooltipTermExplainer = {
+export const termExplainer: GlossaryLookup = {
   atPoint(element, x, y) {
     const isLabel = element.closest(labels) !== null;
     const range = document.createRange();
     for (const node of element.childNodes) {
       if (!(node instanceof Text) || !isSearched(node)) continue;
-      for (const { term, start, end } of findTerms(node.data)) {
+      for (const { term, start, end } of findGlossaryTerms(node.data)) {
         if (term.isEveryday && !isLabel) continue;
         range.setStart(node, start);
         range.setEnd(node, end);

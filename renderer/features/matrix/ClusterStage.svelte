@@ -4,8 +4,8 @@
   import { getModel, getPage } from '../../state/context.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { brokerLossImpactLines, buildBrokerMenu } from '../brokers/broker-menu.ts';
-  import { defaultStageTopic, LiveDiagramBuilder } from '../stage/live-stage.ts';
+  import { formatBrokerLossImpact, buildBrokerMenu } from '../brokers/broker-menu.ts';
+  import { findDefaultDiagramTopic, LiveDiagramBuilder } from '../stage/live-stage.ts';
   import { type DiagramNetworkLink, drawnPartitionsMax } from '../stage/stage-state.ts';
   import { linkName } from '../stage/stage-text.ts';
   import Stage from '../stage/Stage.svelte';
@@ -24,7 +24,7 @@
   // diagram does not switch topics with every burst of traffic.
   const fallback = $derived.by(() => {
     void [allTopics, workloadTopic];
-    return untrack(() => defaultStageTopic(model.current));
+    return untrack(() => findDefaultDiagramTopic(model.current));
   });
   const topic = $derived(model.current.partitions.has(router.query('topic')) ? router.query('topic') : fallback);
   const topics = $derived(
@@ -79,7 +79,7 @@
   {@const { target, anchor } = menu}
   <Menu
     heading={typeof target === 'number' ? `Broker ${target}` : linkName(target)}
-    notes={() => (typeof target === 'number' ? brokerLossImpactLines(model.current, target) : [])}
+    notes={() => (typeof target === 'number' ? formatBrokerLossImpact(model.current, target) : [])}
     {items}
     {anchor}
     bind:open={isMenuOpen}

@@ -10,7 +10,7 @@
     parseHealthFilter,
     buildReplicaMatrixRows,
     type ReplicaMatrixRow,
-    matrixStructureKey,
+    topicLayoutCacheKey,
     preferredLeader,
   } from '../../state/matrix-rows.ts';
   import { formatCount } from '../../text/format.ts';
@@ -18,7 +18,7 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import { overscanRows, scrollTopToRevealRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import BrokerCard from '../brokers/BrokerCard.svelte';
-  import { buildBrokerMenu, brokerLossImpactLines, labelWithBroker } from '../brokers/broker-menu.ts';
+  import { buildBrokerMenu, formatBrokerLossImpact, labelWithBroker } from '../brokers/broker-menu.ts';
   import QuorumCell from '../quorum/QuorumCell.svelte';
   import MatrixEmpty from './MatrixEmpty.svelte';
   import PartitionRow from './PartitionRow.svelte';
@@ -35,7 +35,7 @@
   const quorum = $derived(model.current.facts.quorum);
   const quorumText = $derived(describeQuorum(model.current.facts));
   const columnCount = $derived(brokers.length + 5);
-  const shape = $derived(matrixStructureKey(model.current.topics, model.current.partitions));
+  const shape = $derived(topicLayoutCacheKey(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
   const rows = $derived.by(() => {
     // Avoid rebuilding thousands of rows on every cluster update. Unless a health filter is active, the rows depend on
@@ -137,7 +137,7 @@
     menuOpen = true;
   }
 
-  const menuNotes = (): readonly string[] => (menuFor ? brokerLossImpactLines(model.current, menuFor.brokerId) : []);
+  const menuNotes = (): readonly string[] => (menuFor ? formatBrokerLossImpact(model.current, menuFor.brokerId) : []);
   const menuItems = $derived.by((): readonly MenuItem[] => {
     if (!menuFor) return [];
     const { topic, partition: number, brokerId } = menuFor;

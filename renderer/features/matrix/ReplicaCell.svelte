@@ -6,9 +6,9 @@
   import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
   import { getModel } from '../../state/context.ts';
   import { replicaLag } from '../../state/matrix-rows.ts';
-  import { formatBytes, formatCount, formatCompactNumber, unknown } from '../../text/format.ts';
+  import { formatBytes, formatCount, formatCompactNumber, unknownValueText } from '../../text/format.ts';
   import {
-    copyingReplicaStyle,
+    incomingReplicaStyle,
     deadLeaderStyle,
     frozenLeaderStyle,
     frozenReplicaStyle,
@@ -43,7 +43,7 @@
 
   function statusStyleOf(what: typeof kind): StatusStyle {
     if (what === 'dead-leader') return deadLeaderStyle;
-    if (what === 'copying') return copyingReplicaStyle;
+    if (what === 'copying') return incomingReplicaStyle;
     if (what === 'frozen-leader') return frozenLeaderStyle;
     return what === 'frozen' ? frozenReplicaStyle : replicaStatusStyles[what];
   }
@@ -95,7 +95,7 @@
 >
   <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} />
   <span class="word"><span>{statusStyle.word}</span></span>
-  <span class="end">{replica.logEndOffset === null ? unknown : formatCount(replica.logEndOffset)}</span>
+  <span class="end">{replica.logEndOffset === null ? unknownValueText : formatCount(replica.logEndOffset)}</span>
   <span class="behind">{trailing}</span>
 </div>
 

@@ -8,7 +8,7 @@ import { describeFault } from '../../../main/core/fault-text.ts';
 import { affectsLink, isNetworkFault } from '../../../main/core/link-conditions.ts';
 import type { ClusterActions } from '../../state/actions.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
-import { toFaultLinkEnd, type DiagramNetworkLink } from '../stage/stage-state.ts';
+import { toNetworkFaultPeer, type DiagramNetworkLink } from '../stage/stage-state.ts';
 
 export function buildLinkMenu(
   link: DiagramNetworkLink,
@@ -16,7 +16,7 @@ export function buildLinkMenu(
   actions: ClusterActions,
 ): readonly MenuItem[] {
   const { brokerId } = link;
-  const peer = toFaultLinkEnd(link);
+  const peer = toNetworkFaultPeer(link);
   const own = faults.filter(
     ({ fault }) => isNetworkFault(fault) && (affectsLink(fault, peer, brokerId) || affectsLink(fault, brokerId, peer)),
   );

@@ -11,15 +11,20 @@
   import NumberField from '../../ui/NumberField.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
-  import { needsDecodedColumns, createExportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
+  import {
+    needsDecodedColumns,
+    createExportEncoder,
+    type ExportFormat,
+    exportFormatLabels,
+  } from './export-messages.ts';
   import {
     exportBytesMax,
-    exportList,
+    exportListedMessages,
     type ExportProgress,
     type TopicRangeToExport,
     exportRange,
   } from './export-run.ts';
-  import { filterFailureText, undecodedText } from './undecoded-text.ts';
+  import { describeFilterFailures, describeUndecodedRecords } from './undecoded-text.ts';
 
   type Props = {
     open: boolean;
@@ -84,7 +89,7 @@
     try {
       const isList = what === 'chosen' || what === 'shown';
       const result = isList
-        ? await exportList(cluster.bridge, question, what === 'chosen' ? chosen : shown, exportOptions)
+        ? await exportListedMessages(cluster.bridge, question, what === 'chosen' ? chosen : shown, exportOptions)
         : await exportRange(cluster.bridge, { ...question, ...rangeOf(what) }, exportOptions);
       saveBlob(name(), result.blob);
       resultText =
@@ -143,7 +148,7 @@
     <Field label="Format">
       {#snippet control(props)}
         <select {...props} bind:value={format}>
-          {#each Object.entries(formatLabels) as [value, label] (value)}<option {value}>{label}</option>{/each}
+          {#each Object.entries(exportFormatLabels) as [value, label] (value)}<option {value}>{label}</option>{/each}
         </select>
       {/snippet}
     </Field>
@@ -154,12 +159,12 @@
     </p>
     {#if progress && progress.undecoded.length + progress.guessed > 0}
       <p class="note undecoded" role="status">
-        {undecodedText(progress.undecoded)}
+        {describeUndecodedRecords(progress.undecoded)}
         {progress.guessed > 0 ? `The format of ${plural(progress.guessed, 'record')} was guessed.` : ''}
       </p>
     {/if}
     {#if progress && progress.failed > 0}
-      <p class="note undecoded" role="status">{filterFailureText(progress.failed, progress.failedReason)}</p>
+      <p class="note undecoded" role="status">{describeFilterFailures(progress.failed, progress.failedReason)}</p>
     {/if}
     {#if obstacles !== ''}<p class="note undecoded" role="status">{obstacles}</p>{/if}
     {#snippet before()}

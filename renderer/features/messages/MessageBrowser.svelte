@@ -6,15 +6,15 @@
   import Send from '@lucide/svelte/icons/send';
   import Upload from '@lucide/svelte/icons/upload';
   import type { MessageView, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import {
     type MessageFeedStartPosition,
     type FeedQuery,
     MessageFeed,
-    messagesKeptMax,
+    retainedMessagesMax,
   } from './message-feed.svelte.ts';
-  import { plural, pluralEstimate } from '../../text/format.ts';
+  import { plural, formatEstimatedCount } from '../../text/format.ts';
   import { selectedTimeZoneName } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
@@ -42,7 +42,7 @@
   import QueriesMenu from './browsing/QueriesMenu.svelte';
   import TopicFields from './browsing/TopicFields.svelte';
   import ReadNotices from './ReadNotices.svelte';
-  import { getTopicDraftAndScroll } from './unfinished-work.ts';
+  import { getTopicUiState } from './unfinished-work.ts';
   import { loadFullMessage } from './full-messages.ts';
 
   const { topic }: { topic: string } = $props();
@@ -64,7 +64,7 @@
   /** The start time. The URL stores it in UTC, so that links work across time zones. It defaults to one hour ago. */
   const timeMs = $derived(new Date(router.query('time')).getTime() || openedMs - 3_600_000);
   const back = $derived(Number(router.query('back')) || initialSearchOffsets);
-  const count = $derived(Math.min(messagesKeptMax, Number(router.query('count')) || lastCount));
+  const count = $derived(Math.min(retainedMessagesMax, Number(router.query('count')) || lastCount));
   const partition = $derived(router.query('partition') === '' ? null : Number(router.query('partition')));
   const text = $derived(router.query('text'));
   /**
@@ -126,7 +126,7 @@
   const serializedQuery = $derived(JSON.stringify(feedQuery));
 
   // Reading `topic` once is enough, because the component is recreated for each topic.
-  const work = untrack(() => getTopicDraftAndScroll(screen, topic));
+  const work = untrack(() => getTopicUiState(screen, topic));
   /**
    * The scroll position saved when the user last left this list. A live view ignores it and shows the newest messages.
    */
@@ -226,7 +226,7 @@
         messages.map((message) => loadFullMessage(cluster.bridge, { topic, decoders }, message)),
       );
     } catch (error) {
-      notices.refused('The message can’t be read', toRefusal(error));
+      notices.refused('The message can’t be read', toDisplayableError(error));
       return [];
     }
   }
@@ -269,7 +269,7 @@
   {#snippet facts()}
     <TopicFields {topic} {partition} />
     <span class="caption" data-tip="Log end − log start: an estimate on compacted topics"
-      >{pluralEstimate(total, 'record')}</span
+      >{formatEstimatedCount(total, 'record')}</span
     >
   {/snippet}
   {#snippet actions()}
@@ -352,7 +352,9 @@
       {waiting}
       onagain={() => (reloadCount += 1)}
       older={begin === 'last' ? leftOut + feed.older : null}
-      onolder={rows.length < messagesKeptMax && (feed.older > 0 || (leftOut > 0 && !searching)) ? showOlder : undefined}
+      onolder={rows.length < retainedMessagesMax && (feed.older > 0 || (leftOut > 0 && !searching))
+        ? showOlder
+        : undefined}
       onfurther={searching && leftOut > 0 && rows.length > 0 ? searchFurtherBack : undefined}
       onnewest={begin === 'live' && firstSeen !== undefined && firstSeen !== rows[0] ? follow : undefined}
     />

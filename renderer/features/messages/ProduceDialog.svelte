@@ -11,7 +11,7 @@
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import type { EncoderName } from '../../../main/serde/decoders/decoders.ts';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -29,21 +29,21 @@
   import type { SavedSchema } from '../../../main/serde/decoders/schema-decoders.ts';
   import FormatSelect from './produce/FormatSelect.svelte';
   import SchemaEditor from './produce/SchemaEditor.svelte';
-  import { type SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
+  import { type SchemaIdLocation, SchemaCodec } from './produce/schema-writer.ts';
   import { candidateSubjects } from './produce/subjects-for.ts';
   import {
-    encodePartDraft,
-    createPartDraftFromBytes,
+    encodeKeyOrValueBytes,
+    createKeyOrValueDraft,
     emptyDraft,
     emptyKeyOrValueDraft,
     encoderChoices,
     buildRecordHeaders,
     isTooLargeToEdit,
-    encodePart,
+    encodeKeyOrValue,
     type KeyOrValueDraft,
     type RecordDraft,
   } from './record-draft.ts';
-  import { getTopicDraftAndScroll } from './unfinished-work.ts';
+  import { getTopicUiState } from './unfinished-work.ts';
 
   type Props = { open: boolean; topic: string; partitionCount: number; draft: RecordDraft; onproduced: () => void };
   let { open = $bindable(), topic, partitionCount, draft, onproduced }: Props = $props();
@@ -85,7 +85,7 @@
    */
   let baselineContent = '';
   $effect(() => {
-    if (open && content !== baselineContent) getTopicDraftAndScroll(screen, topic).draft = form;
+    if (open && content !== baselineContent) getTopicUiState(screen, topic).draft = form;
   });
 
   let subjects = $state.raw<readonly SubjectView[]>([]);
@@ -124,7 +124,7 @@
     try {
       ({ subjects } = await cluster.bridge.request('schemas.list', {}));
     } catch (error) {
-      schemaProblem = { refusal: toRefusal(error), onretry: findSchemas };
+      schemaProblem = { refusal: toDisplayableError(error), onretry: findSchemas };
       lookup = 'unknown';
       return;
     }
@@ -147,7 +147,7 @@
     isWanted = (_: KeyOrValueDraft) => true,
   ): Promise<void> {
     try {
-      const schema = await SchemaWriter.load(await cluster.bridge.request('schemas.forWriting', { subject }));
+      const schema = await SchemaCodec.load(await cluster.bridge.request('schemas.forWriting', { subject }));
       if (!isWanted(form[part])) return;
       form[part].schema = schema;
       form[part].message = null;
@@ -155,7 +155,7 @@
       // successful second load must not hide a failed first one.
       if (lookup !== 'running') schemaProblem = null;
     } catch (error) {
-      const refusal = toRefusal(error);
+      const refusal = toDisplayableError(error);
       const message = `${subject} can’t be used: ${refusal.message}`;
       schemaProblem = { refusal: { ...refusal, message }, onretry: () => useSchema(part, subject, isWanted) };
     }
@@ -164,7 +164,7 @@
   /** Switches to a saved schema that the user chose, replacing any registry schema. */
   async function selectSavedSchema(part: 'key' | 'value', saved: SavedSchema): Promise<void> {
     try {
-      form[part].schema = await SchemaWriter.loadSaved(saved);
+      form[part].schema = await SchemaCodec.loadSaved(saved);
       form[part].message = saved.message;
       schemaProblem = null;
     } catch (error) {
@@ -193,7 +193,7 @@
   function problemOf(part: KeyOrValueDraft): string | null {
     if (part.isNull || isTooLargeToEdit(part) || isMissingJson(part)) return null;
     try {
-      encodePartDraft(part);
+      encodeKeyOrValueBytes(part);
       return null;
     } catch (error) {
       return errorMessage(error);
@@ -207,7 +207,7 @@
    */
   const keyPartition = $derived.by((): number | null => {
     if (form.key.isNull || keyProblem !== null || isMissingJson(form.key)) return null;
-    const { bytes } = encodePart(form.key);
+    const { bytes } = encodeKeyOrValue(form.key);
     return bytes === null ? null : partitionOfKey(bytes, partitionCount);
   });
   const looksLikeJson = $derived(form.value.encoder === 'text' && /^\s*[[{]/.test(form.value.text));
@@ -229,7 +229,7 @@
     // Block sending until the file is read. Otherwise the previous value would be sent.
     readingFile = true;
     try {
-      form.value = createPartDraftFromBytes(new Uint8Array(await file.arrayBuffer()), false);
+      form.value = createKeyOrValueDraft(new Uint8Array(await file.arrayBuffer()), false);
     } finally {
       readingFile = false;
       // Reset the input, so that the same file can be chosen again after an edit.
@@ -250,7 +250,7 @@
   async function produce(): Promise<void> {
     done = null;
     const sent = content;
-    const named = { key: encodePart(form.key), value: encodePart(form.value) };
+    const named = { key: encodeKeyOrValue(form.key), value: encodeKeyOrValue(form.value) };
     const base64 = (bytes: Uint8Array | null): string | null => (bytes === null ? null : encodeBase64(bytes));
     const response = await cluster.bridge.request('messages.produce', {
       topic,
@@ -267,7 +267,7 @@
         ? `Sent to partition ${response.partition}. With acks=0, the broker sends no acknowledgement.`
         : `Partition ${response.partition}, ${count > 1 ? 'offsets' : 'offset'} ${formatCount(response.baseOffset)}${count > 1 ? ` to ${formatCount(response.baseOffset + count - 1)}` : ''}, in ${formatDuration(response.tookMs)}.`;
     baselineContent = sent;
-    if (content === sent) getTopicDraftAndScroll(screen, topic).draft = null;
+    if (content === sent) getTopicUiState(screen, topic).draft = null;
     onproduced();
   }
 </script>

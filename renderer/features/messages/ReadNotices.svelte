@@ -8,7 +8,7 @@
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import type { MessageFeed } from './message-feed.svelte.ts';
-  import { filterFailureText, undecodedText } from './undecoded-text.ts';
+  import { describeFilterFailures, describeUndecodedRecords } from './undecoded-text.ts';
 
   type Props = { feed: MessageFeed; searching: boolean; onagain: () => void };
   const { feed, searching, onagain }: Props = $props();
@@ -45,12 +45,16 @@
 {/if}
 {#if feed.failed > 0}
   <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>
-    {filterFailureText(feed.failed, feed.failedReason)}
+    {describeFilterFailures(feed.failed, feed.failedReason)}
   </p>
 {/if}
 {#if feed.undecoded.length > 0}
   <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>
-    <span>{undecodedText(feed.undecoded)}{searching ? ' The search may have missed matches among them.' : ''}</span>
+    <span
+      >{describeUndecodedRecords(feed.undecoded)}{searching
+        ? ' The search may have missed matches among them.'
+        : ''}</span
+    >
     <Button size="small" onclick={onagain}>Try again</Button>
   </p>
 {/if}

@@ -1,7 +1,7 @@
 <!-- Warns before records are written with timestamps that are already past the topic's retention. -->
 <script lang="ts">
-  import type { Bridge } from '../../../main/contract/contract.ts';
-  import type { TopicOutputs } from '../../../main/contract/endpoints/topics.ts';
+  import type { EngineTransport } from '../../../main/contract/contract.ts';
+  import type { TopicEndpointOutputs } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
@@ -12,11 +12,11 @@
     /** The oldest timestamp of the records to write, or null if they have no timestamps of their own. */
     oldestTimestamp: number | null;
     /** The connection to the topic's cluster, if that is not the displayed cluster. */
-    other?: Pick<Bridge, 'request'> | null;
+    other?: Pick<EngineTransport, 'request'> | null;
   };
   const { topic, oldestTimestamp, other = null }: Props = $props();
   const { cluster } = getPage();
-  const described = new RequestState<TopicOutputs['topic.configs']>();
+  const described = new RequestState<TopicEndpointOutputs['topic.configs']>();
   const hasTimestamps = $derived(oldestTimestamp !== null);
   $effect(() => {
     if (hasTimestamps)

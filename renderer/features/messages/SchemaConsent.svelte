@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Bridge } from '../../../main/contract/contract.ts';
+  import type { EngineTransport } from '../../../main/contract/contract.ts';
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import type { RecordPart } from '../../../main/serde/decoders/schema-reference.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -28,7 +28,7 @@
      * The connection to use if `topic` is in another cluster, or null for the displayed cluster. Recreate the component
      * to switch clusters, because the registry's subjects are not reloaded.
      */
-    other?: { readonly request: Bridge['request']; readonly hasRegistry: boolean } | null;
+    other?: { readonly request: EngineTransport['request']; readonly hasRegistry: boolean } | null;
   };
   let { topic, unframed, source, isChecking = $bindable(), other = null }: Props = $props();
   const { cluster } = getPage();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
+import type { DecodedKeyOrValue, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { encodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
 import { type ExportFormat, createExportEncoder } from './export-messages.ts';
 
@@ -34,7 +34,7 @@ const message: MessageView = {
   internal: null,
   decoded: { key: null, value: null, failure: null, hasFailedLookup: false },
 };
-const withKey = (own: MessageView, key: Partial<DecodedView>): MessageView => {
+const withKey = (own: MessageView, key: Partial<DecodedKeyOrValue>): MessageView => {
   const plain = {
     text: '',
     labeledText: null,

@@ -3,14 +3,14 @@
 
 import { decodedKeyAndValueText } from '../../../main/contract/decoded-parts.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { type DecoderChoice, isPlainDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
+import { type DecoderChoice, isBasicBuiltInDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
 import { csvHeader, formatRecordAsCsv, formatRecordAsJson } from '../../../main/serde/records/record-text.ts';
 import type { MessageSource } from './full-messages.ts';
 import { messageToRecord } from './message-parts.ts';
 
 export type ExportFormat = 'json' | 'ndjson' | 'csv' | 'raw';
 
-export const formatLabels: Readonly<Record<ExportFormat, string>> = {
+export const exportFormatLabels: Readonly<Record<ExportFormat, string>> = {
   ndjson: 'JSON, one per line',
   json: 'JSON, one list',
   csv: 'CSV',
@@ -33,7 +33,8 @@ export type ExportEncoder = {
  * because the header row is written before any record is read.
  */
 export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegistry: boolean): boolean {
-  const decodes = (choice: DecoderChoice): boolean => !isPlainDecoder(choice) || (hasRegistry && choice.id === 'auto');
+  const decodes = (choice: DecoderChoice): boolean =>
+    !isBasicBuiltInDecoder(choice) || (hasRegistry && choice.id === 'auto');
   return topic.startsWith('__') || decodes(decoders.key) || decodes(decoders.value);
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { formatReadWarnings } from '../../../main/contract/read-obstacles.ts';
 import { createExportEncoder } from './export-messages.ts';
 import { type TopicRangeToExport, exportRange } from './export-run.ts';
@@ -12,7 +12,7 @@ test('an export continues past deleted offsets, and reports the gap and any quot
     { ...empty, positions: at(450), atEnd: false, gaps, throttledMs: 0 },
     { ...empty, positions: at(600), atEnd: true, gaps: [], throttledMs: 2000 },
   ];
-  const bridge = { request: () => Promise.resolve(responses.shift()) } as unknown as Bridge;
+  const bridge = { request: () => Promise.resolve(responses.shift()) } as unknown as EngineTransport;
   const range: TopicRangeToExport = {
     topic: 'orders',
     isolation: 'read_uncommitted',

@@ -1,15 +1,19 @@
 // Exports a list of messages or a filtered range of a topic in batches, with progress reporting and cancellation.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import {
-  messagesLimitMax,
-  untruncatedPreviewBytes,
+  recordsPerReadMax,
+  unlimitedPreviewBytes,
   type MessageView,
   type PartitionOffset,
-  type ReadGap,
+  type MissedOffsetRange,
 } from '../../../main/contract/endpoints/messages.ts';
-import { addReadWarnings, noReadWarnings, type ReadWarnings } from '../../../main/contract/read-obstacles.ts';
-import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../../main/contract/undecoded.ts';
+import {
+  accumulateTopicReadWarnings,
+  noReadWarnings,
+  type TopicReadWarnings,
+} from '../../../main/contract/read-obstacles.ts';
+import { mergeUndecodedCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
 import type { FeedQuery } from './message-feed.svelte.ts';
 import type { ExportEncoder } from './export-messages.ts';
 import { mergeMessagesInLogOrder } from './log-order.ts';
@@ -31,10 +35,10 @@ export type ExportProgress = {
   /** The number of records on which the filter threw an error. `failedReason` holds the first of these errors. */
   readonly failed: number;
   readonly failedReason?: string | undefined;
-  readonly undecoded: readonly UndecodedCountByReason[];
+  readonly undecoded: readonly DecodeFailureCount[];
   /** The number of exported records whose key or value was decoded to JSON with a guessed format. */
   readonly guessed: number;
-  readonly obstacles: ReadWarnings;
+  readonly obstacles: TopicReadWarnings;
 };
 export type ExportResult = ExportProgress & { readonly blob: Blob; readonly ended: 'whole' | 'by hand' | 'too large' };
 type ExportOptions = {
@@ -45,10 +49,10 @@ type ExportOptions = {
 type ExportBatch = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
-  readonly undecoded: readonly UndecodedCountByReason[];
+  readonly undecoded: readonly DecodeFailureCount[];
   readonly failed: number;
   readonly failedReason?: string | undefined;
-  readonly gaps: readonly ReadGap[];
+  readonly gaps: readonly MissedOffsetRange[];
   readonly throttledMs: number;
 };
 
@@ -61,8 +65,8 @@ export const exportBytesMax = 2 * 1024 * 1024 * 1024;
 const pieceBytes = 32 * 1024 * 1024;
 const scanMax = 20_000;
 
-export function exportList(
-  bridge: Bridge,
+export function exportListedMessages(
+  bridge: EngineTransport,
   source: MessageSource,
   messages: readonly MessageView[],
   options: ExportOptions,
@@ -70,7 +74,11 @@ export function exportList(
   return exportAll(readListInBatches(bridge, source, mergeMessagesInLogOrder(messages)), messages.length, options);
 }
 
-export function exportRange(bridge: Bridge, range: TopicRangeToExport, options: ExportOptions): Promise<ExportResult> {
+export function exportRange(
+  bridge: EngineTransport,
+  range: TopicRangeToExport,
+  options: ExportOptions,
+): Promise<ExportResult> {
   const of = range.until.reduce(
     (sum, { partition, offset }) => sum + Math.max(0, offset - startOf(range, partition)),
     0,
@@ -118,7 +126,7 @@ async function exportAll(
       failedReason: progress.failedReason ?? failedReason,
       undecoded: mergeUndecodedCounts(progress.undecoded, undecoded),
       guessed: progress.guessed + messages.filter(exportsGuess).length,
-      obstacles: addReadWarnings(progress.obstacles, { gaps, throttledMs }),
+      obstacles: accumulateTopicReadWarnings(progress.obstacles, { gaps, throttledMs }),
     };
     told(progress);
     if (signal.aborted) ended = 'by hand';
@@ -129,7 +137,7 @@ async function exportAll(
 }
 
 async function* readListInBatches(
-  bridge: Bridge,
+  bridge: EngineTransport,
   source: MessageSource,
   messages: readonly MessageView[],
 ): AsyncGenerator<ExportBatch> {
@@ -141,17 +149,17 @@ async function* readListInBatches(
   }
 }
 
-async function* readRangeInBatches(bridge: Bridge, range: TopicRangeToExport): AsyncGenerator<ExportBatch> {
+async function* readRangeInBatches(bridge: EngineTransport, range: TopicRangeToExport): AsyncGenerator<ExportBatch> {
   let positions = range.positions;
   for (let atEnd = false; !atEnd;) {
     const response = await bridge.request('messages.read', {
       ...range,
       positions: [...positions],
       until: [...range.until],
-      limit: messagesLimitMax,
+      limit: recordsPerReadMax,
       scanMax,
       waitMs: 0,
-      previewBytes: untruncatedPreviewBytes,
+      previewBytes: unlimitedPreviewBytes,
       omitVerbatim: true,
     });
     yield { ...response, messages: mergeMessagesInLogOrder(response.messages) };

@@ -1,6 +1,6 @@
 // Loads messages in full, a few at a time. The message list truncates large keys and values.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { DecoderChoices, MessageView } from '../../../main/contract/endpoints/messages.ts';
 
 const concurrentRequestsMax = 4;
@@ -8,7 +8,7 @@ const concurrentRequestsMax = 4;
 export type MessageSource = { readonly topic: string; readonly decoders: DecoderChoices };
 
 export function loadFullMessage(
-  bridge: Bridge,
+  bridge: EngineTransport,
   { topic, decoders }: MessageSource,
   message: MessageView,
 ): Promise<MessageView> {
@@ -20,7 +20,7 @@ export function loadFullMessage(
 
 /** Yields the complete messages in order, in small batches. */
 export async function* loadFullMessages(
-  bridge: Bridge,
+  bridge: EngineTransport,
   source: MessageSource,
   messages: readonly MessageView[],
 ): AsyncGenerator<readonly MessageView[]> {

@@ -1,18 +1,22 @@
 // The messages of the Messages screen. Pages through a topic, or tails it in live mode while keeping a bounded number
 // of messages. A new query cancels the previous one.
 
-import type { Bridge, InputOf, ErrorResponse } from '../../../main/contract/contract.ts';
+import type { EngineTransport, InputOf, ErrorResponse } from '../../../main/contract/contract.ts';
 import {
   type DecoderChoices,
-  messagesLimitMax,
+  recordsPerReadMax,
   type MessageView,
   type PartitionBounds,
   type PartitionOffset,
 } from '../../../main/contract/endpoints/messages.ts';
 import { LatestPerKeyScan } from '../../../main/contract/latest-scan.ts';
-import { addReadWarnings, noReadWarnings, type ReadWarnings } from '../../../main/contract/read-obstacles.ts';
-import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../../main/contract/undecoded.ts';
-import { toRefusal } from '../../engine/engine-link.ts';
+import {
+  accumulateTopicReadWarnings,
+  noReadWarnings,
+  type TopicReadWarnings,
+} from '../../../main/contract/read-obstacles.ts';
+import { mergeUndecodedCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
+import { toDisplayableError } from '../../engine/engine-link.ts';
 import {
   compareByTimestamp,
   readNewestMessages,
@@ -52,7 +56,7 @@ export type FeedQuery = {
  * The maximum number of messages in a live view. Older ones are dropped and counted in `dropped`. The "Newest" and "Per
  * key" views use the same limit.
  */
-export const messagesKeptMax = 5_000;
+export const retainedMessagesMax = 5_000;
 const pageSize = 200;
 const scanMax = 20_000;
 const liveWaitMs = 5_000;
@@ -74,8 +78,8 @@ export class MessageFeed {
   scannedBytes = $state(0);
   failed = $state(0);
   failedReason = $state<string | undefined>(undefined);
-  obstacles = $state.raw<ReadWarnings>(noReadWarnings);
-  undecoded = $state.raw<readonly UndecodedCountByReason[]>([]);
+  obstacles = $state.raw<TopicReadWarnings>(noReadWarnings);
+  undecoded = $state.raw<readonly DecodeFailureCount[]>([]);
   /** Whether `stop` interrupted a read in progress. */
   stopped = $state(false);
   /** The number of matches that the "Newest" view read but does not show, because it already has enough newer ones. */
@@ -89,7 +93,7 @@ export class MessageFeed {
    */
   latest = $state.raw(noLatestScan);
   question = $state.raw<FeedQuery | null>(null);
-  readonly #bridge: Bridge;
+  readonly #bridge: EngineTransport;
   readonly #responses: ResponseCache;
   #generation = 0;
   #until: readonly PartitionOffset[] = [];
@@ -98,7 +102,7 @@ export class MessageFeed {
   /** Whether `messages` came from the cache and has yet to be replaced with a fresh result. */
   #isFromCache = false;
 
-  constructor(bridge: Bridge, responses: ResponseCache) {
+  constructor(bridge: EngineTransport, responses: ResponseCache) {
     this.#bridge = bridge;
     this.#responses = responses;
   }
@@ -158,7 +162,7 @@ export class MessageFeed {
     } catch (error) {
       if (number !== this.#generation) return;
       this.messages = [];
-      this.refusal = toRefusal(error);
+      this.refusal = toDisplayableError(error);
       this.loading = false;
       return;
     }
@@ -174,7 +178,7 @@ export class MessageFeed {
 
   async #scanLatest(number: number, { topic, text, expression, timeZone, decoders }: FeedQuery): Promise<void> {
     const scan = new LatestPerKeyScan(this.bounds);
-    const input = { topic, text, expression, timeZone, decoders, scanMax, previewBytes, keysMax: messagesKeptMax };
+    const input = { topic, text, expression, timeZone, decoders, scanMax, previewBytes, keysMax: retainedMessagesMax };
     const publish = (): void => {
       this.messages = scan.messages;
       this.positions = scan.positions;
@@ -192,12 +196,12 @@ export class MessageFeed {
         this.problems = step.problems;
         this.scanned += step.scanned;
         this.failed += step.failed;
-        this.obstacles = addReadWarnings(this.obstacles, step);
+        this.obstacles = accumulateTopicReadWarnings(this.obstacles, step);
         this.failedReason ??= step.failedReason;
         this.undecoded = mergeUndecodedCounts(this.undecoded, step.undecoded);
       }
     } catch (error) {
-      if (number === this.#generation) this.refusal = toRefusal(error);
+      if (number === this.#generation) this.refusal = toDisplayableError(error);
     } finally {
       if (number === this.#generation) this.loading = false;
     }
@@ -209,7 +213,7 @@ export class MessageFeed {
     from: MessageFeedStartPosition & { readonly kind: 'last' },
     known: NewestMessagesState | null = null,
   ): Promise<void> {
-    const sender: Pick<Bridge, 'request'> = isCacheable(question) ? this.#responses : this.#bridge;
+    const sender: Pick<EngineTransport, 'request'> = isCacheable(question) ? this.#responses : this.#bridge;
     const newest = {
       count: from.count,
       backMax: from.back ?? Infinity,
@@ -247,7 +251,7 @@ export class MessageFeed {
     } catch (error) {
       if (number !== this.#generation) return;
       this.messages = [];
-      this.refusal = toRefusal(error);
+      this.refusal = toDisplayableError(error);
     } finally {
       if (number === this.#generation) this.loading = false;
     }
@@ -271,7 +275,7 @@ export class MessageFeed {
   }
 
   /**
-   * Reads further pages, up to about `messagesKeptMax` messages, to reach the given offset. This restores the selection
+   * Reads further pages, up to about `retainedMessagesMax` messages, to reach the given offset. This restores the selection
    * and scroll position when the user returns to the list.
    */
   async #moreUntil({ partition, offset }: PartitionOffset): Promise<void> {
@@ -280,7 +284,7 @@ export class MessageFeed {
     let count = -1;
     while (number === this.#generation && !this.atEnd && isBefore() && count < this.messages.length) {
       count = this.messages.length;
-      if (count < messagesKeptMax) await this.more();
+      if (count < retainedMessagesMax) await this.more();
     }
   }
 
@@ -353,7 +357,7 @@ export class MessageFeed {
       this.scannedBytes += response.scannedBytes;
       this.failed += response.failed;
       this.failedReason ??= response.failedReason;
-      this.obstacles = addReadWarnings(this.obstacles, response);
+      this.obstacles = accumulateTopicReadWarnings(this.obstacles, response);
       if (response.undecoded.length > 0) this.undecoded = mergeUndecodedCounts(this.undecoded, response.undecoded);
       this.atEnd = response.atEnd;
       this.refusal = null;
@@ -364,7 +368,7 @@ export class MessageFeed {
     } catch (error) {
       if (number !== this.#generation) return false;
       if (this.#isFromCache) this.messages = [];
-      this.refusal = toRefusal(error);
+      this.refusal = toDisplayableError(error);
       return false;
     }
   }
@@ -372,7 +376,7 @@ export class MessageFeed {
   #add(messages: readonly MessageView[]): void {
     if (messages.length === 0) return;
     const all = [...this.messages, ...messages];
-    const over = this.question?.live ? Math.max(0, all.length - messagesKeptMax) : 0;
+    const over = this.question?.live ? Math.max(0, all.length - retainedMessagesMax) : 0;
     this.dropped += over;
     this.messages = over > 0 ? all.slice(over) : all;
   }
@@ -392,7 +396,7 @@ const isCacheable = ({ live, from, text, expression }: FeedQuery): boolean =>
  * Returns the maximum number of records per request. A backward read uses the highest limit, because it must see all
  * messages in its range to pick the newest.
  */
-const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? messagesLimitMax : pageSize);
+const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? recordsPerReadMax : pageSize);
 
 function buildPositionsRequest({ topic, partitions, from, isolation }: FeedQuery): InputOf<'messages.positions'> {
   if (from.kind === 'latest') return { topic, partitions, from: { kind: 'oldest' }, isolation };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { type FeedQuery, MessageFeed } from './message-feed.svelte.ts';
 import { ResponseCache } from '../../state/response-cache.ts';
@@ -17,7 +17,7 @@ const newest: FeedQuery = {
 };
 
 /** A fake single-partition topic that contains `log`. */
-function topicOf(log: string[], obstacles = {}): { bridge: Bridge; refuse: (message: string) => void } {
+function topicOf(log: string[], obstacles = {}): { bridge: EngineTransport; refuse: (message: string) => void } {
   let refused: string | null = null;
   const bounds = () => [{ partition: 0, logStartOffset: 0, endOffset: log.length }];
   const answers: Record<string, () => unknown> = {
@@ -41,7 +41,7 @@ function topicOf(log: string[], obstacles = {}): { bridge: Bridge; refuse: (mess
     Object.assign({ superseded: [], values: [], isLimited: false, keyless: 0 }, answers['messages.read']?.());
   const request = (endpoint: string): Promise<unknown> =>
     refused === null ? Promise.resolve(answers[endpoint]?.()) : Promise.reject(new Error(refused));
-  return { bridge: { request } as unknown as Bridge, refuse: (message) => (refused = message) };
+  return { bridge: { request } as unknown as EngineTransport, refuse: (message) => (refused = message) };
 }
 
 const values = ({ messages }: MessageFeed): (MessageView['value'] | null)[] => messages.map(({ value }) => value);
@@ -105,7 +105,7 @@ test('a live view adds a partition once its leader responds', async () => {
       throttledMs: 0,
     });
   };
-  const bridge = { request } as unknown as Bridge;
+  const bridge = { request } as unknown as EngineTransport;
   const feed = new MessageFeed(bridge, new ResponseCache(bridge));
   await feed.ask({ ...newest, from: { kind: 'newest' }, live: true });
   await expect.poll(() => read).toEqual([[0], [0, 1]]);
@@ -132,7 +132,7 @@ test('a forward read continues until it includes the selected message', async ()
     const counts = { scanned: 200, scannedBytes: 0, failed: 0, undecoded: [], problems: [], gaps: [], throttledMs: 0 };
     return { ...counts, messages, positions: [{ partition: 0, offset: start + 200 }], bounds, atEnd: false };
   };
-  const bridge = { request } as unknown as Bridge;
+  const bridge = { request } as unknown as EngineTransport;
   const feed = new MessageFeed(bridge, new ResponseCache(bridge));
   await feed.ask({ ...newest, from: { kind: 'oldest' } }, { partition: 0, offset: 400 });
   expect(feed.messages).toHaveLength(600);

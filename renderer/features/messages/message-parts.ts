@@ -1,7 +1,7 @@
 // Helpers that format a message for display, and `messageToRecord`, which returns its raw bytes. The display text is
 // lossy, so code that exports or produces a message must use the raw bytes.
 
-import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
+import type { DecodedKeyOrValue, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { decodeBase64 } from '../../../main/core/bytes.ts';
 import { decodeAs } from '../../../main/serde/decoders/decoders.ts';
 import { unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
@@ -31,14 +31,14 @@ export function messageToRecord(message: MessageView): RecordWithPosition {
 }
 
 /** Returns the text to display. Union values that would be ambiguous are labeled with their type. */
-export function decodedDisplayText(decoded: DecodedView): string {
+export function decodedDisplayText(decoded: DecodedKeyOrValue): string {
   return decoded.labeledText ?? decoded.text;
 }
 
 const lineLengthMax = 400;
 
 /** Returns the display text, truncated for a list row. */
-export function cellText(decoded: DecodedView): string {
+export function cellText(decoded: DecodedKeyOrValue): string {
   const text = decodedDisplayText(decoded).slice(0, lineLengthMax);
   return /^\s*[[{"]/.test(text) ? unescapeUnicode(text) : text;
 }

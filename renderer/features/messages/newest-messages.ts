@@ -3,21 +3,25 @@
 // transactions and filters can leave few records in it.
 
 import type {
-  MessageOutputs,
+  MessageEndpointOutputs,
   MessageView,
   PartitionBounds,
   PartitionOffset,
 } from '../../../main/contract/endpoints/messages.ts';
-import { addReadWarnings, noReadWarnings, type ReadWarnings } from '../../../main/contract/read-obstacles.ts';
+import {
+  accumulateTopicReadWarnings,
+  noReadWarnings,
+  type TopicReadWarnings,
+} from '../../../main/contract/read-obstacles.ts';
 import { mergeUndecodedCounts } from '../../../main/contract/undecoded.ts';
 
-type Read = MessageOutputs['messages.read'];
+type Read = MessageEndpointOutputs['messages.read'];
 
 export type NewestMessagesQuery = {
   readonly count: number;
   /** The search limit: roughly how many of the newest offsets to scan, summed over all partitions. */
   readonly backMax: number;
-  positions(count: number): Promise<MessageOutputs['messages.positions']>;
+  positions(count: number): Promise<MessageEndpointOutputs['messages.positions']>;
   read(positions: readonly PartitionOffset[], until: readonly PartitionOffset[]): Promise<Read>;
 };
 
@@ -40,7 +44,7 @@ export type NewestMessagesState = {
   readonly failed: number;
   readonly failedReason?: string | undefined;
   readonly undecoded: Read['undecoded'];
-  readonly obstacles: ReadWarnings;
+  readonly obstacles: TopicReadWarnings;
   readonly isDone: boolean;
   /** The size of the range requested so far, in offsets counted back from the log end. */
   readonly back: number;
@@ -98,7 +102,7 @@ export async function* readNewestMessages(
         failed: state.failed + response.failed,
         failedReason: state.failedReason ?? response.failedReason,
         undecoded: mergeUndecodedCounts(state.undecoded, response.undecoded),
-        obstacles: addReadWarnings(state.obstacles, response),
+        obstacles: accumulateTopicReadWarnings(state.obstacles, response),
       };
       const isStuck = !response.positions.some((one, index) => one.offset !== positions[index]?.offset);
       positions = response.positions;

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../main/core/bytes.ts';
-import { encodePartDraft, createPartDraftFromBytes, emptyKeyOrValueDraft, isTooLargeToEdit } from './record-draft.ts';
+import {
+  encodeKeyOrValueBytes,
+  createKeyOrValueDraft,
+  emptyKeyOrValueDraft,
+  isTooLargeToEdit,
+} from './record-draft.ts';
 
 const text = encodeUtf8;
 
@@ -16,28 +21,28 @@ test('an unedited key or value keeps its original bytes, regardless of how the f
   ];
   for (const bytes of cases) {
     for (const oneLine of [true, false]) {
-      const part = createPartDraftFromBytes(bytes, oneLine);
-      expect(encodePartDraft(part)).toBe(bytes);
+      const part = createKeyOrValueDraft(bytes, oneLine);
+      expect(encodeKeyOrValueBytes(part)).toBe(bytes);
       // Simulate the editor normalizing line endings.
       part.text = part.text.replace(/\r\n?/g, '\n');
-      expect(encodePartDraft(part)).toBe(bytes);
+      expect(encodeKeyOrValueBytes(part)).toBe(bytes);
     }
   }
-  expect(isTooLargeToEdit(createPartDraftFromBytes(long, false))).toBe(true);
-  expect(encodePartDraft(createPartDraftFromBytes(null, true))).toBeNull();
+  expect(isTooLargeToEdit(createKeyOrValueDraft(long, false))).toBe(true);
+  expect(encodeKeyOrValueBytes(createKeyOrValueDraft(null, true))).toBeNull();
 });
 
 test('applies edits and preserves the original line endings', () => {
-  const part = createPartDraftFromBytes(text('one\r\ntwo\r\n'), false);
+  const part = createKeyOrValueDraft(text('one\r\ntwo\r\n'), false);
   part.text = 'one\nthree\n';
-  expect(encodePartDraft(part)).toEqual(text('one\r\nthree\r\n'));
-  const key = createPartDraftFromBytes(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42), true);
+  expect(encodeKeyOrValueBytes(part)).toEqual(text('one\r\nthree\r\n'));
+  const key = createKeyOrValueDraft(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42), true);
   expect([key.text, key.encoder]).toEqual(['42', 'int64']);
   key.text = '43';
-  expect(encodePartDraft(key)).toEqual(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 43));
+  expect(encodeKeyOrValueBytes(key)).toEqual(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 43));
 });
 
 test('an empty key is not null', () => {
-  expect(encodePartDraft(emptyKeyOrValueDraft(true))).toBeNull();
-  expect(encodePartDraft(emptyKeyOrValueDraft(false))).toEqual(text(''));
+  expect(encodeKeyOrValueBytes(emptyKeyOrValueDraft(true))).toBeNull();
+  expect(encodeKeyOrValueBytes(emptyKeyOrValueDraft(false))).toEqual(text(''));
 });

@@ -5,14 +5,14 @@ import { encodeHex, decodeIfReadableText } from '../../../main/core/bytes.ts';
 import { decodeAs, encodeAs, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
 import { schemaHeaderNames } from '../../../main/serde/decoders/schema-reference.ts';
 import type { RecordWithoutPosition } from '../../../main/serde/records/record-text.ts';
-import type { EncodedKeyOrValue, SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
+import type { EncodedKeyOrValue, SchemaIdLocation, SchemaCodec } from './produce/schema-writer.ts';
 
 export type KeyOrValueDraft = {
   isNull: boolean;
   text: string;
   encoder: EncoderName;
   /** If set, `text` is JSON to be encoded with this schema. Otherwise `encoder` applies. */
-  schema: SchemaWriter | null;
+  schema: SchemaCodec | null;
   /** The Protobuf message type, or null for the first one. */
   message: string | null;
   /** Whether the schema is identified by a payload prefix or a header. */
@@ -68,15 +68,15 @@ export function emptyDraft(partition: number | null): RecordDraft {
 /** Creates a draft from an existing record. The record's partition is not copied. */
 export function draftFromRecord({ key, value, headers }: RecordWithoutPosition): RecordDraft {
   return {
-    key: createPartDraftFromBytes(key, true),
-    value: createPartDraftFromBytes(value, false),
-    headers: headers.map((header) => ({ key: header.key, value: createPartDraftFromBytes(header.value, true) })),
+    key: createKeyOrValueDraft(key, true),
+    value: createKeyOrValueDraft(value, false),
+    headers: headers.map((header) => ({ key: header.key, value: createKeyOrValueDraft(header.value, true) })),
     partition: null,
   };
 }
 
 /** Creates an editable key or value from its bytes. Set `oneLine` for input fields that cannot show line breaks. */
-export function createPartDraftFromBytes(bytes: Uint8Array | null, oneLine: boolean): KeyOrValueDraft {
+export function createKeyOrValueDraft(bytes: Uint8Array | null, oneLine: boolean): KeyOrValueDraft {
   if (bytes === null) return emptyKeyOrValueDraft(true);
   const shown = shownAs(bytes, oneLine);
   const given = { bytes, header: null, payload: bytes };
@@ -88,9 +88,9 @@ function givenPart(given: GivenBytes, shown: { readonly text: string | null } & 
 }
 
 /** Converts a key or value to JSON with `schema`, or returns it unchanged if its bytes cannot be decoded. */
-export function decodePartWithSchema(
+export function decodeDraftWithSchema(
   part: KeyOrValueDraft,
-  schema: SchemaWriter,
+  schema: SchemaCodec,
   header: Uint8Array | null = null,
 ): KeyOrValueDraft {
   const bytes = part.given?.bytes;
@@ -116,15 +116,15 @@ export function isTooLargeToEdit(part: KeyOrValueDraft): boolean {
 }
 
 /** Encodes a key or value to bytes. Throws if the text is invalid for the chosen format. */
-export function encodePartDraft(part: KeyOrValueDraft): Uint8Array | null {
-  return encodePart(part).bytes;
+export function encodeKeyOrValueBytes(part: KeyOrValueDraft): Uint8Array | null {
+  return encodeKeyOrValue(part).bytes;
 }
 
 /**
  * Encodes a key or value, and returns its bytes and its schema id header, if any. An unedited key or value keeps its
  * original payload.
  */
-export function encodePart(part: KeyOrValueDraft): EncodedKeyOrValue {
+export function encodeKeyOrValue(part: KeyOrValueDraft): EncodedKeyOrValue {
   const { isNull, text, encoder, schema, message, naming, given } = part;
   if (isNull) return { bytes: null, header: null };
   if (given?.text === null) return given;
@@ -163,7 +163,7 @@ export function buildRecordHeaders(
   return [
     ...headers
       .filter(isFilled)
-      .flatMap(({ key, value, names }) => (names ? naming(names) : [{ key, value: encodePartDraft(value) }])),
+      .flatMap(({ key, value, names }) => (names ? naming(names) : [{ key, value: encodeKeyOrValueBytes(value) }])),
     ...(['key', 'value'] as const).filter((part) => !placed.has(part)).flatMap(naming),
   ];
 }

@@ -1,6 +1,6 @@
 // Sends the messages selected on the Messages screen to a topic of the same or another cluster.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { CopyReadResponse } from '../../../main/contract/endpoints/copy.ts';
 import {
   copiedRecordsMax,
@@ -8,17 +8,17 @@ import {
   type PartitionOffset,
   type RecordProduceResult,
 } from '../../../main/contract/endpoints/messages.ts';
-import { SchemaTranslator } from '../../../main/contract/schema-translator.ts';
+import { SchemaIdTranslator } from '../../../main/contract/schema-translator.ts';
 import { encodeBase64, decodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
 import type { MaskingSettings } from '../../../main/serde/masking/mask-rules.ts';
 import { RecordPacker, unpackRecords, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
 import { RequestRefused } from '../../engine/engine-link.ts';
 
 export type SendOptions = {
-  readonly source: Bridge['request'];
+  readonly source: EngineTransport['request'];
   readonly topic: string;
   /** Sends requests to the target cluster. Null if the target topic is in the source cluster. */
-  readonly otherCluster: Bridge['request'] | null;
+  readonly otherCluster: EngineTransport['request'] | null;
   readonly target: string;
   readonly samePartition: boolean;
   readonly sameTimestamp: boolean;
@@ -50,7 +50,7 @@ export async function* sendMessages(
   await requireMatchingPaths(batches, options);
   const translator =
     otherCluster &&
-    new SchemaTranslator({
+    new SchemaIdTranslator({
       source: { request: source, topic },
       target: { request: otherCluster, topic: target },
       registers: options.registersSchemas,
@@ -100,7 +100,7 @@ async function requireMatchingPaths(
 
 async function writeBatch(
   { records, offsets, skipped }: CopyReadResponse,
-  translator: SchemaTranslator | null,
+  translator: SchemaIdTranslator | null,
   options: SendOptions,
 ): Promise<readonly RecordProduceResult[]> {
   const results = skipped.map(({ partition, reason }): RecordProduceResult => ({

@@ -1,10 +1,10 @@
 // Builds the warnings about records that could not be decoded, or on which the filter expression failed.
 
-import { type UndecodedCountByReason, sumUndecodedCounts } from '../../../main/contract/undecoded.ts';
+import { type DecodeFailureCount, sumUndecodedCounts } from '../../../main/contract/undecoded.ts';
 import { formatCount, plural } from '../../text/format.ts';
 
 /** Describes how many records could not be decoded and why. Returns an empty string if there are none. */
-export function undecodedText(counts: readonly UndecodedCountByReason[]): string {
+export function describeUndecodedRecords(counts: readonly DecodeFailureCount[]): string {
   if (counts.length === 0) return '';
   const reasons = counts.map(({ reason, count }) =>
     counts.length === 1 ? reason : `${reason} (${formatCount(count)})`,
@@ -13,6 +13,6 @@ export function undecodedText(counts: readonly UndecodedCountByReason[]): string
 }
 
 /** Returns a sentence about the records on which the filter threw an error. */
-export function filterFailureText(failed: number, reason: string | undefined): string {
+export function describeFilterFailures(failed: number, reason: string | undefined): string {
   return `The filter could not be evaluated for ${plural(failed, 'record')}${reason === undefined ? '' : `: ${reason}`}.`;
 }

@@ -21,7 +21,7 @@ type UnfinishedWork = {
 
 const byPage = new WeakMap<ClusterUiState, Map<string, UnfinishedWork>>();
 
-export function getTopicDraftAndScroll(screen: ClusterUiState, topic: string): UnfinishedWork {
+export function getTopicUiState(screen: ClusterUiState, topic: string): UnfinishedWork {
   const byTopic = byPage.get(screen) ?? new Map<string, UnfinishedWork>();
   const work = byTopic.get(topic) ?? { draft: null, scrolled: null };
   byPage.set(screen, byTopic.set(topic, work));

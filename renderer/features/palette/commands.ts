@@ -21,7 +21,7 @@ import Sun from '@lucide/svelte/icons/sun';
 import Trash from '@lucide/svelte/icons/trash';
 import Users from '@lucide/svelte/icons/users';
 import type { WorkloadView } from '../../../main/contract/views.ts';
-import { toRefusal } from '../../engine/engine-link.ts';
+import { toDisplayableError } from '../../engine/engine-link.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { ClusterPageState } from '../../state/context.ts';
 import { preferredLeader } from '../../state/matrix-rows.ts';
@@ -187,7 +187,7 @@ async function copyBootstrap(notices: ClusterPageState['notices'], bootstrap: st
     await navigator.clipboard.writeText(bootstrap);
     notices.done(`Copied: ${bootstrap}`);
   } catch (error) {
-    notices.refused('The bootstrap address could not be copied', toRefusal(error));
+    notices.refused('The bootstrap address could not be copied', toDisplayableError(error));
   }
 }
 

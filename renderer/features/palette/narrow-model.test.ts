@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { buildClusterModel } from '../../state/cluster-model.ts';
-import { testPartition, testTopic, testClusterView } from '../../state/fixtures.test-data.ts';
+import { testPartition, testTopic, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 import { filterModelByName } from './narrow-model.ts';
 
 const names = ['orders', 'payments', 'zebra', 'zebra-2'];
 const model = buildClusterModel(
-  testClusterView({
+  buildTestClusterView({
     topics: names.map((name) => testTopic(name, 1)),
     partitions: names.map((name) => testPartition(name, 0)),
   }),
@@ -26,8 +26,11 @@ test('keeps all topics if the search contains no topic name, or if the topic cou
 test('finds a topic whose name contains a palette command word, such as "topic" or "messages"', () => {
   const many = [...Array.from({ length: 9 }, (_, index) => `topic-${index}`), 'messages'];
   const found = (typed: string): string | undefined =>
-    filterModelByName(buildClusterModel(testClusterView({ topics: many.map((name) => testTopic(name, 1)) })), typed, 2)
-      .topics[0]?.topic;
+    filterModelByName(
+      buildClusterModel(buildTestClusterView({ topics: many.map((name) => testTopic(name, 1)) })),
+      typed,
+      2,
+    ).topics[0]?.topic;
   expect(['open topic-7', 'kill leader of topic-7-0', 'open topic messages', 'open topic'].map(found)).toEqual([
     'topic-7',
     'topic-7',

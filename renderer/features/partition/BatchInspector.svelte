@@ -3,7 +3,11 @@
   versa.
 -->
 <script lang="ts">
-  import type { BinaryFieldView, SegmentOutputs, StoredRecordView } from '../../../main/contract/endpoints/segments.ts';
+  import type {
+    BinaryFieldView,
+    SegmentEndpointOutputs,
+    StoredRecordView,
+  } from '../../../main/contract/endpoints/segments.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
@@ -20,8 +24,8 @@
   const { place }: { place: BatchLocation } = $props();
   const { cluster, router } = getPage();
 
-  const batchResponse = new RequestState<SegmentOutputs['segment.batch']>();
-  const recordResponse = new RequestState<SegmentOutputs['segment.record']>();
+  const batchResponse = new RequestState<SegmentEndpointOutputs['segment.batch']>();
+  const recordResponse = new RequestState<SegmentEndpointOutputs['segment.record']>();
   $effect(() => void batchResponse.load(cluster.bridge.request('segment.batch', place)));
   const recordIndex = $derived(router.query('record') === '' ? null : Number(router.query('record')));
   $effect(() => {

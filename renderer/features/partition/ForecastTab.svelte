@@ -4,13 +4,13 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { CompactionPreviewRecord, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
-  import type { TopicOutputs } from '../../../main/contract/endpoints/topics.ts';
+  import type { CompactionPreviewRecord, SegmentEndpointOutputs } from '../../../main/contract/endpoints/segments.ts';
+  import type { TopicEndpointOutputs } from '../../../main/contract/endpoints/topics.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTime, formatTimestamp } from '../../text/date-time.ts';
-  import { formatBytes, formatCount, formatDuration, plural, unknown } from '../../text/format.ts';
+  import { formatBytes, formatCount, formatDuration, plural, unknownValueText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -46,9 +46,9 @@
   ] as const;
 
   let horizon = $state<(typeof horizons)[number]['value']>('24');
-  const listed = new RequestState<SegmentOutputs['partition.segments']>();
-  const preview = new RequestState<SegmentOutputs['partition.compaction']>();
-  const configured = new RequestState<TopicOutputs['topic.configs']>();
+  const listed = new RequestState<SegmentEndpointOutputs['partition.segments']>();
+  const preview = new RequestState<SegmentEndpointOutputs['partition.compaction']>();
+  const configured = new RequestState<TopicEndpointOutputs['topic.configs']>();
   const brokerId = $derived(view.leader >= 0 ? view.leader : (view.replicas[0]?.brokerId ?? 0));
   let loadedAtMs = $state(Date.now());
   type LogState = {
@@ -132,7 +132,7 @@
   const tiles = $derived<readonly MetricTile[]>([
     {
       label: `Deleted ${horizons.find((one) => one.value === horizon)?.label ?? ''}`,
-      value: !isKnown ? unknown : configs.deletes ? plural(deletions.segments, 'segment') : 'nothing',
+      value: !isKnown ? unknownValueText : configs.deletes ? plural(deletions.segments, 'segment') : 'nothing',
       note: !isKnown
         ? undefined
         : configs.deletes
@@ -142,7 +142,7 @@
     },
     {
       label: 'Active segment rolls',
-      value: !isKnown ? unknown : roll === null ? 'unknown' : until(roll.atMs),
+      value: !isKnown ? unknownValueText : roll === null ? 'unknown' : until(roll.atMs),
       note: roll === null ? undefined : roll.reason === 'time' ? 'by segment.ms' : '≈, by segment.bytes',
       tip: 'The segment rolls with the first record after segment.ms has passed, or when it reaches segment.bytes.\nOnly closed segments are compacted. Retention closes the active one before it deletes it',
     },
@@ -151,7 +151,7 @@
       value: !isCompacted
         ? 'not compacted'
         : listed.value === null || !compaction
-          ? unknown
+          ? unknownValueText
           : ratio === null
             ? 'nothing to clean'
             : ratio.toFixed(2),
@@ -161,12 +161,16 @@
     },
     {
       label: 'Cleaned up to',
-      value: !compaction ? unknown : compaction.cleanedTo === null ? 'never' : formatCount(compaction.cleanedTo),
+      value: !compaction
+        ? unknownValueText
+        : compaction.cleanedTo === null
+          ? 'never'
+          : formatCount(compaction.cleanedTo),
       tip: 'cleaner-offset-checkpoint of this broker',
     },
     {
       label: isCompacted ? 'Compacting now would leave' : 'Compaction would leave',
-      value: compaction ? plural(compaction.stay, 'record') : unknown,
+      value: compaction ? plural(compaction.stay, 'record') : unknownValueText,
       note: compaction
         ? `of ${formatCount(compaction.records)}, ${plural(compaction.keys, 'key')}${compaction.scannedAll ? '' : ', partial scan'}`
         : undefined,
@@ -202,7 +206,7 @@
   ];
   function retentionOf({ segment, expiresAtMs, isOverSize }: SegmentRetention): string {
     if (isOverSize) return `at the next check, ${segment.isActive ? 'closed first' : 'by size'}`;
-    if (configured.value === null) return unknown;
+    if (configured.value === null) return unknownValueText;
     if (expiresAtMs === null) return configs.deletes ? 'no limit' : 'only compaction';
     return `${until(expiresAtMs)}${segment.isActive ? ', closed first' : ''}`;
   }

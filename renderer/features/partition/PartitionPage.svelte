@@ -1,7 +1,7 @@
 <!-- The page of one partition: its segments, replicas, producers and retention forecast. -->
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
-  import type { SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
+  import type { SegmentEndpointOutputs } from '../../../main/contract/endpoints/segments.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -27,7 +27,7 @@
   const model = getModel();
 
   const view = $derived(model.current.partitions.get(topic)?.find((one) => one.partition === partition) ?? null);
-  const response = new RequestState<SegmentOutputs['partition.replicas']>();
+  const response = new RequestState<SegmentEndpointOutputs['partition.replicas']>();
   const external = $derived(model.current.facts.external !== null);
   const firstTab = $derived(external ? 'producers' : 'segments');
   const tab = $derived(router.query('tab') || firstTab);

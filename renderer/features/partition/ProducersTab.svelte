@@ -1,6 +1,6 @@
 <!-- The producer state that the partition's leader keeps for idempotence and transactions. -->
 <script lang="ts">
-  import type { ProducerView, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
+  import type { ProducerView, SegmentEndpointOutputs } from '../../../main/contract/endpoints/segments.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { formatCount } from '../../text/format.ts';
   import { formatDateTime } from '../../text/date-time.ts';
@@ -10,7 +10,11 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
 
-  type Props = { view: PartitionView; answer: SegmentOutputs['partition.replicas'] | null; onreload: () => void };
+  type Props = {
+    view: PartitionView;
+    answer: SegmentEndpointOutputs['partition.replicas'] | null;
+    onreload: () => void;
+  };
   const { view, answer, onreload }: Props = $props();
   let sort = $state<TableSortOrder | null>({ column: 'time', descending: true });
 

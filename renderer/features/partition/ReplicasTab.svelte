@@ -1,7 +1,7 @@
 <!-- Compares the replicas' logs: their leader epochs, their log end offsets and any divergence. -->
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import type { ReplicaLogView, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
+  import type { ReplicaLogView, SegmentEndpointOutputs } from '../../../main/contract/endpoints/segments.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { replicaLag } from '../../state/matrix-rows.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
@@ -16,7 +16,7 @@
 
   type Props = {
     view: PartitionView;
-    answer: SegmentOutputs['partition.replicas'] | null;
+    answer: SegmentEndpointOutputs['partition.replicas'] | null;
     refusal: ErrorResponse | null;
     onreload: () => void;
   };

@@ -3,16 +3,21 @@
   index entry to its position in the log.
 -->
 <script lang="ts">
-  import type { BatchView, SegmentOutputs, SegmentView } from '../../../main/contract/endpoints/segments.ts';
+  import type { BatchView, SegmentEndpointOutputs, SegmentView } from '../../../main/contract/endpoints/segments.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
-  import { offsetIndexPointers, type IndexPointer, offsetPositionFraction, timeIndexPointers } from './segment-map.ts';
+  import {
+    buildOffsetIndexConnectors,
+    type IndexEntryConnector,
+    estimateRelativeFilePosition,
+    timeIndexPointers,
+  } from './segment-map.ts';
   import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
     segment: SegmentView;
     endOffset: number;
-    indexes: SegmentOutputs['segment.indexes'] | null;
+    indexes: SegmentEndpointOutputs['segment.indexes'] | null;
     batches: readonly BatchView[];
     selected: BatchView | null;
     /** Offsets to highlight with a vertical line, such as the log start offset and the high watermark. */
@@ -36,9 +41,9 @@
   const x = (share: number): number => left + share * inner;
   const scale = $derived({ baseOffset: segment.baseOffset, endOffset, logBytes: segment.logBytes });
   const entries = $derived(indexes?.entries ?? []);
-  const below = $derived(offsetIndexPointers(entries, segment.logBytes));
+  const below = $derived(buildOffsetIndexConnectors(entries, segment.logBytes));
   const above = $derived(timeIndexPointers(indexes?.timeEntries ?? [], entries, scale));
-  let hovered = $state.raw<IndexPointer | null>(null);
+  let hovered = $state.raw<IndexEntryConnector | null>(null);
   /** The batches that are wide enough to draw as separate blocks. */
   const blocks = $derived(
     batches
@@ -64,7 +69,7 @@
   const shownMarks = $derived(
     marks
       .filter((mark) => mark.offset >= segment.baseOffset && mark.offset <= endOffset)
-      .map((mark) => ({ ...mark, at: x(offsetPositionFraction(mark.offset, entries, scale)) })),
+      .map((mark) => ({ ...mark, at: x(estimateRelativeFilePosition(mark.offset, entries, scale)) })),
   );
   /** Merge the labels of highlighted offsets that are too close together to be labeled separately. */
   const markWords = $derived.by(() => {

@@ -5,9 +5,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
-  import type { BatchView, SegmentOutputs, SegmentView } from '../../../main/contract/endpoints/segments.ts';
+  import type { BatchView, SegmentEndpointOutputs, SegmentView } from '../../../main/contract/endpoints/segments.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { replicaOnBroker } from '../../state/matrix-rows.ts';
@@ -37,7 +37,7 @@
   );
   const place = $derived({ topic, partition, brokerId });
   const listed = new RequestState(untrack(() => cluster.responses.last('partition.segments', place)));
-  const indexes = new RequestState<SegmentOutputs['segment.indexes']>();
+  const indexes = new RequestState<SegmentEndpointOutputs['segment.indexes']>();
   const segments = $derived(listed.value?.segments ?? []);
   const segment = $derived(
     segments.find((one) => `${one.baseOffset}` === router.query('segment')) ?? segments.at(-1) ?? null,
@@ -58,7 +58,7 @@
   let loadingMore = $state(false);
   let size = $state(Math.max(620, Math.round(innerWidth * 0.42)));
   let wanted = $state('');
-  let found = $state.raw<SegmentOutputs['segment.find'] | null>(null);
+  let found = $state.raw<SegmentEndpointOutputs['segment.find'] | null>(null);
   let refused = $state<string | null>(null);
 
   const position = $derived(router.query('batch') === '' ? null : Number(router.query('batch')));
@@ -91,7 +91,7 @@
       nextPosition = page.nextPosition;
       problem = page.problem;
     } catch (error) {
-      if (!isStale()) problem = toRefusal(error).message;
+      if (!isStale()) problem = toDisplayableError(error).message;
     } finally {
       loadingMore = false;
     }
@@ -115,7 +115,7 @@
       router.setQuery({ segment: `${response.baseOffset}`, batch: `${response.position}`, record: null });
       await show(response.position);
     } catch (error) {
-      refused = toRefusal(error).message;
+      refused = toDisplayableError(error).message;
     }
   }
 

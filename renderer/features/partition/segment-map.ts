@@ -6,7 +6,7 @@ import type { IndexEntryView, TimeIndexEntryView } from '../../../main/contract/
  * A connector line in the segment diagram, drawn from an index entry (`at`) to its position in the log (`to`). Both are
  * fractions of the diagram's width.
  */
-export type IndexPointer = {
+export type IndexEntryConnector = {
   readonly at: number;
   readonly to: number;
   readonly offset: number;
@@ -18,7 +18,10 @@ export type IndexPointer = {
 const pointersMax = 120;
 
 /** Builds the diagram's connector lines from offset index entries to the file positions that they store. */
-export function offsetIndexPointers(entries: readonly IndexEntryView[], logBytes: number): readonly IndexPointer[] {
+export function buildOffsetIndexConnectors(
+  entries: readonly IndexEntryView[],
+  logBytes: number,
+): readonly IndexEntryConnector[] {
   return downsample(entries).map(({ item, share }) => ({
     at: share,
     to: logBytes === 0 ? 0 : Math.min(1, item.position / logBytes),
@@ -36,17 +39,17 @@ export function timeIndexPointers(
   timeEntries: readonly TimeIndexEntryView[],
   entries: readonly IndexEntryView[],
   segment: { readonly baseOffset: number; readonly endOffset: number; readonly logBytes: number },
-): readonly IndexPointer[] {
+): readonly IndexEntryConnector[] {
   return downsample(timeEntries).map(({ item, share }) => ({
     at: share,
-    to: offsetPositionFraction(item.offset, entries, segment),
+    to: estimateRelativeFilePosition(item.offset, entries, segment),
     offset: item.offset,
     position: null,
     timestamp: item.timestamp,
   }));
 }
 
-export function offsetPositionFraction(
+export function estimateRelativeFilePosition(
   offset: number,
   entries: readonly IndexEntryView[],
   segment: { readonly baseOffset: number; readonly endOffset: number; readonly logBytes: number },

@@ -9,7 +9,7 @@
   import { deliveryGuarantees, type DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
   import { recordIdKinds, type RecordIdKind } from '../../../main/contract/program-settings.ts';
   import { splitCommand } from './command-line.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { guaranteeLabels, parseEnvironmentVariables } from './probe-words.ts';
@@ -141,7 +141,7 @@
         forMs: minutes * 60_000,
       });
     } catch (error) {
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
     } finally {
       sending = false;
     }

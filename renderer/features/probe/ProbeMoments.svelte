@@ -6,9 +6,9 @@
   import type { ApiUsageSummary, ProbeMomentResult } from '../../../main/contract/probe-views.ts';
   import {
     describeTrialImpact,
-    describeProbeTrial,
-    requestText,
-    disturbanceLabel,
+    describeInjectedFault,
+    describeRequestPurpose,
+    formatInjectedFaultLabel,
   } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';
@@ -37,8 +37,8 @@
   <a
     class="mark {look.tone}"
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}
-    data-tip="{describeProbeTrial(result.moment)}: {describeTrialImpact(result)}. Opens the replay."
-    ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{disturbanceLabel(
+    data-tip="{describeInjectedFault(result.moment)}: {describeTrialImpact(result)}. Opens the replay."
+    ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{formatInjectedFaultLabel(
       result.moment,
     )}{#if result.outcome === 'broken'}:
       {describeTrialImpact({ ...result, slowestMs: null })}{:else if result.outcome === 'undecided'}: undecided{:else if result.note}:
@@ -57,7 +57,9 @@
         <tr class="phase"><th scope="rowgroup">{title}</th><td class="wire"></td><td></td></tr>
         {#each steps as step (step.api)}
           <tr>
-            <th scope="row">{requestText(step.api)}<span>{step.api}, {plural(step.count, 'request')}</span></th>
+            <th scope="row"
+              >{describeRequestPurpose(step.api)}<span>{step.api}, {plural(step.count, 'request')}</span></th
+            >
             <td class="wire">
               <svg viewBox="0 0 150 48" preserveAspectRatio="none" aria-hidden="true">
                 <path d="M0 14H142" /><path class="head" d="M150 14l-9-4v8z" />

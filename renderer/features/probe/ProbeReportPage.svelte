@@ -6,10 +6,10 @@
   import { untrack } from 'svelte';
   import type { ProbeReport } from '../../../main/contract/probe-views.ts';
   import {
-    describeResultCount,
+    describeOutputRecordCount,
     probeOutcome,
     probeVerdictText,
-    probeVerdictTitle,
+    formatProbeReportTitle,
   } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { describeInputRecord, describeProbeTopics } from '../../../main/rehearsal/timeline/probe-topic-words.ts';
   import { getPage } from '../../state/context.ts';
@@ -31,7 +31,7 @@
     untrack(() => void loaded.load(cluster.bridge.request('probe.get', { probeId: id }), { forget: true }));
   });
   const report = $derived(loaded.value);
-  const title = $derived(report === null ? '' : probeVerdictTitle(report));
+  const title = $derived(report === null ? '' : formatProbeReportTitle(report));
   const types = { html: 'text/html', json: 'application/json', drill: 'text/yaml' } as const;
 
   async function save(form: keyof typeof types): Promise<void> {
@@ -80,7 +80,7 @@
         <p><strong>Fix:</strong> {finding.advice}</p>
         {#if example}
           <p class="example">
-            For example {describeInputRecord(example, report)}: {describeResultCount(example)}
+            For example {describeInputRecord(example, report)}: {describeOutputRecordCount(example)}
           </p>
         {/if}
       </section>

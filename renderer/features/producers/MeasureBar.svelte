@@ -1,9 +1,9 @@
 <!-- The toolbar that configures and starts a producer benchmark, and shows its progress. -->
 <script lang="ts">
   import type {
-    PresetBenchmarkView,
+    ProducerBenchmarkView,
     ProducerPresetView,
-    PresetBenchmarkPhase,
+    ProducerBenchmarkPhase,
   } from '../../../main/contract/producer-views.ts';
   import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -12,7 +12,7 @@
   import Toolbar from '../../ui/Toolbar.svelte';
 
   type Props = {
-    measurement: PresetBenchmarkView | null;
+    measurement: ProducerBenchmarkView | null;
     presets: readonly ProducerPresetView[];
     chosen: readonly string[];
     onmeasure: (how: { withKill: boolean; seconds: number; recordBytes: number }) => void;
@@ -20,7 +20,7 @@
   };
   const { measurement, presets, chosen, onmeasure, oncancel }: Props = $props();
 
-  const phases: Readonly<Record<PresetBenchmarkPhase, string>> = {
+  const phases: Readonly<Record<ProducerBenchmarkPhase, string>> = {
     'warm-up': 'warming up',
     throughput: 'at full speed',
     latency: 'latency at a steady rate',

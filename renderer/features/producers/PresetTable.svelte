@@ -5,16 +5,16 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type {
-    PresetBenchmarkView,
+    ProducerBenchmarkView,
     ProducerPresetView,
     PresetBenchmarkResult,
   } from '../../../main/contract/producer-views.ts';
-  import { plural, unknown } from '../../text/format.ts';
+  import { plural, unknownValueText } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import {
     findBestPresets,
     compressionSizeText,
-    leaderKillMetricRows,
+    failoverMetricRows,
     performanceMetricRows,
     type MetricRow,
     rangeAcrossRounds,
@@ -26,7 +26,7 @@
 
   type Props = {
     presets: readonly ProducerPresetView[];
-    measurement: PresetBenchmarkView | null;
+    measurement: ProducerBenchmarkView | null;
     chosen: ReadonlySet<string>;
     ontoggle: (preset: string) => void;
   };
@@ -72,7 +72,7 @@
         class:none={value === null}
         data-tip={row.id === 'bytes' && result ? compressionSizeText(result) : undefined}
       >
-        {#if value === null}{unknown}{:else}
+        {#if value === null}{unknownValueText}{:else}
           <span class="figure"
             >{#if row.isHarm && value > 0}<StateGlyph shape="cross" tone="lost" size={9} />{/if}{row.text(value)}</span
           >
@@ -132,10 +132,10 @@
           {#each presets as preset (preset.name)}
             {@const result = resultOf(preset.name)}
             {@const verdict = result ? describeLeaderKillOutcome(result, preset.isSafe) : null}
-            <td class="verdict {verdict?.tone ?? 'none'}">{verdict?.text ?? unknown}</td>
+            <td class="verdict {verdict?.tone ?? 'none'}">{verdict?.text ?? unknownValueText}</td>
           {/each}
         </tr>
-        {#each leaderKillMetricRows as row (row.id)}{@render measured(row)}{/each}
+        {#each failoverMetricRows as row (row.id)}{@render measured(row)}{/each}
       {/if}
     </tbody>
     <tbody>

@@ -1,8 +1,8 @@
 <!-- The Presets tab: compares and explains producer presets, and measures them on the current cluster. -->
 <script lang="ts">
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import type { PresetBenchmarkView } from '../../../main/contract/producer-views.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import type { ProducerBenchmarkView } from '../../../main/contract/producer-views.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { withItemToggled } from '../../state/toggled.ts';
   import { noisyMachineWarning } from './comparison.ts';
   import MeasureBar from './MeasureBar.svelte';
@@ -14,7 +14,7 @@
   const { cluster } = getPage();
   const model = getModel();
   const presets = new RequestState(cluster.responses.last('producers.presets', {}));
-  let measurement = $state.raw<PresetBenchmarkView | null>(null);
+  let measurement = $state.raw<ProducerBenchmarkView | null>(null);
   let refusal = $state.raw<ErrorResponse | null>(null);
   /** Presets that the user excluded from the measurement. */
   let leftOut = $state.raw<ReadonlySet<string>>(new Set());
@@ -23,7 +23,7 @@
     void presets.load(cluster.responses.request('producers.presets', {}));
     void cluster.bridge.request('producers.measurements', {}).then(
       (view) => (measurement ??= view),
-      (error: unknown) => (refusal = toRefusal(error)),
+      (error: unknown) => (refusal = toDisplayableError(error)),
     );
     return cluster.bridge.subscribe('producers.measurement', (view) => (measurement = view));
   });
@@ -43,7 +43,7 @@
     try {
       await request;
     } catch (error) {
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
     }
   }
 </script>

@@ -3,7 +3,7 @@ import type { PresetBenchmarkResult } from '../../../main/contract/producer-view
 import {
   findBestPresets,
   noisyMachineWarning,
-  leaderKillMetricRows,
+  failoverMetricRows,
   performanceMetricRows,
   formatProducerSetting,
   describeLeaderKillOutcome,
@@ -44,7 +44,7 @@ it('findBestPresets picks no winner for a tie or for the lost records metric', (
   const results = [result('a', 10), result('b', 20)];
   expect(rate && findBestPresets(rate, results)).toEqual(new Set(['b']));
   expect(p50 && findBestPresets(p50, results)).toEqual(new Set());
-  const lost = leaderKillMetricRows.find((row) => row.id === 'lost');
+  const lost = failoverMetricRows.find((row) => row.id === 'lost');
   expect(lost && findBestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 

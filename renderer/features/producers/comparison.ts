@@ -3,7 +3,7 @@
 import type {
   ProducerPresetView,
   PresetBenchmarkResult,
-  PresetBenchmarkRound,
+  ProducerBenchmarkRound,
 } from '../../../main/contract/producer-views.ts';
 import {
   formatBytes,
@@ -12,7 +12,7 @@ import {
   formatPercent,
   formatPeriod,
   formatCompactNumber,
-  unknown,
+  unknownValueText,
 } from '../../text/format.ts';
 
 export type MetricRow = {
@@ -23,7 +23,7 @@ export type MetricRow = {
   readonly value: (result: PresetBenchmarkResult) => number | null;
   readonly text: (value: number) => string;
   /** Returns the value for a single round. Absent if the metric is not measured per round. */
-  readonly ofRound?: (round: PresetBenchmarkRound) => number | null;
+  readonly ofRound?: (round: ProducerBenchmarkRound) => number | null;
   /** Which direction is better, or null if neither is. */
   readonly better: 'more' | 'less' | null;
   /** Set for metrics that should be zero, such as lost records. Any value above zero is highlighted as a problem. */
@@ -85,7 +85,7 @@ export const performanceMetricRows: readonly MetricRow[] = [
   },
 ];
 
-export const leaderKillMetricRows: readonly MetricRow[] = [
+export const failoverMetricRows: readonly MetricRow[] = [
   {
     id: 'acknowledged',
     label: 'Acknowledged',
@@ -134,7 +134,7 @@ export const leaderKillMetricRows: readonly MetricRow[] = [
     label: 'Longest stall',
     tip: 'Longest time without an acknowledgement from a partition after the kill; exact',
     value: (result) => result.kill?.longestSilenceMs ?? null,
-    text: (value) => (value === 0 ? unknown : formatDuration(value)),
+    text: (value) => (value === 0 ? unknownValueText : formatDuration(value)),
     better: 'less',
   },
 ];

@@ -1,7 +1,7 @@
 <!-- Lists the metadata log's records as readable changes, newest first, and shows which nodes are behind. -->
 <script lang="ts">
   import type { MetadataLogEntry } from '../../../main/contract/quorum-views.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, plural } from '../../text/format.ts';
@@ -44,7 +44,7 @@
         entries = [...entries, ...fresh.filter((entry) => entry.offset > newest)].slice(-entriesMax);
         after = entries.at(-1)?.offset ?? null;
       } catch (error) {
-        if (!ended) refusal = toRefusal(error);
+        if (!ended) refusal = toDisplayableError(error);
       }
     };
     void read();

@@ -4,7 +4,7 @@
   import type { QuorumView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatCount, formatDuration, unknown } from '../../text/format.ts';
+  import { formatCount, formatDuration, unknownValueText } from '../../text/format.ts';
   import { quorumRoleStyle } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
@@ -85,9 +85,15 @@
             >
           </td>
           <td
-            >{#if row.node}<EpochMark epoch={row.node.epoch} />{:else}{unknown}{/if}</td
+            >{#if row.node}<EpochMark epoch={row.node.epoch} />{:else}{unknownValueText}{/if}</td
           >
-          <td>{external || !row.node ? unknown : row.node.votedFor === null ? 'none' : `node ${row.node.votedFor}`}</td>
+          <td
+            >{external || !row.node
+              ? unknownValueText
+              : row.node.votedFor === null
+                ? 'none'
+                : `node ${row.node.votedFor}`}</td
+          >
           <td class="end">{formatCount(row.node?.logEndOffset ?? null)}</td>
           <td class="end">{formatCount(row.committed)}</td>
           <td>
@@ -100,13 +106,13 @@
           </td>
           <td class="end">
             {row.lastFetchMs === null
-              ? unknown
+              ? unknownValueText
               : row.id === quorum.leaderId
                 ? 'leads'
                 : `${formatDuration(Math.max(0, cluster.engineNowMs - row.lastFetchMs))} ago`}
           </td>
           <td class="end" class:soon={row.deadlineMs !== null && quorum.leaderId === null}>
-            {row.deadlineMs === null ? unknown : formatDuration(row.deadlineMs)}
+            {row.deadlineMs === null ? unknownValueText : formatDuration(row.deadlineMs)}
           </td>
         </tr>
       {/each}

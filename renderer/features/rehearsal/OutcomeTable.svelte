@@ -3,15 +3,15 @@
   differences.
 -->
 <script lang="ts">
-  import type { RehearsalResult } from '../../../main/contract/rehearsal-result.ts';
+  import type { OutageRehearsalResult } from '../../../main/contract/rehearsal-result.ts';
   import {
     buildComparisonRows,
-    describeProductionRelevance,
+    describeCloneResultLimits,
     describeCloneDifferences,
     describeRehearsalScope,
   } from '../../../main/rehearsal/timeline/rehearsal-words.ts';
 
-  const { result }: { result: RehearsalResult } = $props();
+  const { result }: { result: OutageRehearsalResult } = $props();
   const notes = $derived(describeCloneDifferences(result));
 </script>
 
@@ -34,7 +34,7 @@
       {/each}
     </tbody>
   </table>
-  <p class="soft">{describeRehearsalScope(result)} {describeProductionRelevance(result)}</p>
+  <p class="soft">{describeRehearsalScope(result)} {describeCloneResultLimits(result)}</p>
   {#each result.appliedFixes as fix (fix)}<p><strong>Applied to the clone:</strong> {fix}</p>{/each}
   {#if notes.length > 0}
     <details open={result.differences.length > 0 || result.isIncomplete === true}>

@@ -5,7 +5,7 @@
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import { onMount, untrack } from 'svelte';
-  import type { RehearsalProgress, RehearsalView } from '../../../main/contract/rehearsal-views.ts';
+  import type { RehearsalProgress, OutageRehearsalView } from '../../../main/contract/rehearsal-views.ts';
   import { buildClusterModel } from '../../state/cluster-model.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -26,7 +26,7 @@
     { value: 'fixed', label: 'With the fix' },
   ] as const;
 
-  const loaded = new RequestState<RehearsalView | null>();
+  const loaded = new RequestState<OutageRehearsalView | null>();
   const action = new RequestState<unknown>();
   /**
    * The latest progress event of the running outage test (a rehearsal on a temporary clone of the cluster). It is

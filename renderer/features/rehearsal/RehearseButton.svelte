@@ -4,12 +4,12 @@
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import type { RehearsalSubject } from '../../../main/contract/rehearsal-views.ts';
+  import type { OutageToRehearse } from '../../../main/contract/rehearsal-views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
 
-  const { subject }: { subject: RehearsalSubject } = $props();
+  const { subject }: { subject: OutageToRehearse } = $props();
   const { cluster, notices, router } = getPage();
   const started = new RequestState<null>();
 

@@ -7,7 +7,7 @@
   import { describeFaultAsClause, eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { eventTimeMs } from '../../state/bursts.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatTimeOfDayWithMillis, formatCount, formatDuration, unknown } from '../../text/format.ts';
+  import { formatTimeOfDayWithMillis, formatCount, formatDuration, unknownValueText } from '../../text/format.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { type ClientBehavior, analyzeClient, recoveryStepsMax, findOutage } from './client-behavior.ts';
@@ -71,19 +71,19 @@
     const client = clients.find((each) => each.key === key);
     return client === undefined
       ? key
-      : `${client.clientId ?? unknown}${client.software ? ` (${client.software})` : ''}`;
+      : `${client.clientId ?? unknownValueText}${client.software ? ` (${client.software})` : ''}`;
   };
   type Figure = { readonly label: string; readonly tip: string; readonly text: (behavior: ClientBehavior) => string };
   const figures: readonly Figure[] = [
     {
       label: 'Longest without success',
       tip: 'Between two successful responses of the client’s main requests, also when it was idle',
-      text: ({ gap }) => (gap === null ? unknown : `${formatDuration(gap.ms)} (${gap.api})`),
+      text: ({ gap }) => (gap === null ? unknownValueText : `${formatDuration(gap.ms)} (${gap.api})`),
     },
     {
       label: 'Time with stale metadata',
       tip: 'From an error or a lost connection to the next correct metadata. Dead brokers can’t report it.',
-      text: ({ staleMs }) => (staleMs === null ? unknown : formatDuration(staleMs)),
+      text: ({ staleMs }) => (staleMs === null ? unknownValueText : formatDuration(staleMs)),
     },
     {
       label: 'Failed requests',
@@ -99,7 +99,7 @@
       label: 'Retry delay',
       tip: 'From the end of a failed attempt to the next one: back-off and leader discovery',
       text: ({ pauseMs }) => {
-        if (pauseMs === null) return unknown;
+        if (pauseMs === null) return unknownValueText;
         const { median, max } = pauseMs;
         return median === max ? formatDuration(max) : `${formatDuration(median)}, at most ${formatDuration(max)}`;
       },

@@ -1,7 +1,7 @@
 <!-- The table of clients, with their connections and request rates. Selecting a client filters the requests. -->
 <script lang="ts">
   import type { ClientView } from '../../../main/contract/request-views.ts';
-  import { formatByteRate, formatCount, formatDuration, formatRate, unknown } from '../../text/format.ts';
+  import { formatByteRate, formatCount, formatDuration, formatRate, unknownValueText } from '../../text/format.ts';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
 
@@ -27,7 +27,7 @@
       label: 'Client',
       width: 170,
       grow: true,
-      text: (row) => row.clientId ?? unknown,
+      text: (row) => row.clientId ?? unknownValueText,
       sortBy: (row) => row.clientId,
       tip: 'The client.id that the client sends',
     },
@@ -35,7 +35,7 @@
       id: 'software',
       label: 'Software',
       width: 180,
-      text: (row) => row.software ?? unknown,
+      text: (row) => row.software ?? unknownValueText,
       quiet: true,
       sortBy: (row) => row.software,
       tip: 'From its ApiVersions request; old clients don’t send it',
@@ -71,7 +71,7 @@
       label: 'Requests/s',
       width: 88,
       align: 'end',
-      text: (row) => (row.requestsPerSecond === null ? unknown : formatRate(row.requestsPerSecond)),
+      text: (row) => (row.requestsPerSecond === null ? unknownValueText : formatRate(row.requestsPerSecond)),
       sortBy: (row) => row.requestsPerSecond,
       tip: 'Over the last 2 s; exact, even if the list below is incomplete',
     },

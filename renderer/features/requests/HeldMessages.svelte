@@ -4,14 +4,14 @@
   until the user closes it, because its effects appear later.
 -->
 <script lang="ts">
-  import { describeHeldMessage, describeHoldTarget } from '../../../main/core/fault-text.ts';
-  import type { MessageTree as Message, RequestView } from '../../../main/contract/request-views.ts';
+  import { describeHeldMessage, describeMessageToHold } from '../../../main/core/fault-text.ts';
+  import type { DecodedProtocolMessage as Message, RequestView } from '../../../main/contract/request-views.ts';
   import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
   import { eventStyleOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { senderGaveUpText, describeHoldEffect } from './held-words.ts';
+  import { senderGaveUpText, describeHeldMessageConsequence } from './held-words.ts';
   import Button from '../../ui/Button.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -142,7 +142,7 @@
             >
           {:else}
             <StateGlyph shape="clock" tone="muted" />
-            <span class="what truncate">Waiting for the {describeHoldTarget(hold.fault)}</span>
+            <span class="what truncate">Waiting for the {describeMessageToHold(hold.fault)}</span>
             <Button size="small" onclick={() => void decide(actions.clearFault(hold.id))}>Cancel</Button>
           {/if}
         </li>
@@ -194,7 +194,7 @@
 {/if}
 
 {#snippet meanwhile(hold: Caught)}
-  {@const { says, limit } = describeHoldEffect(hold.fault, hold.held)}
+  {@const { says, limit } = describeHeldMessageConsequence(hold.fault, hold.held)}
   {@const limitMs = limit === null ? undefined : limits.value?.get(limit)}
   <h2>Current effect</h2>
   {#if hold.held.givenUpAfterMs === null}

@@ -7,7 +7,7 @@
   import type { ClientView, RequestView } from '../../../main/contract/request-views.ts';
   import type { MessageHold } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { holdableBrokerApis, holdableClientApis } from './held-words.ts';
+  import { interceptableBrokerApis, interceptableClientApis } from './held-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -48,7 +48,7 @@
   let forSeconds = $state(30);
 
   const isBroker = $derived(/^\d+$/.test(from));
-  const apis = $derived(isBroker ? holdableBrokerApis : holdableClientApis);
+  const apis = $derived(isBroker ? interceptableBrokerApis : interceptableClientApis);
   const targetBrokerIds = $derived(ids.filter((id) => `${id}` !== from));
   // If the sender does not use the selected API, fall back to Fetch, which both brokers and clients send.
   const chosenApi = $derived(apis.includes(api) ? api : 'Fetch');

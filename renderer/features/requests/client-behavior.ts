@@ -11,7 +11,7 @@ export type TimeRange = { readonly fromMs: number; readonly toMs: number };
 export type ClientOutage = { readonly fromMs: number; readonly toMs: number | null };
 
 /** One or more requests with the same API, broker and outcome, shown as one line. */
-export type SimilarRequestGroup = {
+export type RequestSummaryLine = {
   readonly atMs: number;
   readonly api: string;
   readonly brokerId: number;
@@ -50,7 +50,7 @@ export type ClientBehavior = {
    */
   readonly gap: { readonly api: string; readonly ms: number } | null;
   /** The client's requests during its outage. */
-  readonly steps: readonly SimilarRequestGroup[];
+  readonly steps: readonly RequestSummaryLine[];
   readonly lanes: readonly ClientTimelineRow[];
 };
 
@@ -172,8 +172,8 @@ function longestGapMs(requests: readonly RequestView[], api: string, { fromMs, t
   return times.reduce((longest, time, index) => Math.max(longest, time - (times[index - 1] ?? time)), 0);
 }
 
-function stepsOf(requests: readonly RequestView[]): readonly SimilarRequestGroup[] {
-  const steps: SimilarRequestGroup[] = [];
+function stepsOf(requests: readonly RequestView[]): readonly RequestSummaryLine[] {
+  const steps: RequestSummaryLine[] = [];
   for (const request of requests) {
     const { wallMs: atMs, api, brokerId } = request;
     const outcome = describeRequestOutcome(request);
@@ -190,8 +190,8 @@ function stepsOf(requests: readonly RequestView[]): readonly SimilarRequestGroup
  * Groups requests by API, broker and outcome, even if they are not consecutive, since a client alternates between
  * brokers.
  */
-export function summarizeRequests(requests: readonly RequestView[]): readonly SimilarRequestGroup[] {
-  const sums = new Map<string, SimilarRequestGroup>();
+export function summarizeRequests(requests: readonly RequestView[]): readonly RequestSummaryLine[] {
+  const sums = new Map<string, RequestSummaryLine>();
   for (const step of requests.flatMap((request) => stepsOf([request]))) {
     const key = `${step.api} ${step.brokerId} ${step.outcome}`;
     const known = sums.get(key);

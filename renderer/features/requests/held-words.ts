@@ -2,7 +2,7 @@
 
 import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
-export type HeldMessageEffect = {
+export type HeldMessageConsequence = {
   readonly says: string;
   /** The broker config whose timeout is shown as a countdown while the message is held, or null if there is none. */
   readonly limit: string | null;
@@ -67,10 +67,13 @@ const clients: EffectsByApi = {
 const defaultEffect = ['It waits for its request timeout, then closes the connection and retries.'] as const;
 
 /** The APIs that the Hold dialog offers for brokers and for clients. */
-export const holdableBrokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
-export const holdableClientApis = Object.keys(clients).sort();
+export const interceptableBrokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
+export const interceptableClientApis = Object.keys(clients).sort();
 
-export function describeHoldEffect({ api, message }: MessageHold, { from, clientId }: HeldMessage): HeldMessageEffect {
+export function describeHeldMessageConsequence(
+  { api, message }: MessageHold,
+  { from, clientId }: HeldMessage,
+): HeldMessageConsequence {
   const effects = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
   const [says, limit = null] = effects[api] ?? defaultEffect;
   return {

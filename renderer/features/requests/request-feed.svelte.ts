@@ -1,13 +1,13 @@
 // The bounded request list of the Requests screen. It loads the recent requests once and then appends those pushed by
 // the brokers. Brokers report requests only while there is a subscriber.
 
-import type { Bridge } from '../../../main/contract/contract.ts';
-import type { ClientView, RequestsPush, RequestView } from '../../../main/contract/request-views.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
+import type { ClientView, RequestMonitorUpdate, RequestView } from '../../../main/contract/request-views.ts';
 
 /** Maximum number of requests kept. The screen shows how many older ones were dropped. */
 export const requestsShownMax = 5_000;
 
-type Clients = Pick<RequestsPush, 'clientCount'> & { readonly clients: readonly ClientView[] };
+type Clients = Pick<RequestMonitorUpdate, 'clientCount'> & { readonly clients: readonly ClientView[] };
 const noClients: Clients = { clients: [], clientCount: 0 };
 
 export class RequestFeed {
@@ -18,9 +18,9 @@ export class RequestFeed {
   #brokers = $state.raw(noClients);
   /** The highest request id when the user last cleared the list. Late updates to requests up to this id are ignored. */
   #clearedTo = 0;
-  readonly #bridge: Bridge;
+  readonly #bridge: EngineTransport;
 
-  constructor(bridge: Bridge) {
+  constructor(bridge: EngineTransport) {
     this.#bridge = bridge;
   }
 

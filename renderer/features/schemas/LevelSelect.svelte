@@ -1,7 +1,7 @@
 <!-- Selects the compatibility level of a subject, or the registry's default level. -->
 <script lang="ts">
   import { compatibilityLevels, type SubjectView } from '../../../main/contract/endpoints/schemas.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import {
     describeCompatibility,
@@ -48,7 +48,7 @@
       );
       return true;
     } catch (error) {
-      notices.refused('The compatibility level was not changed', toRefusal(error));
+      notices.refused('The compatibility level was not changed', toDisplayableError(error));
       return false;
     } finally {
       onchanged();

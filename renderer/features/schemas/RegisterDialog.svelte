@@ -14,7 +14,7 @@
   } from '../../../main/contract/endpoints/schemas.ts';
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import { getPage } from '../../state/context.ts';
-  import { requestDebounced } from '../../state/debounced-request.ts';
+  import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { schemaKindLabels, parseSchemaReferences } from '../../text/schema-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
@@ -90,7 +90,7 @@
     check = null;
     checkError = null;
     if (requested === null) return;
-    return requestDebounced(
+    return sendDebouncedRequest(
       checkAfterMs,
       () => cluster.bridge.request('schemas.check', requested),
       (response) => (check = response),

@@ -4,7 +4,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
-  import { formatCount, plural, unknown } from '../../text/format.ts';
+  import { formatCount, plural, unknownValueText } from '../../text/format.ts';
   import { schemaKindLabels, compatibilityLevelText } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -69,7 +69,7 @@
       id: 'kind',
       label: 'Type',
       width: 110,
-      text: ({ latest }) => (latest === null ? unknown : schemaKindLabels[latest.kind]),
+      text: ({ latest }) => (latest === null ? unknownValueText : schemaKindLabels[latest.kind]),
       sortBy: ({ latest }) => latest?.kind ?? null,
     },
     {
@@ -78,7 +78,7 @@
       width: 80,
       align: 'end',
       tip: 'The latest version',
-      text: ({ latest }) => (latest === null ? unknown : formatCount(latest.version)),
+      text: ({ latest }) => (latest === null ? unknownValueText : formatCount(latest.version)),
       sortBy: ({ latest }) => latest?.version ?? null,
     },
     {
@@ -87,7 +87,7 @@
       width: 80,
       align: 'end',
       tip: 'The schema id of the latest version, which prefixes each message',
-      text: ({ latest }) => `${latest?.id ?? unknown}`,
+      text: ({ latest }) => `${latest?.id ?? unknownValueText}`,
       sortBy: ({ latest }) => latest?.id ?? null,
     },
     {
@@ -106,7 +106,7 @@
       label: 'Registered',
       width: 160,
       hideable: true,
-      text: ({ latest }) => (latest?.registeredMs ? formatDateTimeSeconds(latest.registeredMs) : unknown),
+      text: ({ latest }) => (latest?.registeredMs ? formatDateTimeSeconds(latest.registeredMs) : unknownValueText),
       sortBy: ({ latest }) => latest?.registeredMs ?? null,
     },
   ] satisfies Column<SubjectView>[]}

@@ -5,7 +5,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { generateProducerSnippet, snippetLanguages } from './client-snippets.ts';
   import { generateConsumerSnippet } from './consumer-snippets.ts';
-  import { registrySnippetOptions } from './registry-snippets.ts';
+  import { buildRegistrySnippetOptions } from './registry-snippets.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -37,7 +37,7 @@
       bootstrap: secured?.bootstrap ?? facts.bootstrap,
       topic,
       security: secured === null ? null : defaultClientSecurity(secured),
-      registry: registrySnippetOptions(facts, secured),
+      registry: buildRegistrySnippetOptions(facts, secured),
     };
     if (role === 'consumer') return generateConsumerSnippet(language.id, options);
     return preset ? generateProducerSnippet(language.id, { ...options, preset }) : '';

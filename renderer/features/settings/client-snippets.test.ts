@@ -4,7 +4,7 @@ import type { ProducerPresetView } from '../../../main/contract/producer-views.t
 import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
 import { generateProducerSnippet, snippetLanguages } from './client-snippets.ts';
 import { generateConsumerSnippet } from './consumer-snippets.ts';
-import { registrySnippetOptions } from './registry-snippets.ts';
+import { buildRegistrySnippetOptions } from './registry-snippets.ts';
 
 const preset = (settings: Record<string, string>): ProducerPresetView => ({
   name: 'durable',
@@ -193,7 +193,7 @@ const local = {
 };
 
 it("a local registry's URL and credentials match the selected listener", () => {
-  const open = registrySnippetOptions(local, null);
+  const open = buildRegistrySnippetOptions(local, null);
   for (const { id } of snippetLanguages) {
     // kcat uses the registry only for consuming, so check its consumer snippet.
     const options = { ...subject, registry: open };
@@ -205,7 +205,7 @@ it("a local registry's URL and credentials match the selected listener", () => {
     generateProducerSnippet(id, {
       ...subject,
       security: defaultClientSecurity(tlsListener),
-      registry: registrySnippetOptions(local, tlsListener),
+      registry: buildRegistrySnippetOptions(local, tlsListener),
     });
   expect(code('properties')).toContain('basic.auth.user.info=alice:PASSWORD');
   expect(code('properties')).toContain('schema.registry.ssl.truststore.location=/tls/ca.pem');
@@ -225,7 +225,10 @@ it('uses the separate registry credentials of an external cluster', () => {
   } as const;
   const schemaRegistryUrl = 'https://one.example.com,https://two.example.com';
   const registry = (login: 'basic' | 'bearer') =>
-    registrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: { login, user: 'SRKEY' } }, tlsListener);
+    buildRegistrySnippetOptions(
+      { external, schemaRegistryUrl, schemaRegistryLogin: { login, user: 'SRKEY' } },
+      tlsListener,
+    );
   const code = (id: 'node' | 'go' | 'properties', login: 'basic' | 'bearer') =>
     generateProducerSnippet(id, { ...subject, registry: registry(login) });
   expect(code('properties', 'basic')).toContain('basic.auth.user.info=SRKEY:PASSWORD');
@@ -241,7 +244,7 @@ it('uses the separate registry credentials of an external cluster', () => {
   const oauth = (id: 'java' | 'python' | 'node' | 'go') =>
     generateProducerSnippet(id, {
       ...subject,
-      registry: registrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: asked }, tlsListener),
+      registry: buildRegistrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: asked }, tlsListener),
     });
   for (const id of ['java', 'python'] as const) {
     expect(oauth(id)).toMatch(/"bearer.auth.issuer.endpoint.url".*login.example.com/);

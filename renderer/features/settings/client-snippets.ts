@@ -136,7 +136,7 @@ function java(subject: SnippetOptions): string {
 }
 
 /** Returns the code that imports kafkajs and creates the `kafka` client. `imported` lists the names to import. */
-export function kafkajsClientLines({ bootstrap, security }: Connection, imported: string): readonly string[] {
+export function buildKafkajsClientCode({ bootstrap, security }: Connection, imported: string): readonly string[] {
   const brokers = bootstrap
     .split(',')
     .map((address) => `'${address}'`)
@@ -170,7 +170,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
   const codec: Readonly<Record<string, string>> = { none: 'None', gzip: 'GZIP' };
   const known = codec[compression];
   return [
-    ...kafkajsClientLines({ bootstrap, security }, 'CompressionTypes, Kafka, Partitioners'),
+    ...buildKafkajsClientCode({ bootstrap, security }, 'CompressionTypes, Kafka, Partitioners'),
     ...topicNote(preset, '//'),
     '// kafkajs has no linger.ms and no batch.size: a batch is what one send() is given.',
     'const producer = kafka.producer({',
@@ -191,7 +191,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
       ? "console.log('Sent. With acks=0, the broker does not respond.');"
       : "for (const { topicName, partition, baseOffset } of written) console.log(topicName + '-' + partition + '@' + baseOffset);",
     'await producer.disconnect();',
-    ...registryLines(registry, nodeRegistrySnippet),
+    ...buildSchemaRegistryCode(registry, nodeRegistrySnippet),
   ].join('\n');
 }
 
@@ -233,7 +233,7 @@ function python(subject: SnippetOptions): string {
     '',
     `producer.produce("${topic}", key="key", value="value", on_delivery=on_delivery)`,
     'producer.flush()',
-    ...registryLines(registry, pythonRegistrySnippet),
+    ...buildSchemaRegistryCode(registry, pythonRegistrySnippet),
   ].join('\n');
 }
 
@@ -285,12 +285,12 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     'if err := client.ProduceSync(context.Background(), record).FirstErr(); err != nil {',
     '\tpanic(err)',
     '}',
-    ...registryLines(registry, goRegistrySnippet),
+    ...buildSchemaRegistryCode(registry, goRegistrySnippet),
   ].join('\n');
 }
 
 /** Returns a snippet's schema registry code, preceded by a blank line. Returns no lines if there is no registry. */
-export function registryLines(
+export function buildSchemaRegistryCode(
   registry: RegistrySnippetOptions | null,
   linesOf: (registry: RegistrySnippetOptions) => readonly string[],
 ): readonly string[] {

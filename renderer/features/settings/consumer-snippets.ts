@@ -8,9 +8,9 @@ import {
 } from '../../../main/contract/client-security.ts';
 import {
   goClientOptions,
-  kafkajsClientLines,
+  buildKafkajsClientCode,
   saslPrerequisiteComments,
-  registryLines,
+  buildSchemaRegistryCode,
   type SnippetLanguage,
   type SnippetOptions,
 } from './client-snippets.ts';
@@ -89,7 +89,7 @@ function java(options: Options): readonly string[] {
 
 function node(options: Options): readonly string[] {
   return [
-    ...kafkajsClientLines(options, 'Kafka'),
+    ...buildKafkajsClientCode(options, 'Kafka'),
     '// kafkajs reads only gzip and uncompressed records. It crashes on lz4, snappy and zstd, unless you add a codec',
     '// package to its CompressionCodecs.',
     `const consumer = kafka.consumer({ groupId: '${groupId('node')}' });`,
@@ -103,7 +103,7 @@ function node(options: Options): readonly string[] {
     "    console.log(partition + '@' + message.offset, String(message.key), String(message.value));",
     '  },',
     '});',
-    ...registryLines(options.registry, nodeRegistrySnippet),
+    ...buildSchemaRegistryCode(options.registry, nodeRegistrySnippet),
   ];
 }
 
@@ -112,7 +112,7 @@ function python(options: Options): readonly string[] {
   const settings = [...(security === null ? [] : librdkafkaSecuritySettings(security)), ...groupSettings('python')];
   return [
     'from confluent_kafka import Consumer',
-    ...registryLines(registry, pythonRegistrySnippet),
+    ...buildSchemaRegistryCode(registry, pythonRegistrySnippet),
     '',
     ...saslPrerequisiteComments(options, 'librdkafka', '#'),
     'consumer = Consumer({',
@@ -143,7 +143,7 @@ function go(options: Options): readonly string[] {
     '\tpanic(err)',
     '}',
     'defer client.Close()',
-    ...registryLines(registry, goRegistrySnippet),
+    ...buildSchemaRegistryCode(registry, goRegistrySnippet),
     'for {',
     '\tfetches := client.PollFetches(context.Background())',
     '\tif err := fetches.Err(); err != nil {',

@@ -20,7 +20,7 @@ type Facts = Pick<ClusterView, 'external' | 'schemaRegistryUrl' | 'securedSchema
  * Returns the registry's URLs and credentials for a client of the given listener, or null if there is no registry. A
  * local registry uses the listener's credentials.
  */
-export function registrySnippetOptions(
+export function buildRegistrySnippetOptions(
   facts: Facts,
   secured: SecuredListenerView | null,
 ): RegistrySnippetOptions | null {

@@ -3,7 +3,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { clusterStatus } from '../../state/cluster-status.ts';
   import { formatDuration } from '../../text/format.ts';
-  import { clusterStatusStyles, profileDescriptions } from '../../state/status-styles.ts';
+  import { clusterStatusStyles, timingProfileDescriptions } from '../../state/status-styles.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import WorkspaceSwitch from './WorkspaceSwitch.svelte';
@@ -33,7 +33,7 @@
       data-tip="Time from the start command until every broker was unfenced and visible to clients (exact)"
       >ready in {formatDuration(facts.readyMs)}</span
     >{/if}
-  {#if facts.profile !== null}<span class="profile" data-tip={profileDescriptions[facts.profile]}
+  {#if facts.profile !== null}<span class="profile" data-tip={timingProfileDescriptions[facts.profile]}
       >{facts.profile} timing</span
     >{/if}
   {#if facts.external?.isReadOnly}<span class="profile" data-tip="Highwater refuses all changes here">read-only</span

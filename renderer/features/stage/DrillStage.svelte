@@ -3,7 +3,7 @@
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
   import { LiveDiagramBuilder } from './live-stage.ts';
-  import { preferredStageHeight } from './stage-state.ts';
+  import { preferredDiagramHeight } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';
 
@@ -29,7 +29,7 @@
     onchange={(name, first) => (chosen = { topic: name, first })}
   />
 </div>
-<Stage {stage} height={preferredStageHeight(cluster.brokers.length, partitionCount)} />
+<Stage {stage} height={preferredDiagramHeight(cluster.brokers.length, partitionCount)} />
 
 <style>
   .focus {

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
   import { formatCompactNumber, formatCount } from '../../text/format.ts';
-  import type { Box, StripSize } from './stage-layout.ts';
+  import type { Box, ReplicaLogDisplaySize } from './stage-layout.ts';
   import type { DiagramPartition, DiagramReplica } from './stage-state.ts';
-  import { describeReplica, replicaNote, roleLabels } from './stage-text.ts';
-  import { type CellRange, computeReplicaLogCellRanges } from './strip-cells.ts';
+  import { describeReplica, replicaLogStatusLabel, roleLabels } from './stage-text.ts';
+  import { type CellRange, mapOffsetsToDiagramCells } from './strip-cells.ts';
 
   type Props = {
     topic: string;
@@ -15,17 +15,17 @@
     partition: DiagramPartition;
     replica: DiagramReplica;
     box: Box;
-    size: StripSize;
+    size: ReplicaLogDisplaySize;
   };
   const { topic, isExternal, partition, replica, box, size }: Props = $props();
 
   const pitch = $derived({ large: 11, medium: 7, small: 5 }[size]);
   const height = $derived(size === 'large' || box.height >= 46 ? 16 : Math.min(12, box.height - 20));
   const count = $derived(Math.max(1, Math.floor((box.width - (size === 'small' ? 6 : 12)) / pitch)));
-  const cells = $derived(computeReplicaLogCellRanges(partition, replica, count));
+  const cells = $derived(mapOffsetsToDiagramCells(partition, replica, count));
   /** Whether the heading has room for words instead of abbreviations. */
   const isWide = $derived(box.width >= 230);
-  const note = $derived(replicaNote(partition, replica));
+  const note = $derived(replicaLogStatusLabel(partition, replica));
   const hasGhost = $derived(cells.truncated.to > cells.truncated.from && replica.divergesAt === null);
 
   /** Returns one SVG path for all cells of a range, which keeps the number of elements small. */

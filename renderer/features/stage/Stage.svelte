@@ -7,7 +7,7 @@
   import type { Attachment } from 'svelte/attachments';
   import { formatCount } from '../../text/format.ts';
   import { observeSize } from '../../ui/observe-size.ts';
-  import { layOutStage } from './stage-layout.ts';
+  import { computeDiagramLayout } from './stage-layout.ts';
   import type { DiagramNetworkLink, ClusterDiagramState } from './stage-state.ts';
   import { describeDiagramAsText } from './stage-text.ts';
   import StageBroker from './StageBroker.svelte';
@@ -42,7 +42,7 @@
   let last: ClusterDiagramState | null = null;
   const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
-  const layout = $derived(layOutStage(stage, width, props.height ?? Math.floor(size?.height ?? 0)));
+  const layout = $derived(computeDiagramLayout(stage, width, props.height ?? Math.floor(size?.height ?? 0)));
   const sides = $derived([
     {
       title: 'Producers',

@@ -7,15 +7,15 @@
   import Snowflake from '@lucide/svelte/icons/snowflake';
   import { formatCount } from '../../text/format.ts';
   import ReplicaStrip from './ReplicaStrip.svelte';
-  import { type Box, denseHeadingWidth, type StageLayout } from './stage-layout.ts';
-  import { isDown, type StageBroker, type ClusterDiagramState } from './stage-state.ts';
-  import { brokerLabels, sessionText } from './stage-text.ts';
+  import { type Box, compactBrokerHeadingWidth, type DiagramLayout } from './stage-layout.ts';
+  import { isDown, type DiagramBroker, type ClusterDiagramState } from './stage-state.ts';
+  import { brokerLabels, formatSessionTimeLeft } from './stage-text.ts';
 
   type Props = {
     stage: ClusterDiagramState;
-    broker: StageBroker;
+    broker: DiagramBroker;
     box: Box;
-    layout: StageLayout;
+    layout: DiagramLayout;
     onopen: ((brokerId: number, anchor: HTMLElement) => void) | undefined;
   };
   const { stage, broker, box, layout, onopen }: Props = $props();
@@ -43,7 +43,7 @@
   style:height="{box.height}px"
   onclick={() => button && onopen?.(broker.id, button)}
 >
-  <div class="heading" aria-hidden="true" style:width={layout.isDense ? `${denseHeadingWidth}px` : null}>
+  <div class="heading" aria-hidden="true" style:width={layout.isDense ? `${compactBrokerHeadingWidth}px` : null}>
     <span class="name">
       {#if isDown(broker)}<ServerOff size={14} />{:else if broker.process === 'paused'}<Snowflake
           size={14}
@@ -57,7 +57,7 @@
       <span class="label status {tone}">{text}</span>
     {/each}
     {#if !layout.isDense && broker.session}
-      <span class="session">{sessionText(broker.session)}</span>
+      <span class="session">{formatSessionTimeLeft(broker.session)}</span>
     {:else if stage.partitionCount > 1 && broker.replicas > 0 && broker.vote === null && (!layout.isDense || labels.length === 0)}
       <span class="totals"
         >leads {formatCount(broker.leaders)} of {formatCount(broker.replicas)}{layout.isDense || broker.outOfSync === 0
@@ -85,7 +85,7 @@
       {/if}
     {/each}
     {#if !hasStrips && broker.replicas === 0 && stage.partitionCount > 0}
-      <p class="none" style:left="{layout.isDense ? denseHeadingWidth : 0}px">No replica of {stage.topic}</p>
+      <p class="none" style:left="{layout.isDense ? compactBrokerHeadingWidth : 0}px">No replica of {stage.topic}</p>
     {/if}
   </div>
   {#if onopen}
@@ -95,7 +95,7 @@
       aria-haspopup="menu"
       aria-label="Actions for broker {broker.id}"
       bind:this={button}
-      style:left="{layout.isDense ? denseHeadingWidth - 26 : box.width - 30}px"><Ellipsis size={16} /></button
+      style:left="{layout.isDense ? compactBrokerHeadingWidth - 26 : box.width - 30}px"><Ellipsis size={16} /></button
     >
   {/if}
 </div>

@@ -3,13 +3,13 @@
   higher rates.
 -->
 <script lang="ts">
-  import { computeLinkSvgGeometry, type StageLayout } from './stage-layout.ts';
+  import { computeLinkSvgGeometry, type DiagramLayout } from './stage-layout.ts';
   import type { DiagramNetworkLink } from './stage-state.ts';
   import { linkLabel, linkName } from './stage-text.ts';
 
   type Props = {
     links: readonly DiagramNetworkLink[];
-    layout: StageLayout;
+    layout: DiagramLayout;
     /**
      * The playback time of a replay, which determines the dots' positions. If undefined, the dots move in real time.
      */

@@ -1,10 +1,10 @@
 // Computes the state of the animated cluster diagram from journal events and cluster samples, without side effects.
 
-import { buildStageCaption } from './captions.ts';
-import { extractJournalFacts } from './journal-facts.ts';
-import { activeController, buildStageBrokers } from './stage-brokers.ts';
-import { buildStageLinks } from './stage-links.ts';
-import { buildStagePartition } from './stage-partitions.ts';
+import { buildDiagramCaption } from './captions.ts';
+import { deriveClusterStateFromEvents } from './journal-facts.ts';
+import { activeController, buildDiagramBrokers } from './stage-brokers.ts';
+import { buildDiagramLinks } from './stage-links.ts';
+import { buildDiagramPartition } from './stage-partitions.ts';
 import {
   type DiagramConsumerGroup,
   type ClusterDiagramInput,
@@ -14,21 +14,21 @@ import {
   drawnPartitionsMax,
 } from './stage-state.ts';
 
-export function buildStage(input: ClusterDiagramInput): ClusterDiagramState {
+export function buildClusterDiagramState(input: ClusterDiagramInput): ClusterDiagramState {
   const { cluster, topic, nowMs, first, producers, groups } = input;
-  const facts = extractJournalFacts(input);
-  const partitions = (cluster.partitions.get(topic) ?? []).map((view) => buildStagePartition(view, facts, nowMs));
+  const facts = deriveClusterStateFromEvents(input);
+  const partitions = (cluster.partitions.get(topic) ?? []).map((view) => buildDiagramPartition(view, facts, nowMs));
   const scene = {
     topic,
     partitionCount: partitions.length,
     isExternal: cluster.facts.external !== null,
     controllerId: activeController(facts),
-    brokers: buildStageBrokers(input, facts, partitions),
+    brokers: buildDiagramBrokers(input, facts, partitions),
     partitions,
     producers,
     groups,
   };
-  const links = buildStageLinks(input, facts, partitions);
+  const links = buildDiagramLinks(input, facts, partitions);
   // Show a rate of zero as soon as all of a client's links are blocked or cut. The measured rate is an average and
   // would take a moment to fall.
   const withRate = <Client extends DiagramProducer | DiagramConsumerGroup>(
@@ -45,6 +45,6 @@ export function buildStage(input: ClusterDiagramInput): ClusterDiagramState {
     groups: groups.map((group) => withRate(group, 'fetch')),
     partitions: partitions.slice(first, first + drawnPartitionsMax),
     links,
-    caption: buildStageCaption(input, scene),
+    caption: buildDiagramCaption(input, scene),
   };
 }

@@ -2,15 +2,15 @@
 
 import type { ActiveFault, JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import { describeFault } from '../../../main/core/fault-text.ts';
-import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
+import { DrillCommentaryGenerator } from '../../../main/rehearsal/timeline/run-narrator.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
-import { extractJournalFacts, sourceBrokerOf } from './journal-facts.ts';
-import { findReplayMoments, type ReplayMoment } from './moments.ts';
+import { deriveClusterStateFromEvents, sourceBrokerOf } from './journal-facts.ts';
+import { findNotableEventGroups, type NotableEventGroup } from './moments.ts';
 import { activeController } from './stage-brokers.ts';
 import {
   isDown,
   isServing,
-  type StageCaption,
+  type DiagramCaption,
   type ClusterDiagramInput,
   type ClusterDiagramState,
   type DiagramStatusColor,
@@ -27,22 +27,24 @@ const blockedFromMs = 1000;
  */
 type Scene = Omit<ClusterDiagramState, 'caption' | 'links'>;
 
-export function buildStageCaption(input: ClusterDiagramInput, scene: Scene): StageCaption {
+export function buildDiagramCaption(input: ClusterDiagramInput, scene: Scene): DiagramCaption {
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
   // While any producer is blocked, ignore the `client.recovered` events of the built-in load generator (the workload).
   // Otherwise the diagram's caption could say that writes have resumed.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
-  const moment = findReplayMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(
-    -1,
-  );
+  const moment = findNotableEventGroups(
+    { ...input, groupIds, hasWorkload },
+    input.nowMs - momentShownMs,
+    input.nowMs,
+  ).at(-1);
   const latest = (moment && describeMoment(moment, input, scene)) ?? describeState(scene);
   // If the latest event is good news but writes are still blocked, report both.
   return latest.tone === 'ok' && blocked !== '' ? caption('degraded', latest.text, blocked) : latest;
 }
 
-const caption = (tone: DiagramStatusColor, ...sentences: readonly string[]): StageCaption => ({
+const caption = (tone: DiagramStatusColor, ...sentences: readonly string[]): DiagramCaption => ({
   tone,
   text: sentences.filter((sentence) => sentence !== '').join(' '),
 });
@@ -65,7 +67,7 @@ function entriesOf<Kind extends JournalEntry['kind']>(events: readonly JournalEv
     .filter((entry): entry is JournalEntry & { kind: Kind } => entry.kind === kind);
 }
 
-function describeMoment(moment: ReplayMoment, input: ClusterDiagramInput, scene: Scene): StageCaption | null {
+function describeMoment(moment: NotableEventGroup, input: ClusterDiagramInput, scene: Scene): DiagramCaption | null {
   if (moment.kind === 'mark') {
     const { client, kind, partition } = moment.mark;
     const leader = scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
@@ -117,9 +119,9 @@ function describeMoment(moment: ReplayMoment, input: ClusterDiagramInput, scene:
     return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
-  // If every topic passed to `RunNarrator` starts with `drill-`, it describes only the consumer groups that also have
+  // If every topic passed to `DrillCommentaryGenerator` starts with `drill-`, it describes only the consumer groups that also have
   // that prefix. The extra name '' lacks the prefix, so it turns this filter off.
-  const sentence = new RunNarrator([scene.topic, '']).narrate(event)?.sentence;
+  const sentence = new DrillCommentaryGenerator([scene.topic, '']).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }
 
@@ -152,10 +154,10 @@ function controllerBefore({ monotonicMs }: JournalEvent, input: ClusterDiagramIn
   const nowMs = monotonicMs - 1;
   const ageMs = input.cluster.facts.monotonicMs - nowMs;
   const cluster = (ageMs > 0 ? input.earlier(ageMs) : null) ?? input.cluster;
-  return activeController(extractJournalFacts({ ...input, cluster, nowMs }));
+  return activeController(deriveClusterStateFromEvents({ ...input, cluster, nowMs }));
 }
 
-function describeProcess(entry: JournalEntry, formerControllerId: number | null, scene: Scene): StageCaption | null {
+function describeProcess(entry: JournalEntry, formerControllerId: number | null, scene: Scene): DiagramCaption | null {
   if (!('brokerId' in entry)) return null;
   const who = `Broker ${entry.brokerId}`;
   if (entry.kind === 'process.started') return caption('plain', `${who} is starting again with the log on its disk.`);
@@ -198,7 +200,7 @@ function describeWait({ topic, brokers, partitions, controllerId, isExternal }: 
   return blocked === '' ? '' : `${blocked} until the session of ${leaders} ends and a new leader is elected.`;
 }
 
-function describeFailover(events: readonly JournalEvent[], { topic, producers }: Scene): StageCaption {
+function describeFailover(events: readonly JournalEvent[], { topic, producers }: Scene): DiagramCaption {
   const fenced = entriesOf(events, 'broker.fenced');
   const elections = entriesOf(events, 'partition.leaderElected');
   const shrunk = entriesOf(events, 'partition.isrShrunk');
@@ -224,7 +226,7 @@ function describeFailover(events: readonly JournalEvent[], { topic, producers }:
   return caption('degraded', cause, `${who} left the ISR of ${partitionsText(topic, shrunk)}.`);
 }
 
-function describeTruncation(events: readonly JournalEvent[], { producers }: Scene): StageCaption {
+function describeTruncation(events: readonly JournalEvent[], { producers }: Scene): DiagramCaption {
   const records = entriesOf(events, 'replica.truncated').reduce((sum, { from, to }) => sum + from - to, 0);
   const who = capitalize(brokersText(events.map(sourceBrokerOf)));
   const what = `${who} truncated ${plural(records, 'record')} that the new leader does not have.`;
@@ -239,7 +241,7 @@ function countLost(producers: Scene['producers']): number | null {
   return producers.reduce((sum, { lost }) => sum + (lost ?? 0), 0);
 }
 
-function describeOutcome({ producers, topic }: Scene): StageCaption {
+function describeOutcome({ producers, topic }: Scene): DiagramCaption {
   const lost = countLost(producers);
   if (lost === null) return caption('plain', 'The run is over.');
   if (lost === 0) return caption('ok', `The run is over. Every acknowledged record is in ${topic}: none was lost.`);
@@ -248,7 +250,7 @@ function describeOutcome({ producers, topic }: Scene): StageCaption {
   return caption('lost', `The run is over. Producer ${who} lost ${plural(lost, 'acknowledged record')}.`);
 }
 
-function describeState(scene: Scene): StageCaption {
+function describeState(scene: Scene): DiagramCaption {
   const { topic, partitions, brokers } = scene;
   const [first] = partitions;
   if (first === undefined)

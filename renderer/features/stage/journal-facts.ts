@@ -34,7 +34,7 @@ export type ControllerElection = {
   isWon: boolean;
 };
 
-export type JournalDerivedClusterState = {
+export type ClusterStateFromEvents = {
   readonly processes: Map<number, BrokerView['process']>;
   readonly fenced: Map<number, boolean>;
   /** For each broker that is killed, crashed, frozen or without power, the time at which it stopped responding. */
@@ -54,14 +54,14 @@ export type JournalDerivedClusterState = {
   election: ControllerElection | null;
 };
 
-export function extractJournalFacts({
+export function deriveClusterStateFromEvents({
   cluster,
   events,
   nowMs,
   topic,
-}: ClusterDiagramInput): JournalDerivedClusterState {
+}: ClusterDiagramInput): ClusterStateFromEvents {
   const { brokers, facts: sample } = cluster;
-  const facts: JournalDerivedClusterState = {
+  const facts: ClusterStateFromEvents = {
     processes: new Map(brokers.map(({ id, process }) => [id, process])),
     fenced: new Map(brokers.map(({ id, registration }) => [id, registration === 'fenced'])),
     silentSinceMs: new Map(),
@@ -110,7 +110,7 @@ export function sourceBrokerOf({ source }: JournalEvent): number {
   return source.startsWith('broker-') ? Number(source.slice('broker-'.length)) : -1;
 }
 
-function applySupervisorEvent(facts: JournalDerivedClusterState, { entry, monotonicMs, wallMs }: JournalEvent): void {
+function applySupervisorEvent(facts: ClusterStateFromEvents, { entry, monotonicMs, wallMs }: JournalEvent): void {
   const { processes } = facts;
   if (entry.kind === 'process.killed' || entry.kind === 'process.powerLost') processes.set(entry.brokerId, 'killed');
   else if (entry.kind === 'process.paused') processes.set(entry.brokerId, 'paused');
@@ -126,7 +126,7 @@ function applySupervisorEvent(facts: JournalDerivedClusterState, { entry, monoto
   }
 }
 
-function applyQuorumEvent(facts: JournalDerivedClusterState, event: JournalEvent, isRecent: boolean): void {
+function applyQuorumEvent(facts: ClusterStateFromEvents, event: JournalEvent, isRecent: boolean): void {
   const { entry, monotonicMs: atMs } = event;
   const node = sourceBrokerOf(event);
   const electionOf = (epoch: number, candidate: number): ControllerElection => {
@@ -154,7 +154,7 @@ function applyQuorumEvent(facts: JournalDerivedClusterState, event: JournalEvent
   }
 }
 
-function applyPartitionEvent(facts: JournalDerivedClusterState, event: JournalEvent, isRecent: boolean): void {
+function applyPartitionEvent(facts: ClusterStateFromEvents, event: JournalEvent, isRecent: boolean): void {
   const { entry, monotonicMs: atMs } = event;
   // A topic that is created again under the same name starts with new logs and epochs.
   if (entry.kind === 'topic.deleted') facts.partitions.clear();
@@ -176,7 +176,7 @@ function applyPartitionEvent(facts: JournalDerivedClusterState, event: JournalEv
   }
 }
 
-function noteNextTruncation(facts: JournalDerivedClusterState, event: JournalEvent): void {
+function noteNextTruncation(facts: ClusterStateFromEvents, event: JournalEvent): void {
   const { entry, monotonicMs: atMs } = event;
   if (entry.kind !== 'replica.truncated') return;
   const { nextTruncations } = historyOf(facts, entry.partition);
@@ -184,7 +184,7 @@ function noteNextTruncation(facts: JournalDerivedClusterState, event: JournalEve
   if (!nextTruncations.has(brokerId)) nextTruncations.set(brokerId, { from: entry.from, to: entry.to, atMs });
 }
 
-function historyOf({ partitions }: JournalDerivedClusterState, partition: number): PartitionHistory {
+function historyOf({ partitions }: ClusterStateFromEvents, partition: number): PartitionHistory {
   const history = partitions.get(partition) ?? {
     epochStarts: new Map(),
     appliedEpochs: new Map(),

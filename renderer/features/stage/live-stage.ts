@@ -4,14 +4,19 @@
 import type { DrillProgress } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { buildStage } from './build-stage.ts';
-import { commitWindowMs, findClusterClients, findDrillClients, toStageClientEvents } from './stage-clients.ts';
+import { buildClusterDiagramState } from './build-stage.ts';
+import {
+  consumptionRateWindowMs,
+  findClusterClients,
+  findDrillClients,
+  toDiagramClientEvents,
+} from './stage-clients.ts';
 import type { ClusterDiagramInput, ClusterDiagramState } from './stage-state.ts';
 
 /** The minimum interval between the cluster samples that are kept for computing rates. */
 const sampleIntervalMsMin = 200;
 
-export type LiveStageOptions = Pick<ClusterDiagramInput, 'topic' | 'first'> & {
+export type LiveDiagramOptions = Pick<ClusterDiagramInput, 'topic' | 'first'> & {
   /** The time since the cluster model was received. */
   readonly ageMs: number;
   readonly drill?: Pick<DrillProgress, 'samples' | 'marks' | 'originMs'>;
@@ -21,7 +26,7 @@ export class LiveDiagramBuilder {
   #samples: ClusterModel[] = [];
   #journal: { readonly source: readonly JournalEvent[]; readonly sorted: readonly JournalEvent[] } | null = null;
 
-  at(cluster: ClusterModel, { topic, first, ageMs, drill }: LiveStageOptions): ClusterDiagramState {
+  at(cluster: ClusterModel, { topic, first, ageMs, drill }: LiveDiagramOptions): ClusterDiagramState {
     const sampledMs = cluster.facts.monotonicMs;
     this.#keep(cluster);
     const earlier = (age: number): ClusterModel | null => {
@@ -36,9 +41,19 @@ export class LiveDiagramBuilder {
     const nowMs = Math.max(sampledMs + ageMs, events.at(-1)?.monotonicMs ?? 0);
     const clients = drill
       ? findDrillClients({ cluster, topic, samples: drill.samples, marks: drill.marks, atMs: nowMs - drill.originMs })
-      : findClusterClients(cluster, earlier(commitWindowMs), topic);
-    const marks = drill ? toStageClientEvents(drill.marks, drill.originMs) : [];
-    return buildStage({ ...clients, cluster, earlier, events, nowMs, topic, first, marks, isOver: false });
+      : findClusterClients(cluster, earlier(consumptionRateWindowMs), topic);
+    const marks = drill ? toDiagramClientEvents(drill.marks, drill.originMs) : [];
+    return buildClusterDiagramState({
+      ...clients,
+      cluster,
+      earlier,
+      events,
+      nowMs,
+      topic,
+      first,
+      marks,
+      isOver: false,
+    });
   }
 
   #keep(cluster: ClusterModel): void {
@@ -47,12 +62,13 @@ export class LiveDiagramBuilder {
     if (last?.clusterId !== clusterId) this.#samples = [];
     else if (monotonicMs - last.monotonicMs < sampleIntervalMsMin) return;
     this.#samples.push(cluster);
-    while ((this.#samples[1]?.facts.monotonicMs ?? Infinity) < monotonicMs - commitWindowMs) this.#samples.shift();
+    while ((this.#samples[1]?.facts.monotonicMs ?? Infinity) < monotonicMs - consumptionRateWindowMs)
+      this.#samples.shift();
   }
 }
 
 /** Returns the topic to show by default: the running workload's topic, or else the busiest non-internal topic. */
-export function defaultStageTopic({ topics, partitions, facts }: ClusterModel): string {
+export function findDefaultDiagramTopic({ topics, partitions, facts }: ClusterModel): string {
   if (facts.workload.running && partitions.has(facts.workload.topic)) return facts.workload.topic;
   let best = { topic: '', rate: -1 };
   for (const { topic, internal } of topics) {

@@ -2,7 +2,7 @@
 // Related events form one moment, for example a broker's fencing and the leader elections that it causes.
 
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
-import type { StageClientEvent, ClusterDiagramInput } from './stage-state.ts';
+import type { DiagramClientEvent, ClusterDiagramInput } from './stage-state.ts';
 
 /** Consecutive events of the same category share one caption and one replay step if they are at most this far apart. */
 const mergeMs = 80;
@@ -14,9 +14,9 @@ const effectMs = 400;
 
 type EventMomentKind = 'process' | 'fault' | 'failover' | 'vote' | 'controller' | 'truncation' | 'rejoin' | 'client';
 
-export type ReplayMoment =
+export type NotableEventGroup =
   | { readonly kind: EventMomentKind | 'step'; atMs: number; readonly events: JournalEvent[] }
-  | { readonly kind: 'mark'; readonly atMs: number; readonly mark: StageClientEvent };
+  | { readonly kind: 'mark'; readonly atMs: number; readonly mark: DiagramClientEvent };
 
 const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
   'process.killed': 'process',
@@ -56,9 +56,9 @@ type MomentsInput = Pick<ClusterDiagramInput, 'events' | 'marks' | 'topic'> & {
  * Returns the notable events from `fromMs` to `toMs` in time order. Related events, such as those of one failover, form
  * one group, which has the time of its last event.
  */
-export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: number): ReplayMoment[] {
+export function findNotableEventGroups(input: MomentsInput, fromMs: number, toMs: number): NotableEventGroup[] {
   const { events, marks, topic, groupIds, hasWorkload = false } = input;
-  const moments: ReplayMoment[] = [];
+  const moments: NotableEventGroup[] = [];
   /**
    * The brokers that have been fenced so far. Unfencing is reported only for these, because every broker is also
    * unfenced once at startup.

@@ -5,8 +5,8 @@ import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
 import type { Fault } from '../../../main/core/faults.ts';
 import { affectsLink, computeLinkCondition, isNetworkFault } from '../../../main/core/link-conditions.ts';
 import { formatList } from '../../text/format.ts';
-import type { ControllerElection, JournalDerivedClusterState } from './journal-facts.ts';
-import { isDown, type StageBroker, type ClusterDiagramInput, type DiagramPartition } from './stage-state.ts';
+import type { ControllerElection, ClusterStateFromEvents } from './journal-facts.ts';
+import { isDown, type DiagramBroker, type ClusterDiagramInput, type DiagramPartition } from './stage-state.ts';
 
 /** The `broker.session.timeout.ms` for each of a local cluster's timing profiles. */
 const sessionTimeoutsMs = { laptop: 1000, kafka: 9000 } as const;
@@ -20,20 +20,20 @@ const votesShownMs = 2500;
  * Returns the id of the active controller, or null if there is none. A controller whose process is down or restarting
  * counts as none, even if the quorum has not noticed yet.
  */
-export function activeController({ controllerId, processes }: JournalDerivedClusterState): number | null {
+export function activeController({ controllerId, processes }: ClusterStateFromEvents): number | null {
   const process = controllerId === null ? undefined : processes.get(controllerId);
   return process !== undefined && (isDown({ process }) || process === 'starting') ? null : controllerId;
 }
 
-export function recentElection({ election }: JournalDerivedClusterState, nowMs: number): ControllerElection | null {
+export function recentElection({ election }: ClusterStateFromEvents, nowMs: number): ControllerElection | null {
   return election !== null && nowMs - election.atMs < votesShownMs ? election : null;
 }
 
-export function buildStageBrokers(
+export function buildDiagramBrokers(
   input: ClusterDiagramInput,
-  facts: JournalDerivedClusterState,
+  facts: ClusterStateFromEvents,
   partitions: readonly DiagramPartition[],
-): readonly StageBroker[] {
+): readonly DiagramBroker[] {
   const { brokers } = input.cluster;
   const counts = new Map(brokers.map(({ id }) => [id, { leaders: 0, replicas: 0, outOfSync: 0 }]));
   for (const { replicas } of partitions) {
@@ -47,7 +47,7 @@ export function buildStageBrokers(
   }
   const isCut = (from: number, to: number): boolean => computeLinkCondition(facts.faults, from, to).isCut;
   return brokers
-    .map(({ id, rack, process }): StageBroker => ({
+    .map(({ id, rack, process }): DiagramBroker => ({
       id,
       rack,
       process: facts.processes.get(id) ?? process,
@@ -76,8 +76,8 @@ export function buildStageBrokers(
 function estimateSession(
   id: number,
   { cluster, nowMs }: ClusterDiagramInput,
-  facts: JournalDerivedClusterState,
-): StageBroker['session'] {
+  facts: ClusterStateFromEvents,
+): DiagramBroker['session'] {
   const { profile } = cluster.facts;
   const controllerId = activeController(facts);
   if (profile === null || controllerId === null || controllerId === id || facts.fenced.get(id) === true) return null;
@@ -90,7 +90,7 @@ function estimateSession(
   return { leftMs: Math.max(0, Math.max(silentMs, facts.controllerSinceMs) + timeoutMs - nowMs), timeoutMs };
 }
 
-function describeVote(id: number, facts: JournalDerivedClusterState, nowMs: number): string | null {
+function describeVote(id: number, facts: ClusterStateFromEvents, nowMs: number): string | null {
   if (facts.processes.get(id) !== 'running') return null;
   if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return 'Pre-vote for controller';
   const election = recentElection(facts, nowMs);

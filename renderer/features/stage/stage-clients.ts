@@ -5,7 +5,7 @@ import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../..
 import type { GroupView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { plural } from '../../text/format.ts';
-import type { StageClientEvent, DiagramConsumerGroup, ClusterDiagramInput, DiagramProducer } from './stage-state.ts';
+import type { DiagramClientEvent, DiagramConsumerGroup, ClusterDiagramInput, DiagramProducer } from './stage-state.ts';
 
 type Clients = Pick<ClusterDiagramInput, 'producers' | 'groups'>;
 
@@ -17,18 +17,18 @@ const averagedSamples = 4;
  * The time window for deriving a group's consumption rate from its committed offsets. It must be longer than the
  * default commit interval of 5 s.
  */
-export const commitWindowMs = 10_000;
+export const consumptionRateWindowMs = 10_000;
 /** The client id of the built-in workload. */
 const workloadClientId = 'highwater-demo';
 
-export function toStageClientEvents(
+export function toDiagramClientEvents(
   marks: readonly ClientTimelineEvent[],
   originMs: number,
-): readonly StageClientEvent[] {
+): readonly DiagramClientEvent[] {
   return marks.map((mark) => ({ ...mark, monotonicMs: originMs + mark.atMs }));
 }
 
-export type DrillClientsInput = {
+export type FindDrillClientsOptions = {
   readonly cluster: ClusterModel;
   readonly topic: string;
   readonly samples: readonly DrillSample[];
@@ -38,7 +38,14 @@ export type DrillClientsInput = {
   readonly verdictOf?: (name: string) => { acks: ProducerVerdict['acks']; lost: number | null } | undefined;
 };
 
-export function findDrillClients({ cluster, topic, samples, marks, atMs, verdictOf }: DrillClientsInput): Clients {
+export function findDrillClients({
+  cluster,
+  topic,
+  samples,
+  marks,
+  atMs,
+  verdictOf,
+}: FindDrillClientsOptions): Clients {
   const end = samples.findLastIndex((sample) => sample.atMs <= atMs) + 1;
   const recent = samples.slice(Math.max(0, end - averagedSamples), end);
   const latest = recent.at(-1);
@@ -94,7 +101,7 @@ export function findDrillClients({ cluster, topic, samples, marks, atMs, verdict
 }
 
 /**
- * Finds a topic's producers and consumer groups in the cluster model. `before` is the model from about `commitWindowMs`
+ * Finds a topic's producers and consumer groups in the cluster model. `before` is the model from about `consumptionRateWindowMs`
  * ago, for computing consumption rates.
  */
 export function findClusterClients(cluster: ClusterModel, before: ClusterModel | null, topic: string): Clients {

@@ -9,7 +9,7 @@ export type Box = { readonly x: number; readonly y: number; readonly width: numb
  * The size at which a replica's log is drawn in the cluster diagram. It determines how much text is shown around the
  * log.
  */
-export type StripSize = 'large' | 'medium' | 'small';
+export type ReplicaLogDisplaySize = 'large' | 'medium' | 'small';
 
 export type LinkSvgGeometry = {
   /** An SVG path from the client or other broker (`peer`) to the broker. */
@@ -20,11 +20,11 @@ export type LinkSvgGeometry = {
   readonly middle: { readonly x: number; readonly y: number };
 };
 
-export type StageLayout = {
+export type DiagramLayout = {
   readonly height: number;
   /** True if space is tight, so that each broker's heading is placed beside its replica logs instead of above them. */
   readonly isDense: boolean;
-  readonly stripSize: StripSize;
+  readonly stripSize: ReplicaLogDisplaySize;
   readonly columns: { readonly producers: Box; readonly brokers: Box; readonly groups: Box };
   readonly racks: readonly (Box & { readonly name: string })[];
   readonly brokers: ReadonlyMap<number, Box>;
@@ -38,7 +38,7 @@ export type StageLayout = {
 const margin = 12;
 const top = 26;
 const headingHeight = 30;
-export const denseHeadingWidth = 118;
+export const compactBrokerHeadingWidth = 118;
 const stripHeightMax = 60;
 const stripHeightMin = 28;
 const denseHeightMin = 32;
@@ -52,7 +52,7 @@ const clamp = (value: number, least: number, most: number): number =>
  * Computes the positions of the brokers and clients in the diagram. `room` is the available height. The layout exceeds
  * it only if the broker cards would otherwise be too small to read.
  */
-export function layOutStage(stage: ClusterDiagramState, width: number, room: number): StageLayout {
+export function computeDiagramLayout(stage: ClusterDiagramState, width: number, room: number): DiagramLayout {
   const side = clamp(width * 0.145, 116, 172);
   const left = clamp(width * 0.085, 52, 130);
   const right = clamp(width * 0.125, 80, 170);
@@ -127,12 +127,12 @@ function layOutCard(width: number, room: number, partitions: number) {
   const grid = best ?? {
     columns: count,
     rows: 1,
-    x: denseHeadingWidth,
+    x: compactBrokerHeadingWidth,
     y: 3,
-    width: Math.floor((width - denseHeadingWidth) / count),
+    width: Math.floor((width - compactBrokerHeadingWidth) / count),
     height: clamp(Math.floor(room), denseHeightMin, 48) - 4,
   };
-  const stripSize: StripSize =
+  const stripSize: ReplicaLogDisplaySize =
     grid.height >= 54 && grid.width >= 300 ? 'large' : grid.width >= 170 ? 'medium' : 'small';
   return {
     isDense: best === undefined,
@@ -165,7 +165,7 @@ function stack(clients: readonly { readonly name: string }[], column: Box, heigh
 /** Computes a link's SVG geometry. Returns null if one of its ends is not displayed. */
 export function computeLinkSvgGeometry(
   { kind, peer, brokerId }: DiagramNetworkLink,
-  layout: StageLayout,
+  layout: DiagramLayout,
 ): LinkSvgGeometry | null {
   const broker = layout.brokers.get(brokerId);
   const clients = kind === 'produce' ? layout.producers : layout.groups;

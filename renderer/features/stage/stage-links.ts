@@ -3,10 +3,10 @@
 
 import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
 import { computeLinkCondition, type LinkEnd, linkConditionToFaults } from '../../../main/core/link-conditions.ts';
-import type { JournalDerivedClusterState } from './journal-facts.ts';
+import type { ClusterStateFromEvents } from './journal-facts.ts';
 import { recentElection } from './stage-brokers.ts';
 import {
-  toFaultLinkEnd,
+  toNetworkFaultPeer,
   isServing,
   type ClusterDiagramInput,
   type DiagramNetworkLink,
@@ -28,9 +28,9 @@ const voteOnBusyLinkMs = 500;
 type Ends = Pick<DiagramNetworkLink, 'kind' | 'peer' | 'brokerId'>;
 type Traffic = Ends & { toBroker: number; fromBroker: number; isUsed: boolean; isStalled: boolean };
 
-export function buildStageLinks(
+export function buildDiagramLinks(
   input: ClusterDiagramInput,
-  facts: JournalDerivedClusterState,
+  facts: ClusterStateFromEvents,
   partitions: readonly DiagramPartition[],
 ): readonly DiagramNetworkLink[] {
   const links = new Map<string, Traffic>();
@@ -102,14 +102,9 @@ export function buildStageLinks(
     .sort((one, other) => (one.key < other.key ? -1 : 1));
 }
 
-function finishLink(
-  key: string,
-  link: Traffic,
-  facts: JournalDerivedClusterState,
-  isVote: boolean,
-): DiagramNetworkLink {
+function finishLink(key: string, link: Traffic, facts: ClusterStateFromEvents, isVote: boolean): DiagramNetworkLink {
   const { kind, peer, brokerId } = link;
-  const fault = faultOn(facts, toFaultLinkEnd(link), brokerId);
+  const fault = faultOn(facts, toNetworkFaultPeer(link), brokerId);
   const isAlive = responds(facts, brokerId) && (typeof peer === 'string' || responds(facts, peer));
   const flows = isAlive && fault?.state !== 'cut';
   const isBlocked = !isAlive || (link.isStalled && link.toBroker === 0);
@@ -125,12 +120,12 @@ function finishLink(
   };
 }
 
-function responds({ processes }: JournalDerivedClusterState, brokerId: number): boolean {
+function responds({ processes }: ClusterStateFromEvents, brokerId: number): boolean {
   return isServing({ process: processes.get(brokerId) ?? 'absent' });
 }
 
 function faultOn(
-  { faults }: JournalDerivedClusterState,
+  { faults }: ClusterStateFromEvents,
   one: LinkEnd,
   other: number,
 ): Pick<DiagramNetworkLink, 'state' | 'label'> | null {
@@ -145,7 +140,7 @@ function faultOn(
 /** Returns each partition's share of the topic's traffic. A partition whose leader does not respond has none. */
 function trafficShares(
   input: ClusterDiagramInput,
-  facts: JournalDerivedClusterState,
+  facts: ClusterStateFromEvents,
   partitions: readonly DiagramPartition[],
 ): number[] {
   const views = input.cluster.partitions.get(input.topic) ?? [];
@@ -159,7 +154,7 @@ function trafficShares(
 /** Returns a function that gives the growth of a follower's log in records per second, or 0 if it is unknown. */
 function replicationRates(
   input: ClusterDiagramInput,
-  facts: JournalDerivedClusterState,
+  facts: ClusterStateFromEvents,
 ): (index: number, partition: DiagramPartition, brokerId: number) => number {
   const { cluster, topic } = input;
   const before = input.earlier(replicationWindowMs);
@@ -188,7 +183,7 @@ function produceTarget(
   { name, stalledMs }: DiagramProducer,
   { partition, leader }: DiagramPartition,
   { marks, topic, nowMs }: ClusterDiagramInput,
-  facts: JournalDerivedClusterState,
+  facts: ClusterStateFromEvents,
 ): number {
   const election = facts.partitions.get(partition)?.election ?? null;
   if (election === null || stalledMs === 0 || election.atMs < nowMs - stalledMs) return leader;

@@ -2,7 +2,7 @@
 // change.
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
-import type { JournalDerivedClusterState, PartitionHistory } from './journal-facts.ts';
+import type { ClusterStateFromEvents, PartitionHistory } from './journal-facts.ts';
 import { isDown, isServing, type DiagramPartition, type DiagramReplica } from './stage-state.ts';
 
 /** How long truncated records stay visible. */
@@ -12,9 +12,9 @@ const sampleDelayMs = 250;
 /** The longest expected time from a follower learning of a new leader to truncating its log. */
 const firstFetchMs = 1000;
 
-export function buildStagePartition(
+export function buildDiagramPartition(
   view: PartitionView,
-  facts: JournalDerivedClusterState,
+  facts: ClusterStateFromEvents,
   nowMs: number,
 ): DiagramPartition {
   const history = facts.partitions.get(view.partition);
@@ -59,7 +59,7 @@ function buildReplica(
   { brokerId, logEndOffset: sampled }: ReplicaView,
   { leader, leaderEpoch, inSyncReplicas }: Pick<DiagramPartition, 'leader' | 'leaderEpoch' | 'inSyncReplicas'>,
   history: PartitionHistory | undefined,
-  facts: JournalDerivedClusterState,
+  facts: ClusterStateFromEvents,
   nowMs: number,
 ): DiagramReplica {
   const broker = { process: facts.processes.get(brokerId) ?? 'absent' };

@@ -3,18 +3,18 @@
 import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
-import { buildStage } from './build-stage.ts';
-import { findReplayMoments } from './moments.ts';
-import { findDrillClients, toStageClientEvents } from './stage-clients.ts';
-import type { StageClientEvent, ClusterDiagramState } from './stage-state.ts';
+import { buildClusterDiagramState } from './build-stage.ts';
+import { findNotableEventGroups } from './moments.ts';
+import { findDrillClients, toDiagramClientEvents } from './stage-clients.ts';
+import type { DiagramClientEvent, ClusterDiagramState } from './stage-state.ts';
 
-export class StageReplay {
+export class ReplayDiagramBuilder {
   readonly #run: DrillReplayData;
   /** The cluster model after each recorded update. Consecutive models share their unchanged parts. */
   readonly #samples: { readonly atMs: number; readonly cluster: ClusterModel }[] = [];
   readonly #first: ClusterModel;
   readonly #events: readonly JournalEvent[];
-  readonly #marks: readonly StageClientEvent[];
+  readonly #marks: readonly DiagramClientEvent[];
   /** The time at which acknowledged records were lost, for each producer that lost any. */
   readonly #lostAtMs = new Map<string, number>();
 
@@ -25,7 +25,7 @@ export class StageReplay {
     this.#events = run.events
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
-    this.#marks = toStageClientEvents(run.marks, 0);
+    this.#marks = toDiagramClientEvents(run.marks, 0);
     let cluster = buildClusterModel({ ...run.snapshot, events: [] });
     const initial = cluster;
     let latestMs = 0;
@@ -56,7 +56,7 @@ export class StageReplay {
       if (own === undefined) return undefined;
       return { acks: own.acks, lost: !isCounted ? null : atMs >= (this.#lostAtMs.get(name) ?? 0) ? own.lost : 0 };
     };
-    return buildStage({
+    return buildClusterDiagramState({
       ...findDrillClients({ cluster, topic, samples, marks, atMs, verdictOf }),
       cluster,
       earlier: (ageMs) => this.#clusterAt(cluster.facts.monotonicMs - ageMs),
@@ -72,7 +72,7 @@ export class StageReplay {
   /** Returns the times at which "Next event" and "Previous event" stop, in ascending order. */
   stops(topic: string): readonly number[] {
     const groupIds = this.#clusterAt(Infinity).groups.map(({ groupId }) => groupId);
-    const moments = findReplayMoments(
+    const moments = findNotableEventGroups(
       { events: this.#events, marks: this.#marks, topic, groupIds },
       0,
       this.#run.elapsedMs,

@@ -9,7 +9,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 export type DiagramStatusColor = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
 
 /** An event of a drill's client, with its time on the same clock as `ClusterDiagramInput.nowMs`. */
-export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition'> & {
+export type DiagramClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition'> & {
   readonly monotonicMs: number;
 };
 
@@ -34,7 +34,7 @@ export type ClusterDiagramInput = {
   readonly first: number;
   readonly producers: readonly DiagramProducer[];
   readonly groups: readonly DiagramConsumerGroup[];
-  readonly marks: readonly StageClientEvent[];
+  readonly marks: readonly DiagramClientEvent[];
   /** True at the end of a replay. */
   readonly isOver: boolean;
 };
@@ -91,7 +91,7 @@ export type DiagramPartition = {
   readonly replicas: readonly DiagramReplica[];
 };
 
-export type StageBroker = {
+export type DiagramBroker = {
   readonly id: number;
   readonly rack: string | null;
   readonly process: BrokerView['process'];
@@ -143,7 +143,7 @@ export type DiagramNetworkLink = {
   readonly label: string | null;
 };
 
-export type StageCaption = { readonly text: string; readonly tone: DiagramStatusColor };
+export type DiagramCaption = { readonly text: string; readonly tone: DiagramStatusColor };
 
 export type ClusterDiagramState = {
   readonly topic: string;
@@ -151,24 +151,24 @@ export type ClusterDiagramState = {
   readonly isExternal: boolean;
   readonly controllerId: number | null;
   /** Sorted by rack, then by id. */
-  readonly brokers: readonly StageBroker[];
+  readonly brokers: readonly DiagramBroker[];
   readonly partitions: readonly DiagramPartition[];
   readonly producers: readonly DiagramProducer[];
   readonly groups: readonly DiagramConsumerGroup[];
   readonly links: readonly DiagramNetworkLink[];
-  readonly caption: StageCaption;
+  readonly caption: DiagramCaption;
 };
 
-export function isServing({ process }: Pick<StageBroker, 'process'>): boolean {
+export function isServing({ process }: Pick<DiagramBroker, 'process'>): boolean {
   return process === 'running' || process === 'stopping';
 }
 
-export function isDown({ process }: Pick<StageBroker, 'process'>): boolean {
+export function isDown({ process }: Pick<DiagramBroker, 'process'>): boolean {
   return process !== 'paused' && process !== 'starting' && !isServing({ process });
 }
 
 /** Returns the link's peer in the form that network faults use: a broker id, or `clients`. */
-export function toFaultLinkEnd({ peer }: Pick<DiagramNetworkLink, 'peer'>): LinkEnd {
+export function toNetworkFaultPeer({ peer }: Pick<DiagramNetworkLink, 'peer'>): LinkEnd {
   return typeof peer === 'number' ? peer : 'clients';
 }
 
@@ -176,7 +176,7 @@ export function toFaultLinkEnd({ peer }: Pick<DiagramNetworkLink, 'peer'>): Link
 export const drawnPartitionsMax = 6;
 
 /** Returns the diagram's height in pixels on a scrolling page, where it cannot simply fill the window. */
-export function preferredStageHeight(brokerCount: number, partitionCount: number): number {
+export function preferredDiagramHeight(brokerCount: number, partitionCount: number): number {
   const perBroker = partitionCount > 2 ? 124 : 106;
   return Math.max(200, Math.min(brokerCount * perBroker + 26, Math.max(400, brokerCount * 40 + 50)));
 }

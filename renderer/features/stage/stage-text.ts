@@ -2,7 +2,7 @@
 
 import { formatCount, formatDuration, formatList, formatRate, plural } from '../../text/format.ts';
 import type {
-  StageBroker,
+  DiagramBroker,
   DiagramNetworkLink,
   DiagramPartition,
   DiagramReplica,
@@ -12,7 +12,7 @@ import type {
 
 export type DiagramStatusLabel = { readonly text: string; readonly tone: DiagramStatusColor };
 
-const processLabels: Readonly<Record<StageBroker['process'], DiagramStatusLabel | null>> = {
+const processLabels: Readonly<Record<DiagramBroker['process'], DiagramStatusLabel | null>> = {
   running: null,
   starting: { text: 'Starting', tone: 'degraded' },
   paused: { text: 'Frozen', tone: 'frozen' },
@@ -41,7 +41,7 @@ export function brokerLabels({
   isFenced,
   vote,
   faults,
-}: StageBroker): readonly DiagramStatusLabel[] {
+}: DiagramBroker): readonly DiagramStatusLabel[] {
   const labels: (DiagramStatusLabel | null)[] = [
     processLabels[process],
     isIsolated ? { text: 'Cut off', tone: 'lost' } : null,
@@ -52,14 +52,17 @@ export function brokerLabels({
   return labels.filter((label) => label !== null);
 }
 
-export function sessionText({ leftMs }: NonNullable<StageBroker['session']>): string {
+export function formatSessionTimeLeft({ leftMs }: NonNullable<DiagramBroker['session']>): string {
   return leftMs > 0 ? `Session ends in ≈ ${(Math.ceil(leftMs / 100) / 10).toFixed(1)} s` : 'Session is ending';
 }
 
 /**
  * Returns the note for a replica's log, such as "3 diverged" or "5 uncommitted", or null if there is nothing to report.
  */
-export function replicaNote({ highWatermark }: DiagramPartition, replica: DiagramReplica): DiagramStatusLabel | null {
+export function replicaLogStatusLabel(
+  { highWatermark }: DiagramPartition,
+  replica: DiagramReplica,
+): DiagramStatusLabel | null {
   const { logEndOffset, divergesAt, truncated } = replica;
   if (logEndOffset !== null && divergesAt !== null)
     return { text: `${formatCount(logEndOffset - divergesAt)} diverged`, tone: 'lost' };
@@ -78,7 +81,7 @@ export function describeReplica(
 ): string {
   const { role, leaderEpoch, logEndOffset } = replica;
   const subject = `${topic}-${partition.partition}: ${roleLabels[role]}`;
-  const note = replicaNote(partition, replica);
+  const note = replicaLogStatusLabel(partition, replica);
   const end = logEndOffset === null ? 'not reported' : formatCount(logEndOffset);
   const watermark = role === 'leader' ? `, high watermark ${formatCount(partition.highWatermark)}` : '';
   // For an external cluster, only the leader's epoch and high watermark are known.
@@ -121,7 +124,7 @@ export function describeDiagramAsText(stage: ClusterDiagramState): readonly stri
         labels.join(', ') || 'Running',
         broker.isController && 'active controller',
         broker.rack !== null && `rack ${broker.rack}`,
-        broker.session !== null && sessionText(broker.session),
+        broker.session !== null && formatSessionTimeLeft(broker.session),
         `leads ${formatCount(broker.leaders)} of ${plural(broker.replicas, 'replica')}`,
       ]);
       const replicas = partitions.flatMap((partition) =>

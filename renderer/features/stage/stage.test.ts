@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
-import { testClusterView, testEvent, testPartition, testTopic } from '../../state/fixtures.test-data.ts';
+import { buildTestClusterView, testEvent, testPartition, testTopic } from '../../state/fixtures.test-data.ts';
 import { LiveDiagramBuilder } from './live-stage.ts';
-import { type Box, layOutStage } from './stage-layout.ts';
-import { StageReplay } from './stage-replay.ts';
+import { type Box, computeDiagramLayout } from './stage-layout.ts';
+import { ReplayDiagramBuilder } from './stage-replay.ts';
 import { type ClusterDiagramState, drawnPartitionsMax } from './stage-state.ts';
 import { describeDiagramAsText } from './stage-text.ts';
-import { computeReplicaLogCellRanges } from './strip-cells.ts';
+import { mapOffsetsToDiagramCells } from './strip-cells.ts';
 
 const brokers = (count: number, racks = 0): BrokerView[] =>
   Array.from({ length: count }, (_, index) => ({
@@ -37,7 +37,9 @@ const brokers = (count: number, racks = 0): BrokerView[] =>
 const partitions = (count: number) => Array.from({ length: count }, (_, index) => testPartition('orders', index));
 
 function stageOf(changes: Partial<ClusterView>, live = new LiveDiagramBuilder(), first = 0): ClusterDiagramState {
-  const cluster = buildClusterModel(testClusterView({ brokers: brokers(3), partitions: partitions(1), ...changes }));
+  const cluster = buildClusterModel(
+    buildTestClusterView({ brokers: brokers(3), partitions: partitions(1), ...changes }),
+  );
   return live.at(cluster, { topic: 'orders', first, ageMs: 0 });
 }
 
@@ -75,7 +77,7 @@ test('the replica log diagram shows a single uncommitted record next to a millio
     logEndOffset: each.brokerId === 1 ? 1_000_001 : 1_000_000,
   }));
   const [partition] = stageOf({ partitions: [{ ...base, replicas }] }).partitions;
-  const cells = partition?.replicas.map((replica) => computeReplicaLogCellRanges(partition, replica, 20));
+  const cells = partition?.replicas.map((replica) => mapOffsetsToDiagramCells(partition, replica, 20));
   expect(cells?.map(({ committed, uncommitted }) => [committed.to, uncommitted.to - uncommitted.from])).toEqual([
     [12, 1],
     [12, 0],
@@ -88,7 +90,7 @@ test('the cards of 1 to 12 brokers fit a small window without overlapping, with 
     one !== other && one.y < other.y + other.height && other.y < one.y + one.height;
   for (let count = 1; count <= 12; count++) {
     for (const racks of [0, 3]) {
-      const layout = layOutStage(
+      const layout = computeDiagramLayout(
         stageOf({ brokers: brokers(count, racks), partitions: partitions(drawnPartitionsMax) }),
         828,
         490,
@@ -104,7 +106,7 @@ test('the cards of 1 to 12 brokers fit a small window without overlapping, with 
 
 test('the diagram of a recorded run hides a leftover topic until the topic is recreated', () => {
   const left = { ...testTopic('orders', 1), topicId: 'of the run before' };
-  const replay = new StageReplay({
+  const replay = new ReplayDiagramBuilder({
     topics: ['orders'],
     originMs: 0,
     elapsedMs: 1000,
@@ -112,7 +114,7 @@ test('the diagram of a recorded run hides a leftover topic until the topic is re
     marks: [],
     verdict: null,
     events: [],
-    snapshot: testClusterView({ brokers: brokers(3), topics: [left], partitions: partitions(1) }),
+    snapshot: buildTestClusterView({ brokers: brokers(3), topics: [left], partitions: partitions(1) }),
     deltas: [
       { atMs: 100, delta: { number: 1, removedTopics: ['orders'] } },
       { atMs: 200, delta: { number: 2, topics: [testTopic('orders', 1)], partitions: partitions(1) } },

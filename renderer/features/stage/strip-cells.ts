@@ -21,7 +21,7 @@ const fullWeight = 2.1;
 
 export type CellRange = { readonly from: number; readonly to: number };
 
-export type ReplicaLogCellRanges = {
+export type DiagramCellRanges = {
   readonly committed: CellRange;
   readonly uncommitted: CellRange;
   readonly diverged: CellRange;
@@ -71,11 +71,11 @@ function createCellScale(partition: DiagramPartition, cells: number): (offset: n
   return (offset) => boundaries.get(offset) ?? 0;
 }
 
-export function computeReplicaLogCellRanges(
+export function mapOffsetsToDiagramCells(
   partition: DiagramPartition,
   replica: DiagramReplica,
   cells: number,
-): ReplicaLogCellRanges {
+): DiagramCellRanges {
   const cellOf = createCellScale(partition, cells);
   const end = replica.logEndOffset ?? 0;
   const valid = replica.divergesAt ?? end;

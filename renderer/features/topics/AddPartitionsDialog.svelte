@@ -7,7 +7,7 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { movedKeyShare } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
-  import { requestDebounced } from '../../state/debounced-request.ts';
+  import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { formatPercent, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -28,7 +28,7 @@
   $effect(() => {
     const requestedCount = wanted;
     if (!open || !Number.isInteger(requestedCount)) return;
-    return requestDebounced(
+    return sendDebouncedRequest(
       200,
       () => cluster.bridge.request('topic.addPartitions', { topic, count: requestedCount, validateOnly: true }),
       () => (refusal = null),

@@ -7,9 +7,9 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { requestDebounced } from '../../state/debounced-request.ts';
+  import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { readableConfigValue, topicConfigHints } from './topic-configs.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
@@ -53,7 +53,7 @@
       validationError = error;
       checking = false;
     };
-    return requestDebounced(
+    return sendDebouncedRequest(
       checkAfterMs,
       () => request(true, { [config.name]: value }, []),
       () => finish(null),
@@ -79,8 +79,8 @@
       notices.done(isClosed ? `${what} was changed.` : `${what} is ${outcome()}.`);
       return !isClosed;
     } catch (error) {
-      if (isClosed) notices.refused(`${what} was not changed`, toRefusal(error));
-      else refused = toRefusal(error);
+      if (isClosed) notices.refused(`${what} was not changed`, toDisplayableError(error));
+      else refused = toDisplayableError(error);
       return false;
     } finally {
       saving = false;

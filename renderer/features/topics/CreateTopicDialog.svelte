@@ -9,7 +9,7 @@
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { requestDebounced } from '../../state/debounced-request.ts';
+  import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { plural } from '../../text/format.ts';
@@ -88,7 +88,7 @@
     if (!screen.createTopicOpen || topic.trim() === '' || configs.problem !== null) return;
     // Skip validation while a number field is empty.
     if (!Number.isInteger(partitions) || !Number.isInteger(replicationFactor)) return;
-    return requestDebounced(
+    return sendDebouncedRequest(
       checkAfterMs,
       () => cluster.bridge.request('topic.validate', requested),
       () => (refusal = null),

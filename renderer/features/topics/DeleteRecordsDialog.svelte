@@ -10,7 +10,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeInput } from '../../text/date-time.ts';
   import { parseDateTimeInput, timeZoneLabel } from '../../text/time-zone.ts';
-  import { formatList, plural, pluralEstimate } from '../../text/format.ts';
+  import { formatList, plural, formatEstimatedCount } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -80,7 +80,7 @@
       const message = `${outcome}${others}`;
       throw new RequestRefused({ code: refused.code, message, advice: refused.message });
     }
-    notices.done(`${pluralEstimate(count, 'record')} of ${topic} deleted.`);
+    notices.done(`${formatEstimatedCount(count, 'record')} of ${topic} deleted.`);
     open = false;
   }
 </script>
@@ -130,7 +130,7 @@
             : found.loading
               ? 'Looking up the offsets for that time…'
               : 'The number of older records is unknown.'
-          : `${pluralEstimate(recordCount, 'record')} will be deleted from ${plural(chosen.length, 'partition')}.`}
+          : `${formatEstimatedCount(recordCount, 'record')} will be deleted from ${plural(chosen.length, 'partition')}.`}
       </li>
       <li>
         Groups with offsets before the new log start continue according to their auto.offset.reset. This can't be

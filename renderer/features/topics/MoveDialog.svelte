@@ -6,7 +6,7 @@
   import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { computeReassignmentProgress, describeReassignmentProgress } from './partition-moves.ts';
   import { formatByteRate, formatBytes, formatPercent, formatList, plural } from '../../text/format.ts';
@@ -101,7 +101,7 @@
       note = limits.length === 0 ? '' : `Existing throttles are kept: ${formatList(limits)}.`;
       return first === undefined;
     } catch (error) {
-      refusal = toRefusal(error);
+      refusal = toDisplayableError(error);
       return false;
     }
   }

@@ -4,8 +4,15 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { isLeaderless, hasNoLeaderInMetadata, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
   import { computeReassignmentProgress } from './partition-moves.ts';
-  import { formatBytes, formatCount, formatPercent, formatRate, formatList, unknown } from '../../text/format.ts';
-  import { copyingReplicaStyle, deadLeaderStyle, replicaStatusStyles } from '../../state/status-styles.ts';
+  import {
+    formatBytes,
+    formatCount,
+    formatPercent,
+    formatRate,
+    formatList,
+    unknownValueText,
+  } from '../../text/format.ts';
+  import { incomingReplicaStyle, deadLeaderStyle, replicaStatusStyles } from '../../state/status-styles.ts';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';
@@ -95,7 +102,7 @@
       quiet: true,
       text: (row) => {
         const bytes = leaderBytesOf(row);
-        return bytes === null ? unknown : formatBytes(bytes);
+        return bytes === null ? unknownValueText : formatBytes(bytes);
       },
       sortBy: leaderBytesOf,
     },
@@ -128,7 +135,7 @@
 {#snippet replicasCell(row: PartitionView)}
   {#each row.replicas as replica (replica.brokerId)}
     {@const isCopied = replica.state === 'lagging' && row.move?.adding.includes(replica.brokerId)}
-    {@const statusStyle = isCopied ? copyingReplicaStyle : replicaStatusStyles[replica.state]}
+    {@const statusStyle = isCopied ? incomingReplicaStyle : replicaStatusStyles[replica.state]}
     <span class="replica" data-tip="Broker {replica.brokerId}: {statusStyle.word}. {statusStyle.meaning}"
       ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{replica.brokerId}</span
     >

@@ -1,6 +1,6 @@
 <!-- The consumer groups that have offsets in a topic. -->
 <script lang="ts">
-  import { hasUnknownLag, groupReadOffset, sumKnownLag } from '../../../main/contract/lag-views.ts';
+  import { hasUnknownLag, getGroupPosition, sumKnownLag } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount } from '../../text/format.ts';
@@ -45,7 +45,7 @@
       label: 'Partitions read',
       width: 120,
       align: 'end',
-      text: (group) => formatCount(own(group).filter((partition) => groupReadOffset(partition) !== null).length),
+      text: (group) => formatCount(own(group).filter((partition) => getGroupPosition(partition) !== null).length),
     },
     {
       id: 'lag',

@@ -1,7 +1,7 @@
 <!-- The searchable, sortable table of all topics. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
-  import { topicsPerDeleteMax } from '../../../main/contract/endpoints/cluster.ts';
+  import { topicsPerDeleteRequestMax } from '../../../main/contract/endpoints/cluster.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { nameSortKey } from '../../state/cluster-model.ts';
   import { type HealthFilter, parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
@@ -201,8 +201,10 @@
     <Button
       size="small"
       look="danger"
-      disabled={deletable.length === 0 || deletable.length > topicsPerDeleteMax}
-      tip={deletable.length > topicsPerDeleteMax ? `At most ${formatCount(topicsPerDeleteMax)} at once` : undefined}
+      disabled={deletable.length === 0 || deletable.length > topicsPerDeleteRequestMax}
+      tip={deletable.length > topicsPerDeleteRequestMax
+        ? `At most ${formatCount(topicsPerDeleteRequestMax)} at once`
+        : undefined}
       onclick={() => (screen.topicsToDelete = deletable)}>Delete…</Button
     >
     <Button size="small" onclick={() => (marked = new Set(shown.map((row) => row.topic)))}>Select all shown</Button>

@@ -4,8 +4,8 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { withItemToggled } from '../../state/toggled.ts';
-  import { countRecordsAtRisk, formatElectionLoss, describeTotalElectionLoss } from './election-losses.ts';
-  import { formatCount, plural, unknown } from '../../text/format.ts';
+  import { countRecordsAtRisk, formatRecordsAtRisk, describeTotalRecordsAtRisk } from './election-losses.ts';
+  import { formatCount, plural, unknownValueText } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -56,7 +56,7 @@
       label: 'Its log end',
       width: 110,
       align: 'end',
-      text: ({ logEndOffset }) => (logEndOffset === null ? unknown : formatCount(logEndOffset)),
+      text: ({ logEndOffset }) => (logEndOffset === null ? unknownValueText : formatCount(logEndOffset)),
     },
     {
       id: 'last',
@@ -64,7 +64,7 @@
       width: 110,
       align: 'end',
       tip: 'High watermark when the partition last had a leader',
-      text: ({ lastEndOffset }) => (lastEndOffset === null ? unknown : formatCount(lastEndOffset)),
+      text: ({ lastEndOffset }) => (lastEndOffset === null ? unknownValueText : formatCount(lastEndOffset)),
     },
     { id: 'loss', label: 'May be lost', width: 120, grow: true, align: 'end', cell: lossCell },
   ];
@@ -82,7 +82,7 @@
   >
 {/snippet}
 {#snippet lossCell(row: UncleanElectionPrediction)}
-  <span class={countRecordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{formatElectionLoss(row)}</span>
+  <span class={countRecordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{formatRecordsAtRisk(row)}</span>
 {/snippet}
 
 <Dialog
@@ -111,7 +111,7 @@
     </div>
     <ul class="consequences">
       <li role="status">
-        {#if chosen.length > 0}{describeTotalElectionLoss(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
+        {#if chosen.length > 0}{describeTotalRecordsAtRisk(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
             (each) => countRecordsAtRisk(each) !== 0,
           )
             ? ', including records that were acknowledged with acks=all'

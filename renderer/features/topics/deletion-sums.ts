@@ -2,12 +2,12 @@
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
 import { estimatedRecordCount } from './topic-rows.ts';
-import { formatBytes, plural, pluralEstimate } from '../../text/format.ts';
+import { formatBytes, plural, formatEstimatedCount } from '../../text/format.ts';
 
 export function totalRecordsText(partitions: readonly PartitionView[]): string {
   const { sum, isWhole, isKnown } = sumOf(partitions.map(estimatedRecordCount));
   if (!isKnown) return 'an unknown number of records';
-  return isWhole ? pluralEstimate(sum, 'record') : `at least ${plural(sum, 'record')}`;
+  return isWhole ? formatEstimatedCount(sum, 'record') : `at least ${plural(sum, 'record')}`;
 }
 
 export function totalBytesText(replicas: readonly ReplicaView[]): string {

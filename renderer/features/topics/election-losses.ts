@@ -8,14 +8,14 @@ export function countRecordsAtRisk({ logEndOffset, lastEndOffset }: UncleanElect
   return logEndOffset === null || lastEndOffset === null ? null : Math.max(0, lastEndOffset - logEndOffset);
 }
 
-export function formatElectionLoss(loss: UncleanElectionPrediction): string {
+export function formatRecordsAtRisk(loss: UncleanElectionPrediction): string {
   if (loss.brokerId === null) return '';
   const lost = countRecordsAtRisk(loss);
   return lost === null ? 'unknown' : lost === 0 ? 'nothing' : plural(lost, 'record');
 }
 
 /** Summarizes the losses, for example “Up to 26,000 records may be lost”. */
-export function describeTotalElectionLoss(losses: readonly UncleanElectionPrediction[]): string {
+export function describeTotalRecordsAtRisk(losses: readonly UncleanElectionPrediction[]): string {
   const known = losses.reduce((sum, loss) => sum + (countRecordsAtRisk(loss) ?? 0), 0);
   const isWhole = losses.every((loss) => countRecordsAtRisk(loss) !== null);
   if (isWhole) return known === 0 ? 'No loss is expected' : `Up to ${plural(known, 'record')} may be lost`;

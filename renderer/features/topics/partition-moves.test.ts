@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { clusterStatus } from '../../state/cluster-status.ts';
-import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
+import { testPartition, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 import { isUnderReplicated } from '../../state/matrix-rows.ts';
 import { computeReassignmentProgress, describeReassignmentProgress } from './partition-moves.ts';
 
@@ -30,5 +30,5 @@ test("reports the fraction of a reassignment's bytes that has been copied", () =
 test('a partition being reassigned is not under-replicated while its original replicas are in sync', () => {
   expect(isUnderReplicated(moving)).toBe(false);
   expect(isUnderReplicated({ ...moving, inSyncReplicas: [1] })).toBe(true);
-  expect(clusterStatus(buildClusterModel(testClusterView({ partitions: [moving] })))).toBe('ready');
+  expect(clusterStatus(buildClusterModel(buildTestClusterView({ partitions: [moving] })))).toBe('ready');
 });

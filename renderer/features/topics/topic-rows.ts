@@ -3,10 +3,10 @@
 
 import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
 import { type ReassignmentProgress, computeReassignmentProgress } from './partition-moves.ts';
-import { sumKnownRates, type RateSum } from '../../state/rate-sum.ts';
+import { sumKnownRates, type TotalRecordRate } from '../../state/rate-sum.ts';
 import { isLeaderless, isUnderReplicated, preferredLeader, replicaOnBroker } from '../../state/matrix-rows.ts';
 
-export type TopicTotalName = 'records' | 'leaderBytes' | 'bytes';
+export type TopicRowTotalField = 'records' | 'leaderBytes' | 'bytes';
 
 export type TopicRow = {
   readonly topic: string;
@@ -22,8 +22,8 @@ export type TopicRow = {
   readonly leaderBytes: number | null;
   readonly bytes: number | null;
   /** The names of the totals that are incomplete, because a partition or replica has an unknown value. */
-  readonly partial: ReadonlySet<TopicTotalName>;
-  readonly messagesIn: RateSum;
+  readonly partial: ReadonlySet<TopicRowTotalField>;
+  readonly messagesIn: TotalRecordRate;
   readonly underReplicated: number;
   readonly offline: number;
   readonly moves: ReassignmentProgress;
@@ -50,7 +50,7 @@ export class TopicRowCache {
 }
 
 export function buildTopicRow(topic: TopicView, partitions: readonly PartitionView[]): TopicRow {
-  const partial = new Set<TopicTotalName>();
+  const partial = new Set<TopicRowTotalField>();
   for (const partition of partitions) {
     if (estimatedRecordCount(partition) === null) partial.add('records');
     if (leaderBytesOf(partition) === null) partial.add('leaderBytes');

@@ -7,7 +7,7 @@
     HangingTransactionSearchResult,
     HangingTransaction,
   } from '../../../main/contract/endpoints/transactions.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTime } from '../../text/date-time.ts';
@@ -46,8 +46,8 @@
       notices.done(`The transaction of producer ${producerId} on ${topic}-${partition} was aborted.`);
       await reload();
     } catch (error) {
-      if (open) found.refusal = toRefusal(error);
-      else notices.refused(`The transaction on ${topic}-${partition} was not aborted`, toRefusal(error));
+      if (open) found.refusal = toDisplayableError(error);
+      else notices.refused(`The transaction on ${topic}-${partition} was not aborted`, toDisplayableError(error));
     } finally {
       aborting = null;
     }

@@ -15,7 +15,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
-  import { formatCount, formatPeriod, plural, unknown } from '../../text/format.ts';
+  import { formatCount, formatPeriod, plural, unknownValueText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -90,7 +90,7 @@
         },
         {
           key: 'Started',
-          value: transaction.startedWallMs === null ? unknown : formatTimestamp(transaction.startedWallMs),
+          value: transaction.startedWallMs === null ? unknownValueText : formatTimestamp(transaction.startedWallMs),
         },
         { key: 'Timeout', value: formatPeriod(transaction.timeoutMs) },
         { key: 'Coordinator', value: `broker ${transaction.coordinator}` },

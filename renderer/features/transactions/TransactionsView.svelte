@@ -11,7 +11,7 @@
   } from '../../../main/rehearsal/timeline/transaction-lanes.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatCount, formatDuration, formatPeriod, formatList, unknown } from '../../text/format.ts';
+  import { formatCount, formatDuration, formatPeriod, formatList, unknownValueText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -171,7 +171,9 @@
           align: 'end',
           tip: 'Since its first partition; exact, from the coordinator',
           text: (row) =>
-            isOpenTransactionState(row.state) && ageOf(row) !== null ? formatDuration(ageOf(row) ?? 0) : unknown,
+            isOpenTransactionState(row.state) && ageOf(row) !== null
+              ? formatDuration(ageOf(row) ?? 0)
+              : unknownValueText,
           sortBy: (row) => (isOpenTransactionState(row.state) ? ageOf(row) : null),
         },
         {
@@ -189,7 +191,7 @@
           width: 180,
           grow: true,
           quiet: true,
-          text: (row) => (row.partitions.length === 0 ? unknown : partitionsText(row.partitions)),
+          text: (row) => (row.partitions.length === 0 ? unknownValueText : partitionsText(row.partitions)),
         },
         {
           id: 'producer',

@@ -1,7 +1,7 @@
 <!-- A canvas chart of the workload's last minute, with a summary table for screen readers. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { writeOutagesSince, chartMarkersSince } from './workload-gaps.ts';
+  import { findWriteOutagesSince, chartMarkersSince } from './workload-gaps.ts';
   import { workloadHistorySpanMs } from '../../state/workload-history.ts';
   import { formatDuration, formatRate } from '../../text/format.ts';
   import { type ChartTheme, drawChart } from './draw-chart.ts';
@@ -17,7 +17,7 @@
   const sinceMs = $derived(model.current.facts.wallMs - workloadHistorySpanMs);
   const marks = $derived(chartMarkersSince(model.current.events, sinceMs));
   const gaps = $derived(
-    writeOutagesSince(model.current.events, model.current.facts.workload, model.current.facts.wallMs, sinceMs),
+    findWriteOutagesSince(model.current.events, model.current.facts.workload, model.current.facts.wallMs, sinceMs),
   );
 
   const look = $derived.by((): ChartTheme => {

@@ -3,7 +3,7 @@
   import Play from '@lucide/svelte/icons/play';
   import Square from '@lucide/svelte/icons/square';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatCount, formatDuration, formatRate, unknown } from '../../text/format.ts';
+  import { formatCount, formatDuration, formatRate, unknownValueText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import Panel from '../../ui/Panel.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -28,7 +28,7 @@
    * the unit "s". Otherwise it returns milliseconds without a unit.
    */
   const latency = (ms: number | null): { readonly value: string; readonly unit?: string } => {
-    if (ms === null) return { value: unknown };
+    if (ms === null) return { value: unknownValueText };
     if (ms >= 999.5) return { value: (ms / 1000).toFixed(ms < 9950 ? 1 : 0), unit: 's' };
     return { value: ms.toFixed(ms < 9.95 ? 1 : 0) };
   };
@@ -67,11 +67,11 @@
       data-tip="Records the brokers acknowledged to the producers, per second (exact count, rate over the last interval)"
     >
       <dt><span class="swatch solid"></span>Acknowledged/s</dt>
-      <dd class="accent">{workload.running ? formatRate(workload.acknowledgedPerSecond) : unknown}</dd>
+      <dd class="accent">{workload.running ? formatRate(workload.acknowledgedPerSecond) : unknownValueText}</dd>
     </div>
     <div data-tip="Records the consumer group received, per second (exact count, rate over the last interval)">
       <dt><span class="swatch dashed"></span>Consumed/s</dt>
-      <dd>{workload.running ? formatRate(workload.consumedPerSecond) : unknown}</dd>
+      <dd>{workload.running ? formatRate(workload.consumedPerSecond) : unknownValueText}</dd>
     </div>
     <div data-tip="From send to acknowledgement, median (sampled)">
       <dt>p50 ms</dt>

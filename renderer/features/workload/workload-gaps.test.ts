@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { testEvent, testClusterView } from '../../state/fixtures.test-data.ts';
-import { writeOutagesSince, chartMarkersSince } from './workload-gaps.ts';
+import { testEvent, buildTestClusterView } from '../../state/fixtures.test-data.ts';
+import { findWriteOutagesSince, chartMarkersSince } from './workload-gaps.ts';
 
-const { workload } = testClusterView();
+const { workload } = buildTestClusterView();
 const recovered = (sequence: number, atMs: number, unavailableMs: number) =>
   testEvent(sequence, atMs, { kind: 'client.recovered', client: 'producer', unavailableMs }, 'workload');
 
 test('reads the end and duration of a finished write outage from the journal', () => {
-  expect(writeOutagesSince([recovered(0, 1_000, 10), recovered(1, 5_000, 1_200)], workload, 6_000, 2_000)).toEqual([
+  expect(findWriteOutagesSince([recovered(0, 1_000, 10), recovered(1, 5_000, 1_200)], workload, 6_000, 2_000)).toEqual([
     { fromMs: 3_800, untilMs: 5_000 },
   ]);
 });
 
 test("reads an ongoing write outage from the workload's status", () => {
-  expect(writeOutagesSince([], { ...workload, unavailableForMs: 300 }, 6_000, 0)).toEqual([
+  expect(findWriteOutagesSince([], { ...workload, unavailableForMs: 300 }, 6_000, 0)).toEqual([
     { fromMs: 5_700, untilMs: null },
   ]);
 });

@@ -8,7 +8,7 @@ import { LatestFaultTracker, eventTimeMs } from '../../state/bursts.ts';
 /** A period without acknowledged writes. `untilMs` is null while it is ongoing. */
 export type WriteOutage = { readonly fromMs: number; readonly untilMs: number | null };
 
-export function writeOutagesSince(
+export function findWriteOutagesSince(
   events: readonly JournalEvent[],
   workload: WorkloadView,
   reportedAtMs: number,

@@ -3,7 +3,7 @@
   key store.
 -->
 <script lang="ts">
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { type ConnectionDraft, fileBytesMax } from './connection-draft.svelte.ts';
   import { decodeTextFile } from '../../../main/serde/file-text.ts';
   import { fileToPem, normalizePemText } from '../../../main/serde/client-config/pem.ts';
@@ -64,7 +64,7 @@
       }
       [store, refusal, unreadable] = [null, null, null];
     } catch (error) {
-      const { message, advice } = toRefusal(error);
+      const { message, advice } = toDisplayableError(error);
       refusal = advice === null ? message : `${message}: ${advice}`;
     }
   }

@@ -6,7 +6,7 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { projectUploadBytesMax, type ProjectSummary } from '../../../main/contract/project-source.ts';
   import { encodeBase64 } from '../../../main/core/bytes.ts';
-  import { toRefusal } from '../../engine/engine-link.ts';
+  import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import type { DroppedProjectFiles } from '../../state/workspace-actions.svelte.ts';
   import { formatBytes } from '../../text/format.ts';
@@ -34,7 +34,7 @@
         summary = checked;
         name = checked.name ?? 'Project';
       },
-      (error: unknown) => (refusal = toRefusal(error)),
+      (error: unknown) => (refusal = toDisplayableError(error)),
     );
   });
 

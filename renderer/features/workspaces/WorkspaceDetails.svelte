@@ -9,7 +9,7 @@
   import { getPage } from '../../state/context.ts';
   import { formatByteRate, formatBytes, plural } from '../../text/format.ts';
   import { formatRateSum } from '../../state/rate-sum.ts';
-  import { profileDescriptions } from '../../state/status-styles.ts';
+  import { timingProfileDescriptions } from '../../state/status-styles.ts';
   import { protocolDescriptions } from '../../text/external-words.ts';
   import {
     environmentBadge,
@@ -96,7 +96,7 @@
       : [];
     return [
       { key: 'Brokers', value: plural(settings.brokers, 'broker') },
-      { key: 'Timing', value: settings.profile, tip: profileDescriptions[settings.profile] },
+      { key: 'Timing', value: settings.profile, tip: timingProfileDescriptions[settings.profile] },
       {
         key: 'First port',
         value: settings.port === null ? 'assigned at first start' : `${settings.port}`,

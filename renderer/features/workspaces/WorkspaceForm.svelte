@@ -7,10 +7,10 @@
   import { workspaceBrokersMax, type WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { isHostName } from '../../../main/core/host-name.ts';
   import { getPage } from '../../state/context.ts';
-  import { requestDebounced } from '../../state/debounced-request.ts';
+  import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { parseConfigLines } from '../../text/config-lines.ts';
-  import { profileDescriptions } from '../../state/status-styles.ts';
+  import { timingProfileDescriptions } from '../../state/status-styles.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -96,7 +96,7 @@
   $effect(() => {
     const requested = configs.values;
     if (configs.problem !== null) return;
-    return requestDebounced(
+    return sendDebouncedRequest(
       checkAfterMs,
       () => workspaceActions.request('workspaces.checkConfigs', { configs: requested }),
       (response) => (problems = response.problems),
@@ -178,7 +178,7 @@
         ]}
         value={profile}
         onchange={(value) => (profile = value)}
-        meaning={profileDescriptions[profile].replace(/^[^:]*: ./, (begin) => begin.slice(-1).toUpperCase())}
+        meaning={timingProfileDescriptions[profile].replace(/^[^:]*: ./, (begin) => begin.slice(-1).toUpperCase())}
       />
     </div>
     <Field label="Racks" hint="one per broker, separated by commas, optional" wide error={rackProblem}>

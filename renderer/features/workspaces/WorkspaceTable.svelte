@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatBytes, plural, unknown } from '../../text/format.ts';
+  import { formatBytes, plural, unknownValueText } from '../../text/format.ts';
   import { formatRateSum } from '../../state/rate-sum.ts';
   import { environmentBadge, workspaceStatusStyle } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -41,7 +41,7 @@
       label: 'Topics',
       width: 64,
       align: 'end',
-      text: (row) => (row.figures === null ? unknown : `${row.figures.topicCount}`),
+      text: (row) => (row.figures === null ? unknownValueText : `${row.figures.topicCount}`),
       sortBy: (row) => row.figures?.topicCount ?? null,
     },
     {
@@ -78,16 +78,17 @@
 
   function brokersText({ figures, settings }: WorkspaceView): string {
     if (figures !== null) return `${figures.brokersUp} of ${figures.brokerCount}`;
-    return settings.kind === 'local' ? `0 of ${settings.brokers}` : unknown;
+    return settings.kind === 'local' ? `0 of ${settings.brokers}` : unknownValueText;
   }
   function portText({ figures, settings }: WorkspaceView): string {
-    if (settings.kind === 'external') return unknown;
+    if (settings.kind === 'external') return unknownValueText;
     return (
-      figures?.bootstrap.split(',')[0]?.split(':').at(-1) ?? (settings.port === null ? unknown : `${settings.port}`)
+      figures?.bootstrap.split(',')[0]?.split(':').at(-1) ??
+      (settings.port === null ? unknownValueText : `${settings.port}`)
     );
   }
   function orUnknown(value: number | null | undefined, format: (value: number) => string): string {
-    return value === null || value === undefined ? unknown : format(value);
+    return value === null || value === undefined ? unknownValueText : format(value);
   }
 </script>
 

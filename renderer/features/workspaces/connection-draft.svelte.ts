@@ -17,7 +17,7 @@ import { type ClientConfig, readClientConfig } from '../../../main/serde/client-
 import { ClientConfigError, type ConfigProfile } from '../../../main/serde/client-config/config-entry.ts';
 import type { CertificateStoreFile } from '../../../main/serde/client-config/read-certificates.ts';
 import { decodeTextFile } from '../../../main/serde/file-text.ts';
-import { toRefusal } from '../../engine/engine-link.ts';
+import { toDisplayableError } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
 import { formatList } from '../../text/format.ts';
 import { parseSaslExtensions, formatSaslExtensions } from './extension-text.ts';
@@ -325,7 +325,7 @@ export class ConnectionDraft {
       const key = keyName === null ? undefined : files.get(keyName);
       use(await this.openStore(bytes, store, key));
     } catch (error) {
-      left.push(`${name}: ${toRefusal(error).message}.`);
+      left.push(`${name}: ${toDisplayableError(error).message}.`);
     }
   }
 

@@ -1,19 +1,19 @@
 // Runs a connection test for a dialog: starts the test, then polls for new steps until the report arrives.
 
 import type { ConnectionReport, ConnectionStep } from '../../../main/contract/connection-views.ts';
-import type { Bridge, InputOf, ErrorResponse } from '../../../main/contract/contract.ts';
-import { toRefusal } from '../../engine/engine-link.ts';
+import type { EngineTransport, InputOf, ErrorResponse } from '../../../main/contract/contract.ts';
+import { toDisplayableError } from '../../engine/engine-link.ts';
 
 export class ConnectionTestRunner {
   steps = $state.raw<readonly ConnectionStep[]>([]);
   report = $state.raw<ConnectionReport | null>(null);
   refusal = $state.raw<ErrorResponse | null>(null);
   running = $state(false);
-  readonly #request: Bridge['request'];
+  readonly #request: EngineTransport['request'];
   /** Incremented when a test starts or the dialog closes, which stops the polling of the previous test. */
   #current = 0;
 
-  constructor(request: Bridge['request']) {
+  constructor(request: EngineTransport['request']) {
     this.#request = request;
   }
 
@@ -33,7 +33,7 @@ export class ConnectionTestRunner {
         this.report = report;
       }
     } catch (error) {
-      if (own === this.#current) this.refusal = toRefusal(error);
+      if (own === this.#current) this.refusal = toDisplayableError(error);
     } finally {
       if (own === this.#current) this.running = false;
     }

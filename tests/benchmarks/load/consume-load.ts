@@ -19,7 +19,7 @@ const timeoutMs = 30_000;
 export type ConsumeResult = { readonly records: number; readonly seconds: number };
 
 /** Reads every partition from offset 0 up to its offset in `ends`. */
-export async function runConsumeLoad(
+export async function consumeAllPartitions(
   view: ObservedTopicMetadata,
   nodes: readonly NodeAddress[],
   ends: ReadonlyMap<number, number>,

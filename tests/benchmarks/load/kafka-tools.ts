@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { promisify } from 'node:util';
 
-export const toolRecordBytes = 1000;
+export const perfTestRecordSize = 1000;
 
 export type KafkaToolOptions = { readonly jars: string; readonly bootstrap: string; readonly topic: string };
 
@@ -27,7 +27,7 @@ export async function measureProducerThroughput(target: KafkaToolOptions, record
   const output = await runTool('ProducerPerformance', target, records, options);
   if (lastNumber(output, /^(\d+) records sent/gm) !== records) throw new Error(`records were not sent: ${output}`);
   // Compute MB/s from the record rate, because the tool's "MB/sec" is really MiB/s.
-  return (lastNumber(output, /([\d.]+) records\/sec/g) * toolRecordBytes) / 1e6;
+  return (lastNumber(output, /([\d.]+) records\/sec/g) * perfTestRecordSize) / 1e6;
 }
 
 async function runTool(
@@ -38,7 +38,7 @@ async function runTool(
 ): Promise<string> {
   const java = ['-Xmx512m', '-Duser.language=en', '-cp', `${target.jars}/*`, `org.apache.kafka.tools.${name}`];
   const where = ['--bootstrap-server', target.bootstrap, '--topic', target.topic];
-  const load = ['--num-records', String(records), '--record-size', String(toolRecordBytes)];
+  const load = ['--num-records', String(records), '--record-size', String(perfTestRecordSize)];
   const { stdout } = await promisify(execFile)('java', [...java, ...where, ...load, ...options], { timeout: 600_000 });
   return stdout;
 }

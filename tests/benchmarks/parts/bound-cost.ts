@@ -23,7 +23,7 @@ class Uncounted extends ResponseMemoryLimiter {
 }
 
 /** Returns the median CPU seconds per GB sent, with and without the limit on response memory. */
-export async function measureResponseMemoryLimitCpuCost(): Promise<{
+export async function measureResponseLimiterOverhead(): Promise<{
   readonly bounded: number;
   readonly unbounded: number;
 }> {

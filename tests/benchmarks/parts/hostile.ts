@@ -9,15 +9,15 @@ import { describeConfigsApi } from '../../../main/wire/protocol/messages/describ
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offsets.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
-import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { mutateBytes } from '../../fuzz/mutate.ts';
 import type { NodeAddress } from '../clusters/cluster.ts';
 import { pause } from '../clusters/cluster.ts';
 import { measureLongestResponseWaitMs, openSocket } from '../load/bystander.ts';
 import { connectClient } from '../observer.ts';
-import { readCpuSeconds, readProportionalSetBytes } from '../processes.ts';
-import { measureResponseMemoryLimitCpuCost } from './bound-cost.ts';
+import { readCpuSeconds, readPssBytes } from '../processes.ts';
+import { measureResponseLimiterOverhead } from './bound-cost.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const mebibyte = 1024 * 1024;
@@ -49,7 +49,7 @@ const besideDamaged = figure('beside-damaged', 'another client: longest wait', '
 const bounded = figure('answers-bounded', 'responses with the memory limit', 'CPU s/GB');
 const unbounded = figure('answers-unbounded', 'responses without the memory limit', 'CPU s/GB');
 
-function framesOf<Q, P>(api: Api<Q, P>, version: number, request: Writable<Q>): Buffer {
+function framesOf<Q, P>(api: Api<Q, P>, version: number, request: Encodable<Q>): Buffer {
   return Buffer.concat(encodeRequest(api, version, { correlationId: 1, clientId: 'hostile' }, request).chunks);
 }
 
@@ -80,7 +80,7 @@ async function measureNonReadingClients(
     sockets.push(socket);
   }
   await pause(settleMs);
-  const bytes = Math.max(...[...cluster.brokerPids().values()].map((pid) => readProportionalSetBytes([pid])));
+  const bytes = Math.max(...[...cluster.brokerPids().values()].map((pid) => readPssBytes([pid])));
   for (const socket of sockets) socket.destroy();
   return bytes / 1e6;
 }
@@ -143,7 +143,7 @@ export const hostileClientsBenchmark: Benchmark = {
     note(refusing, readCpuSeconds(cluster.brokerPids().values()) - before);
     await observer.deleteTopic(topic);
     if (cluster.name !== 'highwater') return;
-    const cost = await measureResponseMemoryLimitCpuCost();
+    const cost = await measureResponseLimiterOverhead();
     note(bounded, cost.bounded);
     note(unbounded, cost.unbounded);
   },

@@ -1,7 +1,7 @@
 // Measures the memory and CPU of an idle cluster with one topic of 12 partitions and no clients.
 
 import { pause } from '../clusters/cluster.ts';
-import { readCpuSeconds, readProportionalSetBytes } from '../processes.ts';
+import { readCpuSeconds, readPssBytes } from '../processes.ts';
 import type { BenchmarkMetric, Benchmark } from './figures.ts';
 
 const memory: BenchmarkMetric = {
@@ -36,7 +36,7 @@ export const idleClusterBenchmark: Benchmark = {
     await pause(options.idleSeconds * 1000);
     const used = readCpuSeconds(cluster.pids()) - before;
     note(cpu, (100 * used) / ((performance.now() - startedMs) / 1000));
-    note(memory, readProportionalSetBytes(cluster.pids()) / 1e6);
+    note(memory, readPssBytes(cluster.pids()) / 1e6);
     await observer.deleteTopic(topic);
   },
 };

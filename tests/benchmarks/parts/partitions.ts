@@ -6,7 +6,7 @@ import { pause, pollUntil } from '../clusters/cluster.ts';
 import { measureLongestResponseWaitMs } from '../load/bystander.ts';
 import { writeToEveryPartition } from '../load/every-partition.ts';
 import { findActiveController, ClusterObserver } from '../observer.ts';
-import { readCpuSeconds, readProportionalSetBytes } from '../processes.ts';
+import { readCpuSeconds, readPssBytes } from '../processes.ts';
 import type { BenchmarkMetric, Benchmark, MetricUnit } from './figures.ts';
 
 const figure = (key: string, title: string, unit: MetricUnit = 's'): BenchmarkMetric => ({
@@ -102,7 +102,7 @@ export const manyPartitionsBenchmark: Benchmark = {
     usedBefore = readCpuSeconds(cluster.pids());
     await pause(options.idleSeconds * 1000);
     note(idle, (100 * (readCpuSeconds(cluster.pids()) - usedBefore)) / options.idleSeconds);
-    note(memory, readProportionalSetBytes(cluster.pids()) / 1e6);
+    note(memory, readPssBytes(cluster.pids()) / 1e6);
 
     const controller = await pollUntil('a controller', patienceMs, () => findActiveController(cluster.nodes));
     const victim = cluster.nodes.find(({ id }) => id !== controller.id)?.id ?? 0;

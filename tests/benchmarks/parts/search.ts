@@ -5,15 +5,15 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { connectToRunningCluster } from '../../../app/cli/running.ts';
-import type { Bridge } from '../../../main/contract/contract.ts';
-import { messagesLimitMax } from '../../../main/contract/endpoints/messages.ts';
+import type { EngineTransport } from '../../../main/contract/contract.ts';
+import { recordsPerReadMax } from '../../../main/contract/endpoints/messages.ts';
 import { RecordPacker } from '../../../main/serde/records/packed-records.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
 import { createMessageWriter, encodeJsonText } from '../../../main/serde/schemas/message-writer.ts';
 import { TestCluster } from '../../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
-import { readProportionalSetBytes } from '../processes.ts';
+import { readPssBytes } from '../processes.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const figures = {
@@ -66,7 +66,7 @@ export const messageSearchBenchmark: Benchmark = {
   },
 };
 
-async function writeOrders(cluster: TestCluster, engine: Bridge, count: number): Promise<void> {
+async function writeOrders(cluster: TestCluster, engine: EngineTransport, count: number): Promise<void> {
   const writers = [];
   for (const text of schemas) {
     const id = await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'avro-value', { schema: text });
@@ -98,10 +98,14 @@ async function writeOrders(cluster: TestCluster, engine: Bridge, count: number):
   }
 }
 
-async function searchWithEngine(engine: Bridge, pid: number, { options, note }: BenchmarkContext): Promise<void> {
+async function searchWithEngine(
+  engine: EngineTransport,
+  pid: number,
+  { options, note }: BenchmarkContext,
+): Promise<void> {
   const [topic, isolation] = ['avro', 'read_uncommitted'] as const;
   const query = { topic, isolation, text: '', expression: 'value.country == "NO" and value.amount > 100' };
-  const limits = { limit: messagesLimitMax, scanMax, waitMs: 0, control: false, previewBytes: 4096 };
+  const limits = { limit: recordsPerReadMax, scanMax, waitMs: 0, control: false, previewBytes: 4096 };
   let { positions } = await engine.request('messages.positions', {
     topic,
     isolation,
@@ -118,7 +122,7 @@ async function searchWithEngine(engine: Bridge, pid: number, { options, note }: 
       throw new Error(`the search failed: ${JSON.stringify([result.problems, result.undecoded])}`);
     }
     const half = total.scanned < options.searchRecords / 2 ? 'firstHalf' : 'secondHalf';
-    peak[half] = Math.max(peak[half], readProportionalSetBytes([pid]) / 1e6);
+    peak[half] = Math.max(peak[half], readPssBytes([pid]) / 1e6);
     peak.stepMs = Math.max(peak.stepMs, stepMs);
     total.scanned += result.scanned;
     total.matched += result.messages.length;

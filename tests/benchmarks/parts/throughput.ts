@@ -3,7 +3,7 @@
 // replica has caught up.
 
 import { pollUntil } from '../clusters/cluster.ts';
-import { runConsumeLoad } from '../load/consume-load.ts';
+import { consumeAllPartitions } from '../load/consume-load.ts';
 import { runProduceLoad } from '../load/produce-load.ts';
 import { prepareBatches, recordBytes, type PreparedBatch } from '../load/values.ts';
 import type { ClusterObserver, ObservedTopicMetadata } from '../observer.ts';
@@ -83,7 +83,7 @@ async function warmUp({ cluster, observer, options, say }: BenchmarkContext, bat
   const view = await observer.createTopic(topic, partitionCount);
   const bytes = options.warmUpMegabytes * megabyte;
   await runProduceLoad({ topic, view, nodes: cluster.nodes, batches, acks: -1, bytes });
-  await runConsumeLoad(view, cluster.nodes, await observer.endOffsets(topic));
+  await consumeAllPartitions(view, cluster.nodes, await observer.endOffsets(topic));
   await observer.deleteTopic(topic);
 }
 
@@ -104,7 +104,7 @@ async function measure(input: BenchmarkContext, what: Case, batches: readonly Pr
   note(what.produceCpu, produceCpu / (produced.bytes / gigabyte));
 
   const beforeConsume = cpu();
-  const consumed = await runConsumeLoad(await leadersNow(observer, topic), nodes, ends);
+  const consumed = await consumeAllPartitions(await leadersNow(observer, topic), nodes, ends);
   const consumedBytes = consumed.records * recordBytes;
   note(what.consumed, consumedBytes / megabyte / consumed.seconds);
   note(what.consumeCpu, (cpu() - beforeConsume) / (consumedBytes / gigabyte));

@@ -1,7 +1,7 @@
 // Measures latency and throughput with Apache Kafka's own tools. Each tool runs in a new JVM that shares the machine
 // with the brokers.
 
-import { measureEndToEndLatency, measureProducerThroughput, toolRecordBytes } from '../load/kafka-tools.ts';
+import { measureEndToEndLatency, measureProducerThroughput, perfTestRecordSize } from '../load/kafka-tools.ts';
 import { readCpuSeconds } from '../processes.ts';
 import { pretouchMemoryPages } from '../warm-memory.ts';
 import type { Benchmark, BenchmarkMetric } from './figures.ts';
@@ -39,7 +39,7 @@ export const kafkaToolsBenchmark: Benchmark = {
     await observer.deleteTopic('tool-latency');
 
     await observer.createTopic('tool-load', 12);
-    const bytes = throughputRecords * toolRecordBytes;
+    const bytes = throughputRecords * perfTestRecordSize;
     await pretouchMemoryPages(bytes * 4);
     const cpuBefore = readCpuSeconds(cluster.pids());
     note(throughput, await measureProducerThroughput({ ...target, topic: 'tool-load' }, throughputRecords));

@@ -7,9 +7,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { writeReportResults } from '../../support/reports.ts';
+import { writeFiguresToReport } from '../../support/reports.ts';
 import { findProjectRoot, pause } from '../clusters/cluster.ts';
-import { readProportionalSetBytes, readThreadCpuMs } from '../processes.ts';
+import { readPssBytes, readThreadCpuMs } from '../processes.ts';
 import { formatSamples } from '../report.ts';
 
 const rounds = 7;
@@ -34,7 +34,7 @@ async function measureStart([program, ...args]: Product['command']): Promise<Sta
     const pids = [child.pid, ...children.map(Number)];
     const cpuMs = readThreadCpuMs(pids);
     await pause(settleMs);
-    return { readyMs, cpuMs, megabytes: readProportionalSetBytes(pids) / 1e6 };
+    return { readyMs, cpuMs, megabytes: readPssBytes(pids) / 1e6 };
   } finally {
     child.kill('SIGTERM');
     await exited;
@@ -66,7 +66,7 @@ try {
   ].join('\n');
   console.log(table);
   if (process.argv.includes('--write-docs'))
-    writeReportResults('benchmarks', 'npm run bench-single', table, 'single broker');
+    writeFiguresToReport('benchmarks', 'npm run bench-single', table, 'single broker');
 } finally {
   rmSync(directory, { recursive: true, force: true });
 }

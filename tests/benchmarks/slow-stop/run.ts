@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
-import { writeReportResults } from '../../support/reports.ts';
+import { writeFiguresToReport } from '../../support/reports.ts';
 import { findProjectRoot } from '../clusters/cluster.ts';
 
 const topic = 'slow-stop';
@@ -103,7 +103,7 @@ try {
     if (!isClean || seconds > stopSecondsMax) process.exitCode = 1;
   }
   if (process.argv.includes('--write-docs'))
-    writeReportResults('benchmarks', 'npm run slow-stop', rows.join('\n'), 'slow stop');
+    writeFiguresToReport('benchmarks', 'npm run slow-stop', rows.join('\n'), 'slow stop');
 } finally {
   rmSync(directory, { recursive: true, force: true });
 }

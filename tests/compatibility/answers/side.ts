@@ -11,7 +11,7 @@ import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offset
 import { metadataApi } from '../../../main/wire/protocol/messages/metadata.ts';
 import { saslAuthenticateApi } from '../../../main/wire/protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../../../main/wire/protocol/messages/sasl-handshake.ts';
-import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import { RawClient } from '../../support/raw-client.ts';
 import { ResponseNormalizer } from './normal-form.ts';
 import { guestCredentials, type ClusterSetup } from './settings.ts';
@@ -81,7 +81,7 @@ export class ScenarioClient {
     step: string,
     api: Api<Q, P>,
     version: number,
-    body: Writable<Q>,
+    body: Encodable<Q>,
     options: AskOptions = {},
   ): Promise<P | null> {
     const answer = await this.exchange(api, version, body, { as: this.#defaultUser, ...options });
@@ -97,7 +97,7 @@ export class ScenarioClient {
   async askEach<Q, P>(
     step: string,
     api: Api<Q, P>,
-    body: (version: number) => Writable<Q>,
+    body: (version: number) => Encodable<Q>,
     { from, to, ...options }: AskOptions & { readonly from?: number; readonly to?: number } = {},
   ): Promise<P | null> {
     let last: P | null = null;
@@ -116,7 +116,7 @@ export class ScenarioClient {
     step: string,
     api: Api<Q, P>,
     version: number,
-    body: Writable<Q>,
+    body: Encodable<Q>,
     isSettled: (answer: P) => boolean,
   ): Promise<P> {
     const answer = await this.until(step, async () => {
@@ -128,14 +128,14 @@ export class ScenarioClient {
   }
 
   /** Sends a request without recording the response, for example for setup. Throws if there is no response. */
-  async unrecorded<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>, options: AskOptions = {}): Promise<P> {
+  async unrecorded<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>, options: AskOptions = {}): Promise<P> {
     const answer = await this.exchange(api, version, body, options);
     if (typeof answer === 'string') throw new Error(`${api.name} ${version}: ${answer}`);
     return answer;
   }
 
   /** Sends a request that gets no response, such as Produce with acks=0. */
-  async sendOneWay<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): Promise<void> {
+  async sendOneWay<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<void> {
     const [node] = this.nodes;
     if (node === undefined) throw new Error('no node');
     const connection = await this.connection(`main@${node.id}`, node);
@@ -234,7 +234,7 @@ export class ScenarioClient {
   private async exchange<Q, P>(
     api: Api<Q, P>,
     version: number,
-    body: Writable<Q>,
+    body: Encodable<Q>,
     options: AskOptions,
   ): Promise<P | string> {
     const node = this.nodes.find(({ id }) => id === options.node) ?? this.nodes[0];

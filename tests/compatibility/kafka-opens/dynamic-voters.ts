@@ -15,11 +15,11 @@ import {
   KafkaNode,
   nodeIds,
   HighwaterCluster,
-  findFreePortArguments,
+  buildFreePortCliArguments,
   untilClusterInSync,
   type BrokerProperties,
 } from './nodes.ts';
-import type { InteroperabilityStageContext } from './stage.ts';
+import type { InteroperabilityTestContext } from './stage.ts';
 import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
 /** The id of the Highwater node that is replaced by a Kafka node. */
@@ -32,8 +32,8 @@ type Quorum = {
   readonly directories: ReadonlyMap<number, string>;
 };
 
-export async function runDynamicVotersStage({ jars, directory, say }: InteroperabilityStageContext): Promise<string[]> {
-  const ours = await HighwaterCluster.up(`${directory}/cluster`, await findFreePortArguments());
+export async function runDynamicVotersStage({ jars, directory, say }: InteroperabilityTestContext): Promise<string[]> {
+  const ours = await HighwaterCluster.up(`${directory}/cluster`, await buildFreePortCliArguments());
   const { wire } = ours;
   const quorum = new Voters(wire, (id) => controllerOf(ours, id));
   const running: { kafka: KafkaNode | null } = { kafka: null };

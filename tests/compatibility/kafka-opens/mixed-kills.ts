@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
-import { completeBatchSize } from '../../../main/wire/records/record-batch.ts';
+import { sizeOfCompleteBatch } from '../../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import {
   createTopic,
@@ -21,7 +21,7 @@ import {
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import { readBatches } from './reading.ts';
-import type { InteroperabilityStageContext } from './stage.ts';
+import type { InteroperabilityTestContext } from './stage.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const topic = 'under-fire';
@@ -33,7 +33,7 @@ export async function runMixedClusterFailoverStage({
   jars,
   directory,
   say,
-}: InteroperabilityStageContext): Promise<string[]> {
+}: InteroperabilityTestContext): Promise<string[]> {
   const problems: string[] = [];
   const cluster = await MixedCluster.up(jars, directory);
   const { wire } = cluster;
@@ -168,7 +168,7 @@ function batchesSum(directory: string): string {
     if (!name.endsWith('.log')) continue;
     const log = readFileSync(join(directory, name));
     let end = 0;
-    for (let size = 0; (size = completeBatchSize(log, end)) > 0;) end += size;
+    for (let size = 0; (size = sizeOfCompleteBatch(log, end)) > 0;) end += size;
     hash.update(log.subarray(0, end));
     bytes += end;
   }

@@ -7,25 +7,25 @@ import { fillCluster, consumerGroupId, produceBatch, type IdempotentProducerStat
 import { listDifferences, readClusterState, type ClusterState } from './facts.ts';
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
-import type { InteroperabilityStageContext } from './stage.ts';
+import type { InteroperabilityTestContext } from './stage.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const partitions = [0, 1, 2];
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
-export function runRollingNodeSwapStage(setting: InteroperabilityStageContext): Promise<string[]> {
+export function testRollingSwapWithKafka(setting: InteroperabilityTestContext): Promise<string[]> {
   return runNodeSwaps(setting, nodeIds, []);
 }
 
 /**
  * Replaces two of the three Highwater nodes with Kafka and then swaps them back, with TLS and SASL between the nodes.
  */
-export function runSecuredRollingNodeSwapStage(setting: InteroperabilityStageContext): Promise<string[]> {
+export function testRollingSwapOverTls(setting: InteroperabilityTestContext): Promise<string[]> {
   return runNodeSwaps(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
 }
 
 async function runNodeSwaps(
-  { jars, directory, say }: InteroperabilityStageContext,
+  { jars, directory, say }: InteroperabilityTestContext,
   ids: readonly number[],
   options: readonly string[],
 ): Promise<string[]> {

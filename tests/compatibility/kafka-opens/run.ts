@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
 import { compareRecordCounts, type RecordCountComparison } from './counts.ts';
-import type { InteroperabilityStageContext } from './stage.ts';
+import type { InteroperabilityTestContext } from './stage.ts';
 import { interoperabilityStages } from './stages.ts';
 import { renderReport, type InteroperabilityStageOutcome } from './page.ts';
 import { resolveCliPath } from './nodes.ts';
@@ -49,7 +49,7 @@ async function main(): Promise<number> {
     const own = join(directory, stage.name);
     mkdirSync(own);
     const handovers: RecordCountComparison[] = [];
-    const setting: InteroperabilityStageContext = {
+    const setting: InteroperabilityTestContext = {
       jars,
       directory: own,
       say: (text) => console.log(`  ${text}`),

@@ -2,7 +2,7 @@
 
 import type { ClusterState } from './facts.ts';
 
-export type InteroperabilityStageContext = {
+export type InteroperabilityTestContext = {
   readonly jars: string;
   readonly directory: string;
   say(text: string): void;
@@ -13,8 +13,8 @@ export type InteroperabilityStageContext = {
   handedOver(label: string, before: ClusterState, after: ClusterState): void;
 };
 
-export type InteroperabilityStage = {
+export type InteroperabilityTest = {
   readonly name: string;
   readonly title: string;
-  run(setting: InteroperabilityStageContext): Promise<readonly string[]>;
+  run(setting: InteroperabilityTestContext): Promise<readonly string[]>;
 };

@@ -24,19 +24,19 @@ import {
   HighwaterCluster,
   startKafka,
   untilLogStartCheckpointed,
-  findFreePortArguments,
+  buildFreePortCliArguments,
   untilClusterInSync,
   writeProperties,
   type KafkaNode,
   type BrokerProperties,
 } from './nodes.ts';
 import { checkWithMetadataShell, hasMetadataShell } from './metadata-shell.ts';
-import { runRollingNodeSwapStage, runSecuredRollingNodeSwapStage } from './mixed.ts';
+import { testRollingSwapWithKafka, testRollingSwapOverTls } from './mixed.ts';
 import { runMixedClusterFailoverStage } from './mixed-kills.ts';
-import type { InteroperabilityStageContext, InteroperabilityStage } from './stage.ts';
+import type { InteroperabilityTestContext, InteroperabilityTest } from './stage.ts';
 import { RetryingClient } from './wire.ts';
 
-export const interoperabilityStages: readonly InteroperabilityStage[] = [
+export const interoperabilityStages: readonly InteroperabilityTest[] = [
   {
     name: 'stopped',
     title: 'Kafka opens Highwater’s data after a clean stop, and Highwater reopens it',
@@ -60,12 +60,12 @@ export const interoperabilityStages: readonly InteroperabilityStage[] = [
   {
     name: 'mixed',
     title: 'Nodes are swapped for Kafka and back, one at a time, under traffic',
-    run: runRollingNodeSwapStage,
+    run: testRollingSwapWithKafka,
   },
   {
     name: 'mixed-secured',
     title: 'Nodes of both products authenticate to each other over TLS and SASL',
-    run: runSecuredRollingNodeSwapStage,
+    run: testRollingSwapOverTls,
   },
   {
     name: 'mixed-kills',
@@ -90,14 +90,14 @@ function renameForCaseClash(cluster: string): void {
 }
 
 async function runHandoverStage(
-  setting: InteroperabilityStageContext,
+  setting: InteroperabilityTestContext,
   isKilled: boolean,
   prepare: (cluster: string) => void = () => undefined,
 ): Promise<string[]> {
   const { directory, say } = setting;
   const problems: string[] = [];
   const original = join(directory, 'ours');
-  const ours = await HighwaterCluster.up(original, await findFreePortArguments());
+  const ours = await HighwaterCluster.up(original, await buildFreePortCliArguments());
   const wire = ours.wire;
   const producer = await fillCluster(wire);
   await untilClusterInSync(wire);
@@ -134,7 +134,7 @@ async function runHandoverStage(
 
 /** Runs Kafka's offline tools on the nodes' files. They run sequentially, since each starts a JVM. */
 async function checkWithOfflineTools(
-  { jars, directory, say }: InteroperabilityStageContext,
+  { jars, directory, say }: InteroperabilityTestContext,
   cluster: string,
   isKilled: boolean,
   topics: readonly string[],
@@ -167,7 +167,7 @@ function topicsOf(facts: ClusterState): string[] {
  * Returns the cluster's final state.
  */
 async function verifyOnKafka(
-  { jars, directory, say, handedOver }: InteroperabilityStageContext,
+  { jars, directory, say, handedOver }: InteroperabilityTestContext,
   run: {
     properties: readonly BrokerProperties[];
     wire: RetryingClient;
@@ -214,7 +214,7 @@ async function runKafkaCreatedStage({
   directory,
   say,
   handedOver,
-}: InteroperabilityStageContext): Promise<string[]> {
+}: InteroperabilityTestContext): Promise<string[]> {
   const problems: string[] = [];
   const ports = await findFreePorts(6);
   const properties = nodeIds.map((id) => kafkaProperties(id, ports, join(directory, `node-${id}`)));
@@ -237,7 +237,7 @@ async function runKafkaCreatedStage({
     const copy = join(directory, isKilled ? 'killed' : 'stopped');
     mkdirSync(copy);
     for (const id of nodeIds) cpSync(join(directory, `node-${id}`), join(copy, `node-${id}`), { recursive: true });
-    const ours = await HighwaterCluster.up(copy, await findFreePortArguments());
+    const ours = await HighwaterCluster.up(copy, await buildFreePortCliArguments());
     try {
       await untilClusterInSync(ours.wire);
       const label = `ours after Kafka ${isKilled ? 'killed' : 'stopped'}`;

@@ -1,7 +1,7 @@
 // A Kafka protocol client for Highwater and Kafka nodes. Leaders and coordinators move while nodes are swapped, so
 // requests to them are retried until they succeed or time out.
 
-import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { metadataApi, type MetadataResponse } from '../../../main/wire/protocol/messages/metadata.ts';
 import { RawClient } from '../../support/raw-client.ts';
@@ -46,7 +46,7 @@ export class RetryingClient {
   }
 
   /** Sends one request to one broker on a new connection. */
-  async ask<Q, P>(address: string, api: Api<Q, P>, version: number, body: Writable<Q>): Promise<P> {
+  async ask<Q, P>(address: string, api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
     const client = await RawClient.connect(address);
     let timer: NodeJS.Timeout | undefined;
     try {
@@ -61,7 +61,7 @@ export class RetryingClient {
   }
 
   /** Sends a request to each broker in turn until one responds. */
-  async askAny<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): Promise<P> {
+  async askAny<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
     let reason: unknown = null;
     for (const address of this.addresses) {
       try {
@@ -90,7 +90,7 @@ export class RetryingClient {
     partition: number,
     api: Api<Q, P>,
     version: number,
-    body: Writable<Q>,
+    body: Encodable<Q>,
     check: (answer: P) => void,
   ): Promise<P> {
     return retry(`${api.name} of ${topic}-${partition}`, async () => {
@@ -109,7 +109,7 @@ export class RetryingClient {
     group: string,
     api: Api<Q, P>,
     version: number,
-    body: Writable<Q>,
+    body: Encodable<Q>,
     check: (answer: P) => void,
   ): Promise<P> {
     return retry(`${api.name} of group ${group}`, async () => {

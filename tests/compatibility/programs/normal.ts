@@ -1,13 +1,13 @@
 // Normalizes a program's output by replacing what differs between any two clusters: addresses, random ids, times and
 // paths.
 
-import type { ProgramCaseContext } from './program.ts';
+import type { ProgramTestContext } from './program.ts';
 
 /**
  * Replaces cluster-specific values with placeholders, drops stack frames and empty lines, and collapses the spaces that
  * align columns.
  */
-export function normalizeOutput(text: string, { cluster }: ProgramCaseContext): string {
+export function normalizeOutput(text: string, { cluster }: ProgramTestContext): string {
   let answer = text;
   for (const { id, host, port, controllerPort } of cluster.nodes) {
     answer = answer.replaceAll(new RegExp(`(${host}:|\\b)${port}\\b`, 'g'), `$1PORT-${id}`);

@@ -5,7 +5,7 @@ import type { BenchmarkCluster } from '../../benchmarks/clusters/cluster.ts';
 import { ClusterObserver } from '../../benchmarks/observer.ts';
 import type { InstallOptions } from '../clients.ts';
 
-export type ProgramCaseContext = {
+export type ProgramTestContext = {
   readonly cluster: BenchmarkCluster;
   readonly bootstrap: string;
   /** A temporary directory for this run's files, removed afterwards. */
@@ -30,7 +30,7 @@ export type ThirdPartyProgram = {
 
 export type PreparedProgram = {
   readonly version: string;
-  cases(around: ProgramCaseContext): readonly ProgramTestCase[];
+  cases(around: ProgramTestContext): readonly ProgramTestCase[];
 };
 
 export type ProgramCaseResult = { readonly name: string; readonly ms: number } & (
@@ -80,7 +80,7 @@ export function expectEqual(found: string, expected: string, what: string): void
 
 /** Runs `action` with a temporary ClusterObserver, for example to create topics or read end offsets. */
 export async function withClusterObserver<T>(
-  { cluster }: ProgramCaseContext,
+  { cluster }: ProgramTestContext,
   action: (observer: ClusterObserver) => Promise<T>,
 ): Promise<T> {
   const observer = new ClusterObserver(cluster.nodes);

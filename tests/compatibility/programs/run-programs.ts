@@ -24,7 +24,7 @@ export const thirdPartyPrograms: readonly ThirdPartyProgram[] = [
 /**
  * Broker configs that the programs need on both Highwater and Kafka, such as an authorizer and short group timeouts.
  */
-export const programBrokerConfigs: Readonly<Record<string, string>> = {
+export const thirdPartyTestBrokerConfigs: Readonly<Record<string, string>> = {
   'num.partitions': '4',
   'log.cleaner.backoff.ms': '1000',
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',

@@ -4,7 +4,7 @@
 import { toOffset, toPartitionId, toTopicId } from '../../../main/core/ids.ts';
 import { FilePool } from '../../../main/broker/log/file-pool.ts';
 import { logConfigFromSettings } from '../../../main/broker/log/log-config.ts';
-import type { LogEnvironment } from '../../../main/broker/log/log-environment.ts';
+import type { SharedLogResources } from '../../../main/broker/log/log-environment.ts';
 import { PartitionLog } from '../../../main/broker/log/partition-log.ts';
 import { DeferredWriteQueue } from '../../../main/broker/log/deferred-writes.ts';
 import { TailCache } from '../../../main/broker/log/tail-cache.ts';
@@ -23,7 +23,7 @@ export function createFixedClock(nowMs: number): Clock {
  * Creates a log's environment with a fixed clock. Deferred writes are appended to `later` instead of being scheduled,
  * so that the test decides when they run.
  */
-export function createLogEnvironment(disk: Disk, nowMs: number, later: (() => void)[] = []): LogEnvironment {
+export function createLogEnvironment(disk: Disk, nowMs: number, later: (() => void)[] = []): SharedLogResources {
   const clock = createFixedClock(nowMs);
   const never = clock.at(0, () => undefined);
   return {

@@ -6,7 +6,7 @@ import { RawTextResponse } from '../../../main/registry/server/http/route.ts';
 import { dispatchRequest } from '../../../main/registry/server/http/routes.ts';
 import { parseRegistryRecord } from '../../../main/registry/server/state/records.ts';
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
-import { recordedRestCases, type RecordedRestCase } from './golden-cases.ts';
+import { recordedRestCases, type RecordedRegistryRequest } from './golden-cases.ts';
 
 /**
  * The cases in which Highwater deliberately differs from Confluent's registry, by case number. Their requests are sent,
@@ -24,7 +24,8 @@ const httpLayerCases = new Set(['an Accept that is not served', 'a content type 
 const { registry, routes, log } = createInMemoryRegistry('CLUSTER-ID', 0);
 const { state } = registry;
 
-type RestRequest = Pick<RecordedRestCase, 'method' | 'path'> & Partial<Pick<RecordedRestCase, 'body' | 'raw'>>;
+type RestRequest = Pick<RecordedRegistryRequest, 'method' | 'path'> &
+  Partial<Pick<RecordedRegistryRequest, 'body' | 'raw'>>;
 
 async function sendRequest({
   method,

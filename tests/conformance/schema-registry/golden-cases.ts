@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
-export type RecordedRestCase = {
+export type RecordedRegistryRequest = {
   readonly kind: 'rest';
   readonly n: number;
   readonly group: string;
@@ -59,7 +59,7 @@ export type SerializationCase = {
   readonly headers?: readonly (readonly [name: string, hex: string])[];
 };
 
-type Case = RecordedRestCase | CompatibilityCase | SerializationCase;
+type Case = RecordedRegistryRequest | CompatibilityCase | SerializationCase;
 
 const file = new URL('../vectors/schema-registry.jsonl.gz', import.meta.url);
 const cases = gunzipSync(readFileSync(file))

@@ -1,7 +1,7 @@
 // Converts between decoded messages and the JSON that Kafka's message converters write. In that JSON, bytes are base64.
 // It omits fields that the version lacks, and tagged fields that have their default value.
 
-import { compileIsDefault } from '../../../main/wire/protocol/codec.ts';
+import { compileDefaultValueCheck } from '../../../main/wire/protocol/codec.ts';
 import type { Field, Fields } from '../../../main/wire/protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../../main/wire/protocol/versions.ts';
 import type { Json, JsonObject } from '../suite.ts';
@@ -21,7 +21,7 @@ export function toJson(fields: Fields, version: number, values: Values): JsonObj
   for (const [name, field] of Object.entries(fields)) {
     if (!existsIn(field.versions, version)) continue;
     const value = values[name];
-    if (existsIn(field.tagged, version) && compileIsDefault(field)(value)) continue;
+    if (existsIn(field.tagged, version) && compileDefaultValueCheck(field)(value)) continue;
     json[name] = valueToJson(field, version, value);
   }
   return json;

@@ -6,7 +6,7 @@ import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { TestCluster } from '../../support/cluster.ts';
 import { FakeConnectWorker } from '../../support/connect/recorded-worker.ts';
 import { WebSocketApiClient } from '../../support/contract-client.ts';
-import { createTopic, connectRetryingProducer } from '../../support/kafkajs.ts';
+import { createTopic, startRetryingProducer } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
 
@@ -33,7 +33,7 @@ function framed(schemaId: number, strings: string[]): Buffer {
   return Buffer.concat([Buffer.of(0, 0, 0, 0, schemaId), ...fields]);
 }
 
-export class WholeAppTestCluster {
+export class SharedJourneyCluster {
   readonly cluster: TestCluster;
   /** A kafkajs client that logs in with SCRAM. */
   readonly kafka: Kafka;
@@ -48,10 +48,10 @@ export class WholeAppTestCluster {
     this.admin = this.kafka.admin();
   }
 
-  static async start(): Promise<WholeAppTestCluster> {
+  static async start(): Promise<SharedJourneyCluster> {
     const app = ['app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0'];
     const features = ['--schema-registry', '--user', `${login.username}:${login.password}`];
-    return new WholeAppTestCluster(await TestCluster.start(...app, ...features), await FakeConnectWorker.start());
+    return new SharedJourneyCluster(await TestCluster.start(...app, ...features), await FakeConnectWorker.start());
   }
 
   get url(): string {
@@ -75,7 +75,7 @@ export class WholeAppTestCluster {
       key: customer.name,
       value: framed(ids[customer.country === undefined ? 0 : 1] ?? 0, Object.values(customer)),
     }));
-    const producer = await connectRetryingProducer(this.kafka);
+    const producer = await startRetryingProducer(this.kafka);
     await producer.send({ topic: 'customers', messages });
     await createTopic(this.kafka, 'accounts', 1);
     await this.cluster.untilInformed();

@@ -8,7 +8,7 @@ import { ConsumerGroupWorkload } from '../../../main/rehearsal/clients/group-loa
 import { PacedProducer } from '../../../main/rehearsal/clients/paced-producer.ts';
 import { readFinalLogs } from '../../../main/rehearsal/clients/read-back.ts';
 import { readTopic } from '../../../main/rehearsal/clients/read-topic.ts';
-import type { CopierPlan, GroupPlan, ProducerPlan } from '../../../main/rehearsal/clients/client-plans.ts';
+import type { CopierPlan, ConsumerGroupPlan, ProducerPlan } from '../../../main/rehearsal/clients/client-plans.ts';
 import { type PresetName, findProducerPreset } from '../../../main/rehearsal/clients/producer-presets.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
@@ -58,7 +58,7 @@ async function run(random: Random): Promise<number> {
     atStart: true,
     settings: { ...settings, deliveryTimeoutMs: 5000, requestTimeoutMs: 1000 },
   };
-  const groupPlan: GroupPlan = {
+  const groupPlan: ConsumerGroupPlan = {
     name: 'readers',
     topic: 'orders',
     members: 2,
@@ -141,7 +141,7 @@ async function run(random: Random): Promise<number> {
   return corrupter.count;
 }
 
-export const drillClientsFuzzTarget: FuzzTarget = {
+export const workloadClientsFuzzTarget: FuzzTarget = {
   name: 'answers:drills',
   run: (random) => run(random),
 };

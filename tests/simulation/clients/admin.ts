@@ -11,7 +11,7 @@ import { deleteTopicsApi } from '../../../main/wire/protocol/messages/delete-top
 import { describeConfigsApi } from '../../../main/wire/protocol/messages/describe-configs.ts';
 import { electLeadersApi } from '../../../main/wire/protocol/messages/elect-leaders.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
-import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
 /**
@@ -111,7 +111,7 @@ export class TopicAdmin {
     }
   }
 
-  #request<Q, P>(api: Api<Q, P>, request: Writable<Q>): Promise<P | null> {
+  #request<Q, P>(api: Api<Q, P>, request: Encodable<Q>): Promise<P | null> {
     return this.#client.request(this.#client.anyBroker(), api, request);
   }
 

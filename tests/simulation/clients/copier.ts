@@ -5,7 +5,7 @@
 // instance, which must then be unable to commit.
 
 import {
-  produceErrorCode,
+  getProduceErrorCode,
   TransactionalProducer,
   type CoordinatorKey,
 } from '../../../main/wire/net/transactional-producer.ts';
@@ -13,11 +13,11 @@ import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { endTxnApi } from '../../../main/wire/protocol/messages/end-txn.ts';
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
 import { produceApi, type ProduceRequest } from '../../../main/wire/protocol/messages/produce.ts';
-import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import {
   formatRecordName,
   type StoredRecord,
-  type TransactionRecord,
+  type TransactionOutputRecord,
 } from '../../../main/rehearsal/delivery-checks/history.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
 import { TopicFetcher } from './fetcher.ts';
@@ -38,7 +38,11 @@ export type TransactionalCopierOptions = {
 };
 
 type Input = { readonly partition: number; readonly record: StoredRecord };
-type Open = { readonly startMs: number; readonly records: TransactionRecord[]; readonly offsets: Map<number, number> };
+type Open = {
+  readonly startMs: number;
+  readonly records: TransactionOutputRecord[];
+  readonly offsets: Map<number, number>;
+};
 
 const retryMs = 40;
 const attemptsMax = 150;
@@ -212,7 +216,7 @@ export class TransactionalCopier {
     const { output, input } = this.#options;
     while (this.#client.partitionsOf(output).length === 0) await this.#client.refresh(output);
     const partitions = this.#client.partitionsOf(output);
-    const byPartition = new Map<number, TransactionRecord[]>();
+    const byPartition = new Map<number, TransactionOutputRecord[]>();
     for (const { partition: from, record } of inputs) {
       const partition = partitions[this.#client.random.below(partitions.length)] ?? 0;
       const source = { topic: input, partition: from, offset: record.offset };
@@ -241,10 +245,10 @@ export class TransactionalCopier {
     if (random.below(4) === 0) await this.#client.sleep(random.below(200));
   }
 
-  async #toLeader(topic: string, partition: number, request: Writable<ProduceRequest>, version: number) {
+  async #toLeader(topic: string, partition: number, request: Encodable<ProduceRequest>, version: number) {
     const leader = this.#client.leaderOf(topic, partition);
     const response = leader === null ? null : await this.#client.request(leader.id, produceApi, request, version);
-    if (produceErrorCode(response) !== ErrorCode.NONE) await this.#client.refresh(topic);
+    if (getProduceErrorCode(response) !== ErrorCode.NONE) await this.#client.refresh(topic);
     return response;
   }
 
@@ -278,7 +282,7 @@ export class TransactionalCopier {
   async #sendToCoordinator<Q, P>(
     { keyType, key }: CoordinatorKey,
     api: Api<Q, P>,
-    request: Writable<Q>,
+    request: Encodable<Q>,
     version: number,
   ) {
     const name = `${keyType} ${key}`;

@@ -11,11 +11,11 @@ import { describeClientQuotasApi } from '../../../main/wire/protocol/messages/de
 import { describeConfigsApi } from '../../../main/wire/protocol/messages/describe-configs.ts';
 import { describeUserScramCredentialsApi } from '../../../main/wire/protocol/messages/describe-user-scram-credentials.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
-import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 
 /** Sends a request and resolves to its response, or null if there was none. */
-export type RequestSender = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promise<P | null>;
+export type RequestSender = <Q, P>(api: Api<Q, P>, request: Encodable<Q>) => Promise<P | null>;
 
 export type ClusterSettingKind = {
   readonly name: string;

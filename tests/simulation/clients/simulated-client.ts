@@ -6,7 +6,7 @@ import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { metadataApi, type MetadataResponse } from '../../../main/wire/protocol/messages/metadata.ts';
 import { ProtocolError } from '../../../main/wire/protocol/protocol-error.ts';
-import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import { NetworkError, type Clock, type Random, type Runtime } from '../../../main/runtime/runtime.ts';
 import { clientPortOf } from '../ports.ts';
 
@@ -76,7 +76,7 @@ export class SimulatedClient {
   async request<Q, P>(
     broker: number,
     api: Api<Q, P>,
-    request: Writable<Q>,
+    request: Encodable<Q>,
     version?: number,
     timeoutMs = requestTimeoutMs,
   ) {

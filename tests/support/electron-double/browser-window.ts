@@ -5,7 +5,7 @@ import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { Frame, Page } from '@playwright/test';
 import type { ElectronAppDouble } from './app.ts';
-import type { ChromiumHost, WindowPageCallbacks } from './chromium-host.ts';
+import type { ChromiumHost, WebContentsCallbacks } from './chromium-host.ts';
 import { PreventableEvent } from './events.ts';
 import { wrapPreloadScript } from './preload-page.ts';
 
@@ -27,7 +27,7 @@ class NavigationEvent extends PreventableEvent {
   }
 }
 
-class WebContents extends EventEmitter implements WindowPageCallbacks {
+class WebContents extends EventEmitter implements WebContentsCallbacks {
   readonly id: number;
   readonly #world: World;
   readonly #preferences: WebPreferences;

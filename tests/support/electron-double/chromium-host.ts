@@ -15,7 +15,7 @@ import { chromiumLaunchOptions } from '../chromium.ts';
 import type { ElectronProtocolDouble, ElectronSessionDouble } from './session.ts';
 
 /** The callbacks through which a window controls and observes its page. */
-export type WindowPageCallbacks = {
+export type WebContentsCallbacks = {
   /** The `webContents` object that is passed to Electron's permission handlers. */
   readonly contents: unknown;
   /** Whether the page may navigate to `url`. */
@@ -39,7 +39,7 @@ export class ChromiumHost {
   readonly protocol: ElectronProtocolDouble;
   readonly #session: ElectronSessionDouble;
   readonly #userDataDir: string;
-  readonly #owners = new Map<Page, WindowPageCallbacks>();
+  readonly #owners = new Map<Page, WebContentsCallbacks>();
   #context: BrowserContext | null = null;
   #ownPagesExpected = 0;
 
@@ -68,7 +68,7 @@ export class ChromiumHost {
   }
 
   /** Opens a blank page for a window. The profile's initial page is left unused, to keep the browser alive. */
-  async openPage(owner: WindowPageCallbacks, origin: string): Promise<Page> {
+  async openPage(owner: WebContentsCallbacks, origin: string): Promise<Page> {
     const context = this.#context;
     if (context === null) throw new Error('a window can be opened only once the app is ready');
     const granted = permissions.filter(([name]) => this.#session.isGranted(owner.contents, name));

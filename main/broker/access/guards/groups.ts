@@ -13,7 +13,7 @@ import { joinGroupApi } from '../../../wire/protocol/messages/join-group.ts';
 import { leaveGroupApi } from '../../../wire/protocol/messages/leave-group.ts';
 import { listGroupsApi } from '../../../wire/protocol/messages/list-groups.ts';
 import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import type { AccessControl } from '../access.ts';
 import { AclOperation, ResourceType } from '../acl.ts';
 import {
@@ -130,7 +130,7 @@ const classicGuards: readonly ApiGuardEntry[] = [
   }),
 ];
 
-type DescribedConsumerGroup = NonNullable<Writable<ConsumerGroupDescribeResponse>['groups']>[number];
+type DescribedConsumerGroup = NonNullable<Encodable<ConsumerGroupDescribeResponse>['groups']>[number];
 
 function consumerTopics({ members }: DescribedConsumerGroup): string[] {
   return (members ?? []).flatMap(({ assignment, targetAssignment }) =>
@@ -140,7 +140,7 @@ function consumerTopics({ members }: DescribedConsumerGroup): string[] {
   );
 }
 
-export const hiddenGroupTopicsMessage =
+export const unauthorizedGroupTopicsMessage =
   'The group has described topic(s) that the client is not authorized to describe.';
 
 const consumerGuards: readonly ApiGuardEntry[] = [
@@ -150,7 +150,7 @@ const consumerGuards: readonly ApiGuardEntry[] = [
     return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
   defineGuard(consumerGroupDescribeApi, (access, context, request, serve) => {
-    const groups = authorizeGroupDescribe(access, context, request, consumerTopics, hiddenGroupTopicsMessage);
+    const groups = authorizeGroupDescribe(access, context, request, consumerTopics, unauthorizedGroupTopicsMessage);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),

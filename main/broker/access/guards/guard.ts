@@ -6,13 +6,13 @@
 
 import type { Requester } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import type { Api, Writable } from '../../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../wire/protocol/schema.ts';
 import type { AccessControl } from '../access.ts';
 import type { AclOperation } from '../acl.ts';
 
 export type GuardContext = Requester & { readonly apiVersion: number };
 
-export type HandlerResult<Response> = Writable<Response> | null | Promise<Writable<Response> | null>;
+export type HandlerResult<Response> = Encodable<Response> | null | Promise<Encodable<Response> | null>;
 
 export type AuthorizationGuard<Request, Response> = (
   access: AccessControl,
@@ -51,7 +51,7 @@ export const authorizationErrors = {
 export function createClusterPermissionGuard<Request, Response>(
   api: Api<Request, Response>,
   operation: AclOperation,
-  refused: (request: Request, refusal: AuthorizationError) => Writable<Response>,
+  refused: (request: Request, refusal: AuthorizationError) => Encodable<Response>,
 ): ApiGuardEntry {
   return defineGuard(api, (access, context, request, serve) =>
     access.cluster(context, operation) ? serve(request) : refused(request, authorizationErrors.cluster),
@@ -61,17 +61,17 @@ export function createClusterPermissionGuard<Request, Response>(
 /** Transforms the handler's response, whether it is returned directly or as a promise. */
 export function mapResponse<Response>(
   result: HandlerResult<Response>,
-  change: (response: Writable<Response>) => Writable<Response>,
+  change: (response: Encodable<Response>) => Encodable<Response>,
 ): HandlerResult<Response> {
   if (result instanceof Promise) return result.then((response) => (response === null ? null : change(response)));
   return result === null ? null : change(result);
 }
 
 /** Appends the error entries for the refused items to the list `field` of the handler's response. */
-export function appendToResponse<Response, Field extends keyof Writable<Response>>(
+export function appendToResponse<Response, Field extends keyof Encodable<Response>>(
   result: HandlerResult<Response>,
   field: Field,
-  failed: Extract<Writable<Response>[Field], readonly unknown[]>,
+  failed: Extract<Encodable<Response>[Field], readonly unknown[]>,
 ): HandlerResult<Response> {
   return mapResponse(result, (response) => {
     const served = (response[field] ?? []) as readonly unknown[];

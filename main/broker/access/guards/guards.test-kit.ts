@@ -3,7 +3,7 @@
 
 import type { ListenerKind } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import type { Api, Writable } from '../../../wire/protocol/schema.ts';
+import type { Api, Encodable } from '../../../wire/protocol/schema.ts';
 import { createTestAccessControl, type TestAccessOptions } from '../access.test-kit.ts';
 import { AclOperation } from '../acl.ts';
 import { serveAuthorized } from '../guarded-routes.ts';
@@ -20,8 +20,8 @@ export async function sendAsAlice<Q, P>(
   given: TestAccessOptions,
   api: Api<Q, P>,
   apiVersion: number,
-  request: Writable<Q>,
-  handler: (request: Q) => Writable<P> = () => ({}) as Writable<P>,
+  request: Encodable<Q>,
+  handler: (request: Q) => Encodable<P> = () => ({}) as Encodable<P>,
   listener: ListenerKind = 'client',
 ): Promise<Outcome<Q, P>> {
   const access = await createTestAccessControl(given);
@@ -38,7 +38,7 @@ export async function sendAsAlice<Q, P>(
       return handler(allowed as Q);
     },
   );
-  const encoded = api.response.encodeToBuffer(apiVersion, answer as Writable<P>);
+  const encoded = api.response.encodeToBuffer(apiVersion, answer as Encodable<P>);
   return { served, answer: api.response.decodeFrom(encoded, apiVersion) };
 }
 

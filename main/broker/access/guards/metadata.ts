@@ -11,7 +11,7 @@ import { describeTopicPartitionsApi } from '../../../wire/protocol/messages/desc
 import { describeUserScramCredentialsApi } from '../../../wire/protocol/messages/describe-user-scram-credentials.ts';
 import { listConfigResourcesApi } from '../../../wire/protocol/messages/list-config-resources.ts';
 import { metadataApi, type MetadataRequest, type MetadataResponse } from '../../../wire/protocol/messages/metadata.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { ConfigResourceType } from '../../metadata/settings-image.ts';
 import type { AccessControl } from '../access.ts';
@@ -32,7 +32,7 @@ const { errorCode } = authorizationErrors.topic;
 const topicIdsFrom = 12;
 const clusterOperationsIn = (apiVersion: number): boolean => apiVersion >= 8 && apiVersion <= 10;
 
-type MetadataTopic = NonNullable<Writable<MetadataResponse>['topics']>[number];
+type MetadataTopic = NonNullable<Encodable<MetadataResponse>['topics']>[number];
 
 const metadataGuard = defineGuard(metadataApi, (access, context, request, serve) => {
   const mayDescribe = (name: string): boolean => access.topic(context, AclOperation.DESCRIBE, name);
@@ -150,7 +150,7 @@ function configAuthorizationError(
 }
 
 /** Guards that apply to both the client listener and the controller listener. */
-export const sharedDescribeGuards: readonly ApiGuardEntry[] = [
+export const clientAndControllerDescribeGuards: readonly ApiGuardEntry[] = [
   defineGuard(describeClusterApi, (access, context, request, serve) =>
     mapResponse(serve(request), (response) =>
       request.includeClusterAuthorizedOperations

@@ -9,7 +9,7 @@ import {
   type OffsetFetchResponse,
 } from '../../../wire/protocol/messages/offset-fetch.ts';
 import { txnOffsetCommitApi } from '../../../wire/protocol/messages/txn-offset-commit.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import type { AccessControl } from '../access.ts';
 import { AclOperation } from '../acl.ts';
 import { mayReadGroup } from './groups.ts';
@@ -137,7 +137,7 @@ function nameOf({ name, topicId }: { readonly name: string; readonly topicId: st
 
 type RequestedGroup = OffsetFetchRequest['groups'][number];
 type RequestedTopic = NonNullable<RequestedGroup['topics']>[number];
-type GroupResponse = NonNullable<Writable<OffsetFetchResponse>['groups']>[number];
+type GroupResponse = NonNullable<Encodable<OffsetFetchResponse>['groups']>[number];
 type TopicResponse = NonNullable<GroupResponse['topics']>[number];
 
 /**
@@ -189,7 +189,7 @@ function singleGroup({ groupId, topics }: OffsetFetchRequest): RequestedGroup {
   return { groupId, memberId: null, memberEpoch: -1, topics: named };
 }
 
-function refusedGroup(context: GuardContext, { topics }: OffsetFetchRequest): Writable<OffsetFetchResponse> {
+function refusedGroup(context: GuardContext, { topics }: OffsetFetchRequest): Encodable<OffsetFetchResponse> {
   const code = authorizationErrors.group.errorCode;
   if (context.apiVersion >= groupErrorFrom) return { errorCode: code, topics: [] };
   return { topics: (topics ?? []).map((topic) => failedTopic({ ...topic, topicId: '' }, code)) };

@@ -10,7 +10,7 @@ import type { FetchRequest } from '../../../wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../../wire/protocol/messages/list-offsets.ts';
 import { offsetForLeaderEpochApi } from '../../../wire/protocol/messages/offset-for-leader-epoch.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../../wire/records/record-batch.ts';
 import type { AccessControl } from '../access.ts';
@@ -29,7 +29,7 @@ const topicIdsFrom = 13;
 const magicOfTransactions = 2;
 const { errorCode } = authorizationErrors.topic;
 
-export const recordGuards: readonly ApiGuardEntry[] = [
+export const recordApiGuards: readonly ApiGuardEntry[] = [
   defineGuard(produceApi, (access, context, request, serve) => {
     const { transactionalId, topicData } = request;
     const mayBeTransactional =
@@ -146,7 +146,7 @@ export function createFetchAccessCheck(
 }
 
 type ProducedTopic = ProduceRequest['topicData'][number];
-type FailedTopics = NonNullable<Writable<ProduceResponse>['responses']>;
+type FailedTopics = NonNullable<Encodable<ProduceResponse>['responses']>;
 
 function failedTopics(topics: readonly ProducedTopic[], code: number): FailedTopics {
   return topics.map(({ name, topicId, partitionData }) => ({
@@ -160,7 +160,7 @@ function failedTopics(topics: readonly ProducedTopic[], code: number): FailedTop
  * Returns the Produce response for the denied topics. With acks=0 there is no response, so the connection is closed
  * instead, which is the only way to signal an error.
  */
-function respondOrClose({ acks }: ProduceRequest, responses: FailedTopics): Writable<ProduceResponse> {
+function respondOrClose({ acks }: ProduceRequest, responses: FailedTopics): Encodable<ProduceResponse> {
   if (acks === 0)
     throw new CloseConnectionSignal('a produce request with acks=0 was not allowed; the connection is closed');
   return { responses };

@@ -16,10 +16,10 @@ import {
 } from '../../../wire/protocol/messages/share-group-describe.ts';
 import { shareGroupHeartbeatApi } from '../../../wire/protocol/messages/share-group-heartbeat.ts';
 import { writeShareGroupStateApi } from '../../../wire/protocol/messages/write-share-group-state.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { AclOperation } from '../acl.ts';
-import { authorizeGroupDescribe, hiddenGroupTopicsMessage, mayDescribeTopics, mayReadGroup } from './groups.ts';
+import { authorizeGroupDescribe, unauthorizedGroupTopicsMessage, mayDescribeTopics, mayReadGroup } from './groups.ts';
 import {
   appendToResponse,
   mapResponse,
@@ -46,7 +46,7 @@ function refusedState(request: { readonly topics: readonly RequestedState[] }, r
   };
 }
 
-type DescribedShareGroup = NonNullable<Writable<ShareGroupDescribeResponse>['groups']>[number];
+type DescribedShareGroup = NonNullable<Encodable<ShareGroupDescribeResponse>['groups']>[number];
 
 function assignedTopics({ members }: DescribedShareGroup): string[] {
   return (members ?? []).flatMap(({ assignment }) =>
@@ -64,7 +64,7 @@ const memberGuards: readonly ApiGuardEntry[] = [
     return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
   defineGuard(shareGroupDescribeApi, (access, context, request, serve) => {
-    const groups = authorizeGroupDescribe(access, context, request, assignedTopics, hiddenGroupTopicsMessage);
+    const groups = authorizeGroupDescribe(access, context, request, assignedTopics, unauthorizedGroupTopicsMessage);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
@@ -146,4 +146,4 @@ const stateGuards: readonly ApiGuardEntry[] = [
   createClusterPermissionGuard(readShareGroupStateSummaryApi, AclOperation.CLUSTER_ACTION, refusedState),
 ];
 
-export const shareGuards: readonly ApiGuardEntry[] = [...memberGuards, ...offsetGuards, ...stateGuards];
+export const shareGroupGuards: readonly ApiGuardEntry[] = [...memberGuards, ...offsetGuards, ...stateGuards];

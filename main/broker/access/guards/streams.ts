@@ -9,12 +9,12 @@ import {
   streamsGroupHeartbeatApi,
   type StreamsGroupHeartbeatRequest,
 } from '../../../wire/protocol/messages/streams-group-heartbeat.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './groups.ts';
 import { mapResponse, defineGuard, authorizationErrors, type ApiGuardEntry } from './guard.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
-type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>['groups']>[number];
+type DescribedStreamsGroup = NonNullable<Encodable<StreamsGroupDescribeResponse>['groups']>[number];
 
 const usedTopicHidden = 'The described group uses topics that the client is not authorized to describe.';
 

@@ -35,7 +35,7 @@ export const tokenCreationGuards: readonly ApiGuardEntry[] = [
   }),
 ];
 
-export const tokenGuards: readonly ApiGuardEntry[] = [
+export const delegationTokenGuards: readonly ApiGuardEntry[] = [
   defineGuard(describeDelegationTokenApi, (access, context, request, serve) =>
     mapResponse(serve(request), (response) => ({
       ...response,

@@ -2,10 +2,10 @@
 
 import type { JoinGroupResponse } from '../../../wire/protocol/messages/join-group.ts';
 import type { SyncGroupResponse } from '../../../wire/protocol/messages/sync-group.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 
-export type JoinGroupResponseCallback = (response: Writable<JoinGroupResponse>) => void;
-export type SyncGroupResponseCallback = (response: Writable<SyncGroupResponse>) => void;
+export type JoinGroupResponseCallback = (response: Encodable<JoinGroupResponse>) => void;
+export type SyncGroupResponseCallback = (response: Encodable<SyncGroupResponse>) => void;
 
 /** An assignment strategy that the member supports, with its subscription encoded for that strategy. */
 export type MemberProtocol = { readonly name: string; readonly metadata: Buffer };

@@ -4,7 +4,7 @@
 // The normal sequence is Empty → PreparingRebalance → CompletingRebalance → Stable. CompletingRebalance and Stable can
 // return to PreparingRebalance, which can return to Empty. Any state can become Dead.
 
-import { assert, present } from '../../../core/assert.ts';
+import { assert, assertDefined } from '../../../core/assert.ts';
 import type { EventId } from '../../../core/journal.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { javaStringHash } from '../../../wire/protocol/partitioning.ts';
@@ -12,7 +12,7 @@ import { consumerProtocolSubscription } from '../../../wire/protocol/messages/em
 import type { JoinGroupResponse } from '../../../wire/protocol/messages/join-group.ts';
 import type { SyncGroupResponse } from '../../../wire/protocol/messages/sync-group.ts';
 import { ProtocolError } from '../../../wire/protocol/protocol-error.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import {
   ClassicGroupMember,
@@ -126,7 +126,7 @@ export class ClassicGroup {
   }
 
   member(memberId: string): ClassicGroupMember {
-    return present(this.members.get(memberId), `member ${memberId} of group ${this.groupId}`);
+    return assertDefined(this.members.get(memberId), `member ${memberId} of group ${this.groupId}`);
   }
 
   transitionTo(state: ClassicGroupState, nowMs: number): void {
@@ -197,7 +197,7 @@ export class ClassicGroup {
   }
 
   /** Sends the response to a pending JoinGroup. Returns false if none is pending. */
-  respondToJoin(member: ClassicGroupMember, response: Writable<JoinGroupResponse>): boolean {
+  respondToJoin(member: ClassicGroupMember, response: Encodable<JoinGroupResponse>): boolean {
     const reply = member.joinReply;
     if (reply === null) return false;
     this.#setJoinReply(member, null);
@@ -205,7 +205,7 @@ export class ClassicGroup {
     return true;
   }
 
-  respondToSync(member: ClassicGroupMember, response: Writable<SyncGroupResponse>): boolean {
+  respondToSync(member: ClassicGroupMember, response: Encodable<SyncGroupResponse>): boolean {
     const reply = member.syncReply;
     if (reply === null) return false;
     member.syncReply = null;
@@ -274,7 +274,7 @@ export class ClassicGroup {
     for (const name of [...votes.keys()].sort(byJavaHashOrder)) {
       if (winner === null || (votes.get(name) ?? 0) > (votes.get(winner) ?? 0)) winner = name;
     }
-    return present(winner, `common protocol of group ${this.groupId}`);
+    return assertDefined(winner, `common protocol of group ${this.groupId}`);
   }
 
   /** Starts the next generation with the current members. The group becomes Empty if there are none. */

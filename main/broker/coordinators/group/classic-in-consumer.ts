@@ -7,7 +7,7 @@ import type { JoinGroupRequest, JoinGroupResponse } from '../../../wire/protocol
 import type { LeaveGroupRequest, LeaveGroupResponse } from '../../../wire/protocol/messages/leave-group.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { SyncGroupRequest, SyncGroupResponse } from '../../../wire/protocol/messages/sync-group.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { randomUuid } from '../../../wire/protocol/uuid.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { consumerProtocolType } from './classic-group.ts';
@@ -151,7 +151,7 @@ export class ClassicMemberAdapter {
 
   // ── SyncGroup ──
 
-  sync(group: ConsumerGroup, request: SyncGroupRequest): GroupCoordinatorResult<Writable<SyncGroupResponse>> {
+  sync(group: ConsumerGroup, request: SyncGroupRequest): GroupCoordinatorResult<Encodable<SyncGroupResponse>> {
     const { membership, migration } = this.#parts;
     const { groupId, memberId, generationId, groupInstanceId, protocolType, protocolName } = request;
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
@@ -221,7 +221,7 @@ export class ClassicMemberAdapter {
   leave(
     group: ConsumerGroup,
     members: LeaveGroupRequest['members'],
-  ): GroupCoordinatorResult<Writable<LeaveGroupResponse>> {
+  ): GroupCoordinatorResult<Encodable<LeaveGroupResponse>> {
     const leaving: ConsumerGroupMember[] = [];
     const results = members.map(({ memberId, groupInstanceId }) => {
       try {
@@ -252,7 +252,7 @@ function joined(
   memberId: string,
   generationId: number,
   protocols: readonly MemberProtocol[],
-): Writable<JoinGroupResponse> {
+): Encodable<JoinGroupResponse> {
   const protocolName = protocols[0]?.name ?? '';
   return { memberId, generationId, protocolType: consumerProtocolType, protocolName };
 }

@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { HeartbeatRequest } from '../../../wire/protocol/messages/heartbeat.ts';
 import type { LeaveGroupRequest, LeaveGroupResponse } from '../../../wire/protocol/messages/leave-group.ts';
 import type { SyncGroupRequest } from '../../../wire/protocol/messages/sync-group.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { CoordinatorError, toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import type { ClassicMemberAdapter } from './classic-in-consumer.ts';
@@ -109,7 +109,7 @@ export class ClassicMembership {
    * Handles LeaveGroup. The caller passes `members` as a list even for old request versions, which name a single
    * member.
    */
-  leave(groupId: string, members: LeaveMembers): GroupCoordinatorResult<Writable<LeaveGroupResponse>> {
+  leave(groupId: string, members: LeaveMembers): GroupCoordinatorResult<Encodable<LeaveGroupResponse>> {
     const consumerGroup = this.#context.groups.consumer(groupId);
     if (consumerGroup !== null) return this.#inConsumer.leave(consumerGroup, members);
     const group = this.#context.groups.classic(groupId);

@@ -2,14 +2,14 @@
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { ConsumerGroupDescribeResponse } from '../../../wire/protocol/messages/consumer-group-describe.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { ConsumerGroup } from './consumer-group.ts';
 import type { ConsumerGroupMember } from './consumer-group-member.ts';
 import type { GroupContext } from './group-context.ts';
 import type { Group } from './group-registry.ts';
 import { choosePreferredAssignor } from './target-assignment.ts';
 
-export type DescribedConsumerGroup = NonNullable<Writable<ConsumerGroupDescribeResponse>['groups']>[number];
+export type DescribedConsumerGroup = NonNullable<Encodable<ConsumerGroupDescribeResponse>['groups']>[number];
 
 const memberType = { classic: 0, consumer: 1 } as const;
 

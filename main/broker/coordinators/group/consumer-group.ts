@@ -29,7 +29,7 @@ export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable
 
 export type ConsumerGroupRecord = Extract<GroupCoordinatorRecord, { name: `ConsumerGroup${string}` }>;
 
-export type ReplayUndoCallback = () => void;
+export type UndoCallback = () => void;
 
 type CommitTopics = OffsetCommitRequest['topics'];
 
@@ -226,7 +226,7 @@ export class ConsumerGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: ConsumerGroupRecord): ReplayUndoCallback {
+  apply(record: ConsumerGroupRecord): UndoCallback {
     switch (record.name) {
       case 'ConsumerGroupMetadata': {
         const { epoch, metadataHash } = record.value ?? { epoch: firstEpoch, metadataHash: 0n };
@@ -270,7 +270,7 @@ export class ConsumerGroup {
   #applyCurrent({
     key,
     value,
-  }: Extract<ConsumerGroupRecord, { name: 'ConsumerGroupCurrentMemberAssignment' }>): ReplayUndoCallback {
+  }: Extract<ConsumerGroupRecord, { name: 'ConsumerGroupCurrentMemberAssignment' }>): UndoCallback {
     const { memberId } = key;
     const known = this.#members.get(memberId);
     if (value !== null) {
@@ -283,7 +283,7 @@ export class ConsumerGroup {
     return this.setMember(memberId, { ...known, ...released, pendingRevocation: noPartitions });
   }
 
-  setEpoch(epoch: number, metadataHash: bigint): ReplayUndoCallback {
+  setEpoch(epoch: number, metadataHash: bigint): UndoCallback {
     // Undoing an epoch bump sets `metadataRefreshAtMs` to 0, which makes the next heartbeat check the subscribed
     // topics. Otherwise a topic change that caused the bump would go unnoticed until the next periodic check.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
@@ -291,20 +291,20 @@ export class ConsumerGroup {
     return () => void Object.assign(this, before);
   }
 
-  setAssignmentEpoch(assignmentEpoch: number, assignmentTimestampMs: number): ReplayUndoCallback {
+  setAssignmentEpoch(assignmentEpoch: number, assignmentTimestampMs: number): UndoCallback {
     const before = { assignmentEpoch: this.assignmentEpoch, assignmentTimestampMs: this.assignmentTimestampMs };
     Object.assign(this, { assignmentEpoch, assignmentTimestampMs });
     return () => void Object.assign(this, before);
   }
 
-  setTarget(memberId: string, target: PartitionsByTopicId | null): ReplayUndoCallback {
+  setTarget(memberId: string, target: PartitionsByTopicId | null): UndoCallback {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);
     return () => void this.setTarget(memberId, before);
   }
 
-  setMember(memberId: string, member: ConsumerGroupMember | null): ReplayUndoCallback {
+  setMember(memberId: string, member: ConsumerGroupMember | null): UndoCallback {
     const before = this.#members.get(memberId) ?? null;
     if (before !== null) this.#forget(before);
     if (member === null) this.#members.delete(memberId);
@@ -317,7 +317,7 @@ export class ConsumerGroup {
     return () => void this.setMember(memberId, before);
   }
 
-  #setRegex(regex: string, resolved: ResolvedRegex | null): ReplayUndoCallback {
+  #setRegex(regex: string, resolved: ResolvedRegex | null): UndoCallback {
     const before = this.#regexes.get(regex) ?? null;
     if (resolved === null) this.#regexes.delete(regex);
     else this.#regexes.set(regex, resolved);

@@ -9,7 +9,7 @@ import type {
   ConsumerGroupHeartbeatResponse,
 } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { randomUuid } from '../../../wire/protocol/uuid.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
@@ -48,7 +48,7 @@ import { reconcileMemberAssignment, type ReportedOwnedPartitions } from './recon
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
 import { computeTargetAssignment, choosePreferredAssignor } from './target-assignment.ts';
 
-type Response = Writable<ConsumerGroupHeartbeatResponse>;
+type Response = Encodable<ConsumerGroupHeartbeatResponse>;
 
 type Target = { readonly epoch: number; readonly partitions: PartitionsByTopicId };
 

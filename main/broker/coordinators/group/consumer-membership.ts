@@ -20,7 +20,7 @@ import {
   resolvedRegexTombstone,
   targetAssignmentRecord,
 } from './consumer-group-records.ts';
-import { createMemberTimers, withRemovalRetry } from './consumer-timers.ts';
+import { createMemberTimers, withMemberRemovalRetry } from './consumer-timers.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import {
@@ -227,7 +227,7 @@ export class ConsumerMembership {
       const member = group?.members.get(memberId);
       if (group === null || member === undefined) return noOpResult;
       const removal = this.fence(group, [member], reason);
-      return withRemovalRetry(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
+      return withMemberRemovalRetry(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
     });
   }
 

@@ -34,7 +34,7 @@ export function createMemberTimers(timers: KeyedTimers) {
  * Wraps the removal of a timed-out member, so that `retry` is called if the records cannot be written. Without another
  * attempt, the member would stay in the group forever.
  */
-export function withRemovalRetry(
+export function withMemberRemovalRetry(
   removal: GroupCoordinatorResult<null>,
   retry: (delayMs: number) => void,
 ): GroupCoordinatorResult<null> {

@@ -28,10 +28,10 @@ import type {
   TxnOffsetCommitResponse,
 } from '../../../wire/protocol/messages/txn-offset-commit.ts';
 import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
-import { responseFromCompletionCallback, responseFromReplyCallback, type MaybePromise } from '../runtime/responses.ts';
+import { responseFromCompletionCallback, captureFirstReply, type MaybePromise } from '../runtime/responses.ts';
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import type { TransactionMarker } from '../runtime/coordinator-partition.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
@@ -46,7 +46,7 @@ import { ShareGroupService, type ShareGroupsOptions } from './share/share-groups
 import { StreamsGroupService } from './streams/streams-groups.ts';
 import type { OffsetCommitTopics, OffsetFetchTopicResult, GroupOffsetFetchQuery } from './group-offsets.ts';
 import { type GroupCoordinatorResult, leadershipCheckRecord } from './group-records.ts';
-import { type GroupReportChanges, GroupReportTracker } from './group-reports.ts';
+import { type GroupReportChanges, ChangedGroupTracker } from './group-reports.ts';
 import type { OffsetStoreLayer } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
@@ -84,7 +84,7 @@ export class GroupCoordinator {
   readonly #runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupStateMachine>;
   /** One config object shared by all partitions, so that a dynamic config change reaches all of them. */
   readonly #config: GroupCoordinatorConfig;
-  readonly #reports = new GroupReportTracker();
+  readonly #reports = new ChangedGroupTracker();
   readonly #shares: ShareGroupService;
   readonly #streams: StreamsGroupService;
   #isActive = true;
@@ -208,7 +208,7 @@ export class GroupCoordinator {
 
   // ── membership ──
 
-  joinGroup(client: ClientIdentity, request: JoinGroupRequest): MaybePromise<Writable<JoinGroupResponse>> {
+  joinGroup(client: ClientIdentity, request: JoinGroupRequest): MaybePromise<Encodable<JoinGroupResponse>> {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const { groupMinSessionTimeoutMs, groupMaxSessionTimeoutMs } = this.#config;
     const errorCode = this.#refusal(groupId);
@@ -216,7 +216,7 @@ export class GroupCoordinator {
     if (sessionTimeoutMs < groupMinSessionTimeoutMs || sessionTimeoutMs > groupMaxSessionTimeoutMs) {
       return { memberId, errorCode: ErrorCode.INVALID_SESSION_TIMEOUT };
     }
-    return responseFromReplyCallback((reply: JoinGroupResponseCallback) =>
+    return captureFirstReply((reply: JoinGroupResponseCallback) =>
       this.#runtime.write(
         this.partitionFor(groupId),
         (machine) => machine.classicJoin.join(client, request, reply),
@@ -227,10 +227,10 @@ export class GroupCoordinator {
     );
   }
 
-  syncGroup(request: SyncGroupRequest): MaybePromise<Writable<SyncGroupResponse>> {
+  syncGroup(request: SyncGroupRequest): MaybePromise<Encodable<SyncGroupResponse>> {
     const errorCode = this.#refusal(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
-    return responseFromReplyCallback((reply: SyncGroupResponseCallback) =>
+    return captureFirstReply((reply: SyncGroupResponseCallback) =>
       this.#runtime.write(
         this.partitionFor(request.groupId),
         (machine) => machine.membership.sync(request, reply),
@@ -253,7 +253,7 @@ export class GroupCoordinator {
     );
   }
 
-  leaveGroup(groupId: string, members: LeaveGroupRequest['members']): MaybePromise<Writable<LeaveGroupResponse>> {
+  leaveGroup(groupId: string, members: LeaveGroupRequest['members']): MaybePromise<Encodable<LeaveGroupResponse>> {
     const errorCode = this.#refusal(groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode, members: [] };
     return this.#write(
@@ -276,7 +276,7 @@ export class GroupCoordinator {
   consumerGroupHeartbeat(
     client: ClientIdentity,
     request: ConsumerGroupHeartbeatRequest,
-  ): MaybePromise<Writable<ConsumerGroupHeartbeatResponse>> {
+  ): MaybePromise<Encodable<ConsumerGroupHeartbeatResponse>> {
     if (!this.#isActive) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     const refusal = validateConsumerHeartbeat(request, client.apiVersion, this.#config.groupConsumerAssignors);
     if (refusal !== null) return refusal;
@@ -294,8 +294,8 @@ export class GroupCoordinator {
     request: OffsetCommitRequest,
     topics: OffsetCommitTopics,
     apiVersion: number,
-  ): MaybePromise<Writable<OffsetCommitResponse>> {
-    const failed = (errorCode: number): Writable<OffsetCommitResponse> => ({
+  ): MaybePromise<Encodable<OffsetCommitResponse>> {
+    const failed = (errorCode: number): Encodable<OffsetCommitResponse> => ({
       topics: topics.map(({ name, topicId, partitions }) => ({
         name,
         topicId,
@@ -349,13 +349,13 @@ export class GroupCoordinator {
   commitTransactionalOffsets(
     request: TxnOffsetCommitRequest,
     verificationGuard: VerificationGuard | null,
-  ): MaybePromise<Writable<TxnOffsetCommitResponse>> {
+  ): MaybePromise<Encodable<TxnOffsetCommitResponse>> {
     const { groupId, producerId, producerEpoch } = request;
-    const failed = (code: number): Writable<TxnOffsetCommitResponse> =>
+    const failed = (code: number): Encodable<TxnOffsetCommitResponse> =>
       buildTxnOffsetCommitErrorResponse(request, toCoordinatorErrorCode(code));
     const errorCode = this.#refusal(groupId);
     if (errorCode !== ErrorCode.NONE) return failed(errorCode);
-    return responseFromCompletionCallback<Writable<TxnOffsetCommitResponse>>(
+    return responseFromCompletionCallback<Encodable<TxnOffsetCommitResponse>>(
       (settle) =>
         this.#runtime.writeInTransaction(
           this.partitionFor(groupId),
@@ -372,7 +372,7 @@ export class GroupCoordinator {
     return new Promise((resolve) => this.#runtime.endTransaction(partition, marker, resolve));
   }
 
-  deleteOffsets(request: OffsetDeleteRequest): MaybePromise<Writable<OffsetDeleteResponse>> {
+  deleteOffsets(request: OffsetDeleteRequest): MaybePromise<Encodable<OffsetDeleteResponse>> {
     const errorCode = this.#refusal(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode, topics: [] };
     return this.#write(
@@ -387,7 +387,7 @@ export class GroupCoordinator {
   listGroups({
     statesFilter,
     typesFilter,
-  }: Pick<ListGroupsRequest, 'statesFilter' | 'typesFilter'>): Writable<ListGroupsResponse> {
+  }: Pick<ListGroupsRequest, 'statesFilter' | 'typesFilter'>): Encodable<ListGroupsResponse> {
     if (!this.#isActive) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, groups: [] };
     if (this.#runtime.isLoading()) return { errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, groups: [] };
     const states = new Set(statesFilter.map((state) => state.trim().toLowerCase()));
@@ -422,7 +422,7 @@ export class GroupCoordinator {
     );
   }
 
-  async deleteGroups(groupIds: readonly string[]): Promise<Writable<DeleteGroupsResponse>> {
+  async deleteGroups(groupIds: readonly string[]): Promise<Encodable<DeleteGroupsResponse>> {
     const results = [...new Set(groupIds)].map(async (groupId) => {
       if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE as number };
       const failure = await this.#shares.deleteStateOf(groupId);
@@ -467,7 +467,7 @@ export class GroupCoordinator {
 export function buildTxnOffsetCommitErrorResponse(
   { topics }: Pick<TxnOffsetCommitRequest, 'topics'>,
   errorCode: number,
-): Writable<TxnOffsetCommitResponse> {
+): Encodable<TxnOffsetCommitResponse> {
   return {
     topics: topics.map(({ name, partitions }) => ({
       name,

@@ -7,7 +7,7 @@ import type {
   GroupMetadataValue,
 } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import type { StateMachineServices, StateMachine } from '../runtime/state-machine.ts';
 import { ClassicGroup } from './classic-group.ts';
@@ -44,7 +44,7 @@ export type GroupStateMachineOptions = Pick<
   'config' | 'clock' | 'random' | 'journal' | 'image' | 'changed'
 >;
 
-export type DescribedGroup = NonNullable<Writable<DescribeGroupsResponse>['groups']>[number];
+export type DescribedGroup = NonNullable<Encodable<DescribeGroupsResponse>['groups']>[number];
 export type ListedGroup = {
   readonly groupId: string;
   readonly protocolType: string;

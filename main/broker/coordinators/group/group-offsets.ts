@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { OffsetCommitRequest, OffsetCommitResponse } from '../../../wire/protocol/messages/offset-commit.ts';
 import type { OffsetDeleteRequest, OffsetDeleteResponse } from '../../../wire/protocol/messages/offset-delete.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
@@ -72,7 +72,7 @@ export class GroupOffsetsHandler {
     request: OffsetCommitRequest,
     topics: OffsetCommitTopics,
     apiVersion: number,
-  ): GroupCoordinatorResult<Writable<OffsetCommitResponse>> {
+  ): GroupCoordinatorResult<Encodable<OffsetCommitResponse>> {
     const { groupId, memberId } = request;
     const group = this.#context.groups.get(groupId);
     if (group === null) {
@@ -190,7 +190,7 @@ export class GroupOffsetsHandler {
 
   // ── OffsetDelete ──
 
-  delete(request: OffsetDeleteRequest): GroupCoordinatorResult<Writable<OffsetDeleteResponse>> {
+  delete(request: OffsetDeleteRequest): GroupCoordinatorResult<Encodable<OffsetDeleteResponse>> {
     const { groupId } = request;
     const group = this.#context.groups.get(groupId);
     if (group === null || group instanceof ShareGroup) throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND);

@@ -4,13 +4,13 @@
 import { assert } from '../../../core/assert.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
 import type { JoinGroupResponse } from '../../../wire/protocol/messages/join-group.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import { type ClassicGroupMember, noAssignment } from './classic-group-member.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
 
-type JoinMembers = NonNullable<Writable<JoinGroupResponse>['members']>;
+type JoinMembers = NonNullable<Encodable<JoinGroupResponse>['members']>;
 
 const noMembers: JoinMembers = [];
 
@@ -171,7 +171,7 @@ export class ClassicRebalancer {
   }
 
   /** Builds the JoinGroup response for the current generation. Only the leader receives the member list. */
-  joinResponse(group: ClassicGroup, memberId: string): Writable<JoinGroupResponse> {
+  joinResponse(group: ClassicGroup, memberId: string): Encodable<JoinGroupResponse> {
     return {
       errorCode: ErrorCode.NONE,
       generationId: group.generationId,

@@ -1,6 +1,6 @@
 // Builders for classic group and offset records, at the versions that Apache Kafka 4.3.1 writes.
 
-import { present } from '../../../core/assert.ts';
+import { assertDefined } from '../../../core/assert.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import type { CoordinatorResult } from '../runtime/state-machine.ts';
@@ -57,7 +57,8 @@ export function groupMetadataRecord(
         clientHost: member.clientHost,
         rebalanceTimeout: member.rebalanceTimeoutMs,
         sessionTimeout: member.sessionTimeoutMs,
-        subscription: member.metadata(present(protocolName, `protocol of group ${group.groupId}`)) ?? noAssignment,
+        subscription:
+          member.metadata(assertDefined(protocolName, `protocol of group ${group.groupId}`)) ?? noAssignment,
         assignment: assignments.get(member.memberId) ?? noAssignment,
       })),
     },

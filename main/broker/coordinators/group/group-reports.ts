@@ -16,7 +16,7 @@ export type GroupReportChanges = { readonly changed: readonly GroupReport[]; rea
 /** The state of one partition of the offsets topic. */
 type Machine = { readonly groups: Pick<GroupRegistry, 'get'>; readonly store: OffsetStore };
 
-export class GroupReportTracker {
+export class ChangedGroupTracker {
   readonly #changed = new Set<string>();
   /** Groups that were reported before, and whose removal must therefore be reported too. */
   readonly #reported = new Set<string>();

@@ -5,7 +5,7 @@ import type {
   ConsumerGroupHeartbeatRequest,
   ConsumerGroupHeartbeatResponse,
 } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { leaveGroupMemberEpoch, leaveGroupStaticMemberEpoch } from './consumer-group-member.ts';
 
 const space = 0x20;
@@ -17,7 +17,7 @@ export function validateConsumerHeartbeat(
   request: ConsumerGroupHeartbeatRequest,
   apiVersion: number,
   assignors: readonly string[],
-): Writable<ConsumerGroupHeartbeatResponse> | null {
+): Encodable<ConsumerGroupHeartbeatResponse> | null {
   const { serverAssignor } = request;
   const errorMessage = firstError(request, apiVersion);
   if (errorMessage !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };

@@ -7,7 +7,7 @@ import type {
   TxnOffsetCommitRequest,
   TxnOffsetCommitResponse,
 } from '../../../wire/protocol/messages/txn-offset-commit.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
@@ -29,7 +29,7 @@ export class TxnOffsetCommitHandler {
     this.#context = context;
   }
 
-  commit(request: TxnOffsetCommitRequest): GroupCoordinatorResult<Writable<TxnOffsetCommitResponse>> {
+  commit(request: TxnOffsetCommitRequest): GroupCoordinatorResult<Encodable<TxnOffsetCommitResponse>> {
     const group = this.#context.groups.get(request.groupId);
     const idOf = (name: string): string => this.#context.image().topics.byName.get(name)?.id ?? zeroUuid;
     const named = request.topics.map((topic) => ({ ...topic, topicId: idOf(topic.name) }));

@@ -7,7 +7,7 @@
 // in a later leader epoch replaces it.
 
 import { toOffset, type LeaderEpoch, type PartitionId } from '../../../core/ids.ts';
-import { assert, present } from '../../../core/assert.ts';
+import { assert, assertDefined } from '../../../core/assert.ts';
 import type { Journal } from '../../../core/journal.ts';
 import { LogError } from '../../log/log-error.ts';
 import type { VerificationGuard } from '../../log/log-types.ts';
@@ -399,7 +399,7 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     for (const [index, record] of encoded.entries()) {
       batch.builder.append(record);
       const offset = this.#nextOffset++;
-      if (decision.isReplayed !== false) machine.replay(present(decision.records[index], 'record'), offset, -1);
+      if (decision.isReplayed !== false) machine.replay(assertDefined(decision.records[index], 'record'), offset, -1);
     }
     batch.waits.push(done);
   }

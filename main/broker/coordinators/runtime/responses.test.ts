@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { CompletionCallback } from './coordinator-partition.ts';
-import { responseFromCompletionCallback, responseFromReplyCallback } from './responses.ts';
+import { responseFromCompletionCallback, captureFirstReply } from './responses.ts';
 
 test('returns a plain value when settled synchronously, and a promise otherwise', async () => {
   const failed = (errorCode: number) => `error ${errorCode}`;
@@ -17,7 +17,7 @@ test('returns a plain value when settled synchronously, and a promise otherwise'
 });
 
 test('responseFromReplyCallback ignores every reply after the first', () => {
-  const response = responseFromReplyCallback<number>((reply) => {
+  const response = captureFirstReply<number>((reply) => {
     reply(1);
     reply(2);
   });

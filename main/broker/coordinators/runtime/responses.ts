@@ -14,7 +14,7 @@ export function responseFromCompletionCallback<Response>(
   start: (settle: CompletionCallback<Response>) => void,
   failed: (errorCode: number) => Response,
 ): MaybePromise<Response> {
-  return responseFromReplyCallback<Response>((reply) =>
+  return captureFirstReply<Response>((reply) =>
     start((errorCode, response) => {
       const isSuccess = errorCode === ErrorCode.NONE && response !== null;
       reply(isSuccess ? response : failed(errorCode === ErrorCode.NONE ? ErrorCode.UNKNOWN_SERVER_ERROR : errorCode));
@@ -26,7 +26,7 @@ export function responseFromCompletionCallback<Response>(
  * Calls `start` with a reply callback and returns the first reply. Returns a promise if `start` does not reply
  * synchronously.
  */
-export function responseFromReplyCallback<Response>(
+export function captureFirstReply<Response>(
   start: (reply: (response: Response) => void) => void,
 ): MaybePromise<Response> {
   const early: Response[] = [];

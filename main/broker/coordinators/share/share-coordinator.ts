@@ -31,7 +31,7 @@ import type {
   WriteShareGroupStateResponse,
 } from '../../../wire/protocol/messages/write-share-group-state.ts';
 import { coordinatorPartition, shareCoordinatorKey } from '../../../wire/protocol/partitioning.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
@@ -149,7 +149,7 @@ export class ShareCoordinator {
   async initialize({
     groupId,
     topics,
-  }: InitializeShareGroupStateRequest): Promise<Writable<InitializeShareGroupStateResponse>> {
+  }: InitializeShareGroupStateRequest): Promise<Encodable<InitializeShareGroupStateResponse>> {
     return {
       results: await this.#perPartition(groupId, topics, 'initialize', (machine, key, partition) =>
         machine.initialize(key, partition),
@@ -157,7 +157,7 @@ export class ShareCoordinator {
     };
   }
 
-  async write({ groupId, topics }: WriteShareGroupStateRequest): Promise<Writable<WriteShareGroupStateResponse>> {
+  async write({ groupId, topics }: WriteShareGroupStateRequest): Promise<Encodable<WriteShareGroupStateResponse>> {
     return {
       results: await this.#perPartition(groupId, topics, 'write', (machine, key, partition) =>
         machine.write(key, partition),
@@ -165,13 +165,13 @@ export class ShareCoordinator {
     };
   }
 
-  async delete({ groupId, topics }: DeleteShareGroupStateRequest): Promise<Writable<DeleteShareGroupStateResponse>> {
+  async delete({ groupId, topics }: DeleteShareGroupStateRequest): Promise<Encodable<DeleteShareGroupStateResponse>> {
     return {
       results: await this.#perPartition(groupId, topics, 'delete', (machine, key) => machine.delete(key)),
     };
   }
 
-  async read({ groupId, topics }: ReadShareGroupStateRequest): Promise<Writable<ReadShareGroupStateResponse>> {
+  async read({ groupId, topics }: ReadShareGroupStateRequest): Promise<Encodable<ReadShareGroupStateResponse>> {
     const mustVerifyLeadership = this.#options.isLeadershipCertain?.() === false;
     return {
       results: await this.#perPartition(
@@ -191,7 +191,7 @@ export class ShareCoordinator {
   async readSummary({
     groupId,
     topics,
-  }: ReadShareGroupStateSummaryRequest): Promise<Writable<ReadShareGroupStateSummaryResponse>> {
+  }: ReadShareGroupStateSummaryRequest): Promise<Encodable<ReadShareGroupStateSummaryResponse>> {
     return {
       results: await this.#perPartition(
         groupId,

@@ -11,9 +11,9 @@ import type { CoordinatorResult, StateMachine } from '../runtime/state-machine.t
 import type { ShareCoordinatorConfig } from './share-coordinator-config.ts';
 import {
   shareSnapshotRecord,
-  applyShareRecord,
+  applyShareStateRecord,
   shareStateTombstone,
-  shareUpdateRecord,
+  buildShareUpdateRecord,
   type SharePartitionKey,
   type ShareState,
 } from './share-state.ts';
@@ -69,7 +69,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   replay(record: ShareCoordinatorRecord, offset: number): void {
     const id = idOf(record.key);
     const before = this.#states.get(id) ?? null;
-    const after = applyShareRecord(before, record, offset, this.#options.config.snapshotUpdateRecordsPerSnapshot);
+    const after = applyShareStateRecord(before, record, offset, this.#options.config.snapshotUpdateRecordsPerSnapshot);
     if (this.#isTracking) {
       assert(offset >= (this.#undos.at(-1)?.offset ?? 0), `share state changes out of order at ${offset}`);
       this.#undos.push({ offset, id, before });
@@ -232,7 +232,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     const { config, clock } = this.#options;
     const { deliveryCompleteCount, stateBatches } = write;
     if (state.updateCount < config.snapshotUpdateRecordsPerSnapshot) {
-      return shareUpdateRecord(state.key, {
+      return buildShareUpdateRecord(state.key, {
         snapshotEpoch: state.snapshotEpoch,
         leaderEpoch,
         startOffset: write.startOffset,

@@ -45,7 +45,7 @@ const recordVersion = 0;
 const tombstoneVersion = -1;
 
 /** Returns the state after applying `record`, or null if the record is a tombstone. */
-export function applyShareRecord(
+export function applyShareStateRecord(
   before: ShareState | null,
   record: ShareCoordinatorRecord,
   offset: number,
@@ -124,7 +124,7 @@ export function shareSnapshotRecord(key: SharePartitionKey, state: Snapshot): Sh
 
 type Update = Pick<ShareState, 'snapshotEpoch' | 'leaderEpoch' | 'startOffset' | 'deliveryCompleteCount' | 'batches'>;
 
-export function shareUpdateRecord(key: SharePartitionKey, state: Update): ShareCoordinatorRecord {
+export function buildShareUpdateRecord(key: SharePartitionKey, state: Update): ShareCoordinatorRecord {
   return {
     name: 'ShareUpdate',
     key: copyKey(key),

@@ -5,7 +5,7 @@ import type {
   ListTransactionsRequest,
   ListTransactionsResponse,
 } from '../../../wire/protocol/messages/list-transactions.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { compileTopicRegex, InvalidRegex } from '../../../wire/protocol/topic-regex.ts';
 import { transactionStates, type TransactionMetadata } from './transaction-metadata.ts';
 
@@ -13,7 +13,7 @@ export function listTransactions(
   request: ListTransactionsRequest,
   all: Iterable<TransactionMetadata>,
   nowMs: number,
-): Writable<ListTransactionsResponse> {
+): Encodable<ListTransactionsResponse> {
   const { stateFilters, producerIdFilters, durationFilter, transactionalIdPattern } = request;
   const states: ReadonlySet<string> = new Set(stateFilters);
   const producerIds: ReadonlySet<number> = new Set(producerIdFilters);

@@ -18,7 +18,7 @@ import {
   type TransactionCoordinatorRecord,
 } from '../../../wire/protocol/messages/transaction-coordinator-records.ts';
 import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
@@ -59,7 +59,7 @@ export type TransactionCoordinatorOptions = Pick<TransactionMarkerSenderOptions,
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
-type DescribedTransaction = NonNullable<Writable<DescribeTransactionsResponse>['transactionStates']>[number];
+type DescribedTransaction = NonNullable<Encodable<DescribeTransactionsResponse>['transactionStates']>[number];
 type OperationResult<T> =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly value: T }
   | { readonly errorCode: number; readonly value: null };
@@ -202,7 +202,7 @@ export class TransactionCoordinator {
    * Handles EndTxn. `transactionVersion` is the version that the client supports, derived from the request's API
    * version.
    */
-  async endTransaction(request: EndTxnRequest, transactionVersion: number): Promise<Writable<EndTxnResponse>> {
+  async endTransaction(request: EndTxnRequest, transactionVersion: number): Promise<Encodable<EndTxnResponse>> {
     const { transactionalId, producerId, producerEpoch, committed } = request;
     if (transactionalId === '') return { errorCode: ErrorCode.INVALID_REQUEST };
     const partition = this.partitionFor(transactionalId);
@@ -233,7 +233,7 @@ export class TransactionCoordinator {
     };
   }
 
-  list(request: ListTransactionsRequest): Writable<ListTransactionsResponse> {
+  list(request: ListTransactionsRequest): Encodable<ListTransactionsResponse> {
     if (!this.#isActive) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     if (this.#runtime.isLoading()) return { errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS };
     return listTransactions(request, this.#all(), this.#options.clock.wallMs());

@@ -178,7 +178,7 @@ export function addTransactionPartitions(
   });
 }
 
-export type TransitionToPreparedOptions = {
+export type PrepareTransactionOptions = {
   readonly type: 'COMMIT' | 'ABORT';
   readonly transactionVersion: number;
   /** The new producer id if the epoch is exhausted, otherwise −1. */
@@ -192,7 +192,7 @@ export type TransitionToPreparedOptions = {
  */
 export function transitionToPrepared(
   before: TransactionMetadata,
-  options: TransitionToPreparedOptions,
+  options: PrepareTransactionOptions,
 ): TransactionMetadata {
   const { type, transactionVersion, nextProducerId, nowMs } = options;
   const { producerEpoch } = before;

@@ -10,7 +10,7 @@ import type { EndTxnResponse } from '../../../wire/protocol/messages/end-txn.ts'
 import type { ListTransactionsRequest } from '../../../wire/protocol/messages/list-transactions.ts';
 import { transactionCoordinatorRecords } from '../../../wire/protocol/messages/transaction-coordinator-records.ts';
 import type { WriteTxnMarkersRequest } from '../../../wire/protocol/messages/write-txn-markers.ts';
-import type { Writable } from '../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
 import { RecordBatch } from '../../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../wire/records/record.ts';
@@ -155,7 +155,7 @@ export class TransactionHarness {
     return this.world.settle(this.coordinator.addPartitions(identity, partitions, version));
   }
 
-  end({ producerId, producerEpoch }: Producer, committed: boolean, version = 2): Promise<Writable<EndTxnResponse>> {
+  end({ producerId, producerEpoch }: Producer, committed: boolean, version = 2): Promise<Encodable<EndTxnResponse>> {
     const request = { transactionalId: 'id', producerId, producerEpoch, committed };
     return this.world.settle(this.coordinator.endTransaction(request, version));
   }

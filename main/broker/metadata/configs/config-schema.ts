@@ -2,7 +2,7 @@
 // settings, including synonyms in other units (log.retention.ms, .minutes, .hours). Callers supply the configured
 // values.
 
-import { present } from '../../../core/assert.ts';
+import { assertDefined } from '../../../core/assert.ts';
 import { ConfigResourceType } from '../settings-image.ts';
 import { brokerConfigDefinitions } from './broker-config-definitions.ts';
 import { clientMetricsConfigDefinitions } from './client-metrics-config-definitions.ts';
@@ -114,7 +114,7 @@ function withFactors(name: string): readonly (readonly [name: string, factor: nu
 }
 
 /** The broker setting that a topic or group setting falls back to, or null. */
-export function brokerFallbackSettingName(definition: ConfigDefinition): string | null {
+export function findInheritedBrokerConfigName(definition: ConfigDefinition): string | null {
   return (
     definition.brokerDefaultFrom ??
     topicSynonyms[definition.name] ??
@@ -156,7 +156,7 @@ export function brokerConfigValue(name: string, layers: BrokerConfigLayers): str
  * The effective value of a broker setting, taking its synonyms into account. For example, log.retention.hours=1 gives
  * 3600000 for log.retention.ms.
  */
-export function effectiveBrokerValue(name: string, layers: BrokerConfigLayers): string | null {
+export function effectiveBrokerConfigValue(name: string, layers: BrokerConfigLayers): string | null {
   const members = withFactors(name);
   for (const values of [layers.perBroker, layers.clusterWide, layers.fixed]) {
     for (const [member, factor] of members) {
@@ -180,8 +180,8 @@ function scaled(value: string, factor: number): string {
 
 /** The value that a topic or group inherits if it does not override the setting. */
 export function resolveInheritedConfigValue(definition: ConfigDefinition, layers: BrokerConfigLayers): string | null {
-  const synonym = brokerFallbackSettingName(definition);
-  const inherited = synonym === null ? null : effectiveBrokerValue(synonym, layers);
+  const synonym = findInheritedBrokerConfigName(definition);
+  const inherited = synonym === null ? null : effectiveBrokerConfigValue(synonym, layers);
   return inherited ?? definition.default ?? null;
 }
 
@@ -199,5 +199,5 @@ export function effectiveTopicConfig(
 }
 
 export function requireConfigDefinition(definitions: Table, name: string): ConfigDefinition {
-  return present(definitions.get(name), `definition of ${name}`);
+  return assertDefined(definitions.get(name), `definition of ${name}`);
 }

@@ -7,7 +7,7 @@ import {
   brokerConfigs,
   brokerConfigSynonyms,
   brokerConfigValue,
-  brokerFallbackSettingName,
+  findInheritedBrokerConfigName,
   clientMetricsConfigs,
   ConfigSource,
   groupConfigs,
@@ -79,7 +79,7 @@ function describeInherited(
     const { name } = definition;
     const own = set.get(name);
     if (definition.isInternal && own === undefined) continue;
-    const brokerName = brokerFallbackSettingName(definition);
+    const brokerName = findInheritedBrokerConfigName(definition);
     const inherited =
       brokerName === null
         ? ownDefault(definition, source)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ConfigResourceType } from '../settings-image.ts';
 import { configDefinitionsForResource } from './config-schema.ts';
-import { texts } from '../../../core/setting-texts/index.ts';
+import { settingDescriptions } from '../../../core/setting-texts/index.ts';
 import { settingDescription } from './setting-texts.ts';
 
 const { TOPIC, BROKER, GROUP, CLIENT_METRICS } = ConfigResourceType;
@@ -10,34 +10,36 @@ it.each([TOPIC, BROKER, GROUP, CLIENT_METRICS])(
   'every public setting of resource type %i has a description',
   (type) => {
     const shown = [...(configDefinitionsForResource(type)?.values() ?? [])].filter((each) => each.isInternal !== true);
-    expect(shown.filter(({ name }) => settingDescription(texts, type, name) === null).map(({ name }) => name)).toEqual(
-      [],
-    );
+    expect(
+      shown.filter(({ name }) => settingDescription(settingDescriptions, type, name) === null).map(({ name }) => name),
+    ).toEqual([]);
   },
 );
 
 it("every description belongs to a defined setting, apart from the authorizer's settings", () => {
   const known = (type: number, name: string): boolean => configDefinitionsForResource(type)?.has(name) === true;
   const unknown = [
-    ...Object.keys(texts.topic).filter((name) => !known(TOPIC, name)),
-    ...Object.keys(texts.group).filter((name) => !known(GROUP, name)),
-    ...Object.keys(texts.clientMetrics).filter((name) => !known(CLIENT_METRICS, name)),
-    ...Object.keys(texts.broker).filter((name) => !known(BROKER, name)),
+    ...Object.keys(settingDescriptions.topic).filter((name) => !known(TOPIC, name)),
+    ...Object.keys(settingDescriptions.group).filter((name) => !known(GROUP, name)),
+    ...Object.keys(settingDescriptions.clientMetrics).filter((name) => !known(CLIENT_METRICS, name)),
+    ...Object.keys(settingDescriptions.broker).filter((name) => !known(BROKER, name)),
   ];
   // These two settings belong to the authorizer. They have help text, but are not in the table of broker settings.
   expect(unknown.sort()).toEqual(['allow.everyone.if.no.acl.found', 'super.users']);
 });
 
 it('a broker setting without its own description uses that of the matching topic, group or non-listener setting', () => {
-  expect(settingDescription(texts, BROKER, 'log.retention.ms')).toMatch(
+  expect(settingDescription(settingDescriptions, BROKER, 'log.retention.ms')).toMatch(
     /^Topics use this value unless they set retention.ms\. The minimum time/,
   );
-  expect(settingDescription(texts, BROKER, 'group.share.max.session.timeout.ms')).toBe(
+  expect(settingDescription(settingDescriptions, BROKER, 'group.share.max.session.timeout.ms')).toBe(
     'The maximum value of share.session.timeout.ms that a group may set.',
   );
-  expect(settingDescription(texts, BROKER, 'listener.name.ssl.ssl.keystore.type')).toBe(
-    texts.broker['ssl.keystore.type'],
+  expect(settingDescription(settingDescriptions, BROKER, 'listener.name.ssl.ssl.keystore.type')).toBe(
+    settingDescriptions.broker['ssl.keystore.type'],
   );
-  expect(settingDescription(texts, BROKER, 'num.io.threads')).toMatch(/Highwater ignores this setting\.$/);
-  expect(settingDescription(texts, BROKER, 'my.own')).toBeNull();
+  expect(settingDescription(settingDescriptions, BROKER, 'num.io.threads')).toMatch(
+    /Highwater ignores this setting\.$/,
+  );
+  expect(settingDescription(settingDescriptions, BROKER, 'my.own')).toBeNull();
 });

@@ -3,7 +3,7 @@
 // loaded on demand.
 
 import { ConfigResourceType } from '../settings-image.ts';
-import { brokerFallbackSettingName, groupConfigs, topicConfigs } from './config-schema.ts';
+import { findInheritedBrokerConfigName, groupConfigs, topicConfigs } from './config-schema.ts';
 import type { SettingDescriptions } from '../../../core/setting-texts/index.ts';
 import { parseListenerSetting } from './listener-settings.ts';
 
@@ -40,7 +40,7 @@ function brokerText(texts: SettingDescriptions, name: string): string | null {
     ['Topics', topicConfigs, texts.topic],
     ['Groups', groupConfigs, texts.group],
   ] as const) {
-    const inheritingSetting = [...definitions.values()].find((each) => brokerFallbackSettingName(each) === name);
+    const inheritingSetting = [...definitions.values()].find((each) => findInheritedBrokerConfigName(each) === name);
     const text = inheritingSetting === undefined ? undefined : descriptions[inheritingSetting.name];
     if (inheritingSetting !== undefined && text !== undefined)
       return `${resourceKind} use this value unless they set ${inheritingSetting.name}. ${text}`;

@@ -3,7 +3,7 @@
 // directories and UnregisterBroker.
 
 import { errorMessage } from '../../../core/error-message.ts';
-import type { ClusterOutputs } from '../../../contract/endpoints/cluster.ts';
+import type { ClusterEndpointOutputs } from '../../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../../contract/host.ts';
 import type { BrokerChangeProgress } from '../../../contract/views.ts';
 import type { BrokerWithRack } from '../../../core/replica-spread.ts';
@@ -16,15 +16,15 @@ import { pollUntil } from '../../client/poll-until.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
 import { describeQuorum } from '../../quorum/quorum-admin.ts';
 import type { Supervisor } from '../supervisor.ts';
-import { LeavingBrokerCordon, type CordonStore } from './leaving-cordon.ts';
+import { BrokerRemovalCordon, type CordonStore } from './leaving-cordon.ts';
 import {
   brokerNotEmptyError,
-  ReplicaHandover,
-  replicaHandoverRoundsMax,
-  type HandoverCallbacks,
+  BrokerReplicaMover,
+  brokerDrainAttemptsMax,
+  type ReplicaMoveCallbacks,
 } from './replica-handover.ts';
 
-export type BrokerAddRemoveEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
+export type BrokerScalingEndpoint = Extract<keyof ClusterEndpointOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 
 const timeoutMs = 10_000;
 /**
@@ -49,8 +49,8 @@ export class BrokerFleet {
   readonly #options: BrokerFleetOptions;
   readonly #supervisor: Supervisor;
   readonly #client: ClusterClient;
-  readonly #cordon: LeavingBrokerCordon;
-  readonly #handover: ReplicaHandover;
+  readonly #cordon: BrokerRemovalCordon;
+  readonly #handover: BrokerReplicaMover;
   #move: Move | null = null;
   /** Resolves when the latest replica move has finished, successfully or not. */
   #settled: Promise<void> = Promise.resolve();
@@ -66,8 +66,8 @@ export class BrokerFleet {
       bootstrap: brokers.map(({ port }) => ({ host, port })),
       clientId: 'highwater-ui-fleet',
     });
-    this.#cordon = new LeavingBrokerCordon(this.#client, runtime.clock, options.cordons);
-    this.#handover = new ReplicaHandover(this.#client, runtime.clock);
+    this.#cordon = new BrokerRemovalCordon(this.#client, runtime.clock, options.cordons);
+    this.#handover = new BrokerReplicaMover(this.#client, runtime.clock);
   }
 
   /**
@@ -80,7 +80,7 @@ export class BrokerFleet {
     this.#client.close();
   }
 
-  handlers(): Pick<EndpointHandlers, BrokerAddRemoveEndpoint> {
+  handlers(): Pick<EndpointHandlers, BrokerScalingEndpoint> {
     return {
       // By default, respond before the replicas have moved, because moving may take minutes. Progress and errors appear
       // in the cluster view.
@@ -171,7 +171,7 @@ export class BrokerFleet {
   }
 
   async #leave(brokerId: number, move: Move): Promise<void> {
-    for (let round = 0; round < replicaHandoverRoundsMax; round++) {
+    for (let round = 0; round < brokerDrainAttemptsMax; round++) {
       await this.#drain(brokerId, move);
       if (await this.#stopAndUnregister(brokerId)) return;
     }
@@ -257,7 +257,7 @@ export class BrokerFleet {
     return this.#handover.empty(brokerId, others, this.#handoverCallbacks(move));
   }
 
-  #handoverCallbacks(move: Move): HandoverCallbacks {
+  #handoverCallbacks(move: Move): ReplicaMoveCallbacks {
     return { isCancelled: () => move.isCancelled, onProgress: (progress) => this.#reportProgress(move, progress) };
   }
 

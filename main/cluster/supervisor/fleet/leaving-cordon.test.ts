@@ -4,7 +4,7 @@ import { describeConfigsApi } from '../../../wire/protocol/messages/describe-con
 import { alterBrokerConfig } from '../../admin/alter-broker-config.ts';
 import { configResourceType } from '../../admin/config-views.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
-import { LeavingBrokerCordon, type OriginalCordonedLogDirs } from './leaving-cordon.ts';
+import { BrokerRemovalCordon, type OriginalCordonedLogDirs } from './leaving-cordon.ts';
 
 const name = 'cordoned.log.dirs';
 const id = 2;
@@ -23,7 +23,7 @@ async function started() {
   const memory = { read: () => savedCordons, write: (record: OriginalCordonedLogDirs) => void (savedCordons = record) };
   const settle = <Found>(work: Promise<Found>): Promise<Found> => cluster.world.settle(work);
   return {
-    begin: () => new LeavingBrokerCordon(client, runtime.clock, memory),
+    begin: () => new BrokerRemovalCordon(client, runtime.clock, memory),
     settle,
     give: async (value: string | null) => {
       await settle(alterBrokerConfig(client, id, { name, value }));

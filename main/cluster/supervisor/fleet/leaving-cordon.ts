@@ -22,7 +22,7 @@ export type CordonStore = {
 const setting = 'cordoned.log.dirs';
 const all = '*';
 
-export class LeavingBrokerCordon {
+export class BrokerRemovalCordon {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #store: CordonStore;

@@ -5,7 +5,7 @@ import { SimulatedCluster } from '../../../broker/simulated/simulated-cluster.te
 import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
 import { alterReassignments } from '../../topics/reassignments.ts';
-import { ReplicaHandover } from './replica-handover.ts';
+import { BrokerReplicaMover } from './replica-handover.ts';
 
 const brokers = (...ids: number[]) => ids.map((id) => ({ id, rack: null }));
 
@@ -30,7 +30,7 @@ async function started(...placed: number[][]) {
     client,
     settle,
     user,
-    handover: new ReplicaHandover(client, runtime.clock),
+    handover: new BrokerReplicaMover(client, runtime.clock),
     watch: { isCancelled: () => user.hasCancelled, onProgress: () => undefined },
     async move(replicas: number[], partition = 0) {
       await settle(alterReassignments(client, [{ topic: 'orders', partition, replicas }]));

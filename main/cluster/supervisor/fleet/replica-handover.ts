@@ -25,7 +25,7 @@ const concurrentMovesMax = 200;
  * The maximum number of attempts to move all replicas off a broker. One attempt may not be enough, because new topics
  * can be placed on the broker meanwhile.
  */
-export const replicaHandoverRoundsMax = 10;
+export const brokerDrainAttemptsMax = 10;
 
 /**
  * Errors that indicate a stale reassignment plan: the partition was deleted, has already moved, or has different
@@ -37,7 +37,7 @@ const stalePlanErrors: readonly number[] = [
   ErrorCode.INVALID_REPLICATION_FACTOR,
 ];
 
-export type HandoverCallbacks = {
+export type ReplicaMoveCallbacks = {
   isCancelled(): boolean;
   onProgress(progress: Pick<BrokerChangeProgress, 'done' | 'of'>): void;
 };
@@ -47,7 +47,7 @@ export type HandoverCallbacks = {
  */
 type MovingPartition = PartitionPlacement & { readonly removing: readonly number[] };
 
-export class ReplicaHandover {
+export class BrokerReplicaMover {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
 
@@ -59,7 +59,11 @@ export class ReplicaHandover {
   /**
    * Moves a share of the replicas to a new broker, skipping partitions that are being reassigned. Throws ClusterError.
    */
-  async fill(joining: BrokerWithRack, others: readonly BrokerWithRack[], callbacks: HandoverCallbacks): Promise<void> {
+  async fill(
+    joining: BrokerWithRack,
+    others: readonly BrokerWithRack[],
+    callbacks: ReplicaMoveCallbacks,
+  ): Promise<void> {
     const moving = await this.#moving();
     const plan = planBrokerAddition(await this.#targets(moving), joining, others);
     await this.#executeMoves(
@@ -72,8 +76,8 @@ export class ReplicaHandover {
    * Moves every replica off a broker. It waits for existing reassignments that remove a replica from the broker, and
    * redirects those that add one. Throws ClusterError.
    */
-  async empty(brokerId: number, others: readonly BrokerWithRack[], callbacks: HandoverCallbacks): Promise<void> {
-    for (let round = 0; round < replicaHandoverRoundsMax; round++) {
+  async empty(brokerId: number, others: readonly BrokerWithRack[], callbacks: ReplicaMoveCallbacks): Promise<void> {
+    for (let round = 0; round < brokerDrainAttemptsMax; round++) {
       const moving = await this.#moving();
       const { moves, stuck } = planBrokerRemoval(await this.#targets(moving), brokerId, others);
       const [first] = stuck;
@@ -102,7 +106,7 @@ export class ReplicaHandover {
     return (await this.#partitions()).some(({ replicas }) => replicas.includes(brokerId));
   }
 
-  async #executeMoves(moves: readonly PartitionPlacement[], callbacks: HandoverCallbacks): Promise<void> {
+  async #executeMoves(moves: readonly PartitionPlacement[], callbacks: ReplicaMoveCallbacks): Promise<void> {
     for (let start = 0; start < moves.length; start += concurrentMovesMax) {
       const chunk = moves.slice(start, start + concurrentMovesMax);
       const started = await this.#reassign(chunk);
@@ -144,7 +148,7 @@ export class ReplicaHandover {
 
   async #waitForMoves(
     moves: readonly PartitionPlacement[],
-    callbacks: HandoverCallbacks,
+    callbacks: ReplicaMoveCallbacks,
     progressOf: (done: number) => Pick<BrokerChangeProgress, 'done' | 'of'>,
   ): Promise<void> {
     for (;;) {

@@ -2,14 +2,14 @@
 // topic create` commands. Scripts are only searched as text, never run.
 
 import type { ComposeService } from './compose-services.ts';
-import type { SkipReporter, UnconvertedTopic } from './conversion.ts';
+import type { SkipReporter, RawTopicDefinition } from './conversion.ts';
 
-export function findComposeTopics(service: ComposeService): UnconvertedTopic[] {
+export function findComposeTopics(service: ComposeService): RawTopicDefinition[] {
   return [...topicsOfVariable(service), ...topicsOfScript(service)];
 }
 
 /** Parses `NAME:PARTITIONS:REPLICAS[:CLEANUP_POLICY]`, as in the images of wurstmeister and Debezium. */
-function topicsOfVariable({ environment }: ComposeService): UnconvertedTopic[] {
+function topicsOfVariable({ environment }: ComposeService): RawTopicDefinition[] {
   const variable = environment.get('KAFKA_CREATE_TOPICS') ?? environment.get('CREATE_TOPICS');
   if (variable === undefined) return [];
   const { value, skip } = variable;
@@ -25,7 +25,7 @@ function topicsOfVariable({ environment }: ComposeService): UnconvertedTopic[] {
 
 const creationCommand = /(?:kafka-topics(?:\.sh)?|rpk\s+topic\s+create)\s/g;
 
-function topicsOfScript({ script, fields, skipAt }: ComposeService): UnconvertedTopic[] {
+function topicsOfScript({ script, fields, skipAt }: ComposeService): RawTopicDefinition[] {
   const skip = skipAt(['command', 'entrypoint', 'post_start'].find((key) => key in fields) ?? 'command');
   const text = script.replaceAll(/^\s*#.*$/gm, '').replaceAll(/\\\s/g, ' ');
   const starts = [...text.matchAll(creationCommand)];
@@ -43,7 +43,7 @@ function topicsOfScript({ script, fields, skipAt }: ComposeService): Unconverted
   });
 }
 
-function kafkaTopic(words: readonly string[], skip: SkipReporter): UnconvertedTopic {
+function kafkaTopic(words: readonly string[], skip: SkipReporter): RawTopicDefinition {
   const [name = ''] = findOptionValues(words, '--topic');
   if (findOptionValues(words, '--replica-assignment').length > 0) skip(`--replica-assignment of topic ${name}`);
   return {
@@ -55,7 +55,7 @@ function kafkaTopic(words: readonly string[], skip: SkipReporter): UnconvertedTo
   };
 }
 
-function rpkTopics(written: readonly string[], skip: SkipReporter): UnconvertedTopic[] {
+function rpkTopics(written: readonly string[], skip: SkipReporter): RawTopicDefinition[] {
   // Split a short option that is joined with its value, as in -p6.
   const words = written.flatMap((word) => /^(-[prc])=?(.+)$/.exec(word)?.slice(1) ?? word);
   const takesValue = (word = '') => /^-[^=]+$/.test(word) && !['--if-not-exists', '-v', '--verbose'].includes(word);

@@ -1,9 +1,9 @@
 // Converts a compose file into a project's cluster and topics.
 
 import { brokersMax, metricsPortOffset } from '../../../cluster/supervisor/topology.ts';
-import { rackCharactersMax } from '../../../contract/workspace-views.ts';
+import { maxRackNameLength } from '../../../contract/workspace-views.ts';
 import type { YamlDocument } from '../../../serde/yaml/yaml-documents.ts';
-import type { ProjectFileCluster } from '../project-file.ts';
+import type { ProjectClusterSection } from '../project-file.ts';
 import { readComposeServices, type ComposeService } from './compose-services.ts';
 import { brokerSettingsOf, convertBrokerSettings, type BrokerSetting } from './compose-settings.ts';
 import { findComposeTopics, findOptionValues } from './compose-topics.ts';
@@ -12,13 +12,13 @@ import {
   parseNonNegativeInteger,
   parseConfigValues,
   type SkipReporter,
-  type UnconvertedTopic,
+  type RawTopicDefinition,
 } from './conversion.ts';
 
-export type ComposeConversion = {
+export type DockerComposeConversion = {
   /** Null if no service runs a broker. */
-  readonly cluster: ProjectFileCluster | null;
-  readonly topics: readonly UnconvertedTopic[];
+  readonly cluster: ProjectClusterSection | null;
+  readonly topics: readonly RawTopicDefinition[];
   readonly serviceNames: readonly string[];
 };
 
@@ -28,7 +28,10 @@ type Listener = { readonly name: string; readonly host: string; readonly port: n
 const localHost = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\]|host\.docker\.internal)$/;
 const highestFirstPort = 65_535 - 2 * metricsPortOffset;
 
-export function convertCompose(document: YamlDocument, skipAtLine: (line: number) => SkipReporter): ComposeConversion {
+export function convertCompose(
+  document: YamlDocument,
+  skipAtLine: (line: number) => SkipReporter,
+): DockerComposeConversion {
   const services = readComposeServices(document, skipAtLine);
   if ('include' in asMapping(document.value))
     skipAtLine(document.lineOf(['include']))('include: other files are not read');
@@ -69,13 +72,13 @@ function reportUnread({ name, role, fields, script, skipAt }: ComposeService, cr
   if (script !== '') skipAt('command')(`the command of service ${name}: scripts are never run`);
 }
 
-function convertCluster(brokers: readonly Broker[], services: readonly ComposeService[]): ProjectFileCluster {
+function convertCluster(brokers: readonly Broker[], services: readonly ComposeService[]): ProjectClusterSection {
   const valueOf = ({ settings }: Broker, name: string) => settings.get(name)?.value ?? undefined;
   const ids = brokers.flatMap(
     (broker) => parseNonNegativeInteger(valueOf(broker, 'node.id') ?? valueOf(broker, 'broker.id')) ?? [],
   );
   const hasOwnIds = new Set(ids).size === brokers.length && ids.some((id, index) => id !== index + 1);
-  const racks = brokers.map((broker) => valueOf(broker, 'broker.rack')?.slice(0, rackCharactersMax) || null);
+  const racks = brokers.map((broker) => valueOf(broker, 'broker.rack')?.slice(0, maxRackNameLength) || null);
   const quorums = new Set(
     brokers.map((broker) => valueOf(broker, 'zookeeper.connect') ?? valueOf(broker, 'controller.quorum.voters')),
   );
@@ -155,7 +158,7 @@ function parseListeners(text: string): Listener[] {
 function convertRegistry(
   services: readonly ComposeService[],
   isBrokerPort: (port: number) => boolean,
-): Pick<ProjectFileCluster, 'schemaRegistry' | 'schemaRegistryPort'> {
+): Pick<ProjectClusterSection, 'schemaRegistry' | 'schemaRegistryPort'> {
   const isBuiltIn = ({ role, script }: ComposeService) =>
     role === 'broker' && script.includes('--schema-registry-addr');
   const [registry, ...others] = services.filter((service) => service.role === 'registry' || isBuiltIn(service));

@@ -11,7 +11,7 @@ import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
 export type SkipReporter = (message: string) => void;
 
 /** A topic as it is defined in a compose or Strimzi file. Its values are unvalidated strings. */
-export type UnconvertedTopic = {
+export type RawTopicDefinition = {
   readonly name: string;
   readonly partitions: string | undefined;
   readonly replicationFactor: string | undefined;
@@ -58,7 +58,10 @@ export function parseConfigValues(
  * Converts the topics for a cluster with the given number of brokers. Invalid topics and settings are left out and
  * reported.
  */
-export function convertTopics(topics: readonly UnconvertedTopic[], brokers: number): Record<string, ProjectFileTopic> {
+export function convertToProjectTopics(
+  topics: readonly RawTopicDefinition[],
+  brokers: number,
+): Record<string, ProjectFileTopic> {
   const converted = new Map<string, ProjectFileTopic>();
   for (const topic of topics) {
     const { name, skip } = topic;
@@ -70,7 +73,7 @@ export function convertTopics(topics: readonly UnconvertedTopic[], brokers: numb
   return Object.fromEntries(converted);
 }
 
-function convertTopic({ name, skip, ...topic }: UnconvertedTopic, brokers: number): ProjectFileTopic {
+function convertTopic({ name, skip, ...topic }: RawTopicDefinition, brokers: number): ProjectFileTopic {
   const countOf = (label: string, text: string | undefined, max: number): number | undefined => {
     const count = parseNonNegativeInteger(text);
     if (text === undefined || (count !== undefined && count >= 1 && count <= max)) return count;

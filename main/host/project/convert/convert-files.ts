@@ -2,20 +2,20 @@
 
 import { ClusterError } from '../../../cluster/cluster-error.ts';
 import { brokersMax } from '../../../cluster/supervisor/topology.ts';
-import { projectCharactersMax } from '../../../contract/project-source.ts';
+import { maxProjectFileLength } from '../../../contract/project-source.ts';
 import { parseYamlDocuments } from '../../../serde/yaml/yaml-documents.ts';
 import { InvalidFileError } from '../../../serde/yaml/yaml-file.ts';
-import type { ProjectFileCluster } from '../project-file.ts';
+import type { ProjectClusterSection } from '../project-file.ts';
 import { isComposeFile } from './compose-services.ts';
 import { convertCompose } from './compose.ts';
 import {
-  convertTopics,
+  convertToProjectTopics,
   asMapping,
   parseNonNegativeInteger,
   asList,
   scalarToText,
   type SkipReporter,
-  type UnconvertedTopic,
+  type RawTopicDefinition,
 } from './conversion.ts';
 import type { ProjectConversionResult } from './project-text.ts';
 
@@ -31,12 +31,12 @@ class SourceFileError extends InvalidFileError {
 /** Throws InvalidFileError if a file is invalid, and ClusterError if the files define neither a broker nor a topic. */
 export function convertFiles(sources: readonly SourceFile[]): ProjectConversionResult {
   const skipped: { readonly file: number; readonly line: number; readonly text: string }[] = [];
-  const topics: UnconvertedTopic[] = [];
+  const topics: RawTopicDefinition[] = [];
   const services: string[] = [];
-  let cluster: ProjectFileCluster | null = null;
+  let cluster: ProjectClusterSection | null = null;
   for (const [file, { where, text }] of sources.entries()) {
     const toError = (problems: readonly string[]) => new SourceFileError(`${where} can't be converted`, problems);
-    if (text.length > projectCharactersMax) throw toError([`it has more than ${projectCharactersMax} characters`]);
+    if (text.length > maxProjectFileLength) throw toError([`it has more than ${maxProjectFileLength} characters`]);
     const skipAtLine =
       (line: number): SkipReporter =>
       (message) =>
@@ -67,7 +67,7 @@ export function convertFiles(sources: readonly SourceFile[]): ProjectConversionR
   }
   const replicas = topics.map(({ replicationFactor }) => parseNonNegativeInteger(replicationFactor) ?? 1);
   const brokers = cluster?.brokers ?? Math.min(brokersMax, Math.max(defaultBrokers, ...replicas));
-  const converted = convertTopics(topics, brokers);
+  const converted = convertToProjectTopics(topics, brokers);
   const sorted = skipped.toSorted((a, b) => a.file - b.file || a.line - b.line);
   return {
     file: { cluster: cluster ?? { brokers }, topics: Object.keys(converted).length === 0 ? undefined : converted },
@@ -75,7 +75,7 @@ export function convertFiles(sources: readonly SourceFile[]): ProjectConversionR
   };
 }
 
-function strimziTopic(resource: unknown, skip: SkipReporter): UnconvertedTopic | null {
+function strimziTopic(resource: unknown, skip: SkipReporter): RawTopicDefinition | null {
   const { kind, metadata, spec } = asMapping(resource);
   const resourceName = scalarToText(asMapping(metadata)['name']) ?? '';
   if (kind !== 'KafkaTopic') {

@@ -1,7 +1,7 @@
 // Flattens an Avro schema into a list of fields, for describing changes. Pure.
 
 import { JsonNumber, printJson } from '../../../serde/json/json-tree.ts';
-import { mergeOutlineEntries, OutlineExpansionLimiter, type OutlineEntry } from '../outline.ts';
+import { mergeOutlineEntries, NestedTypeExpansionLimiter, type OutlineEntry } from '../outline.ts';
 import {
   fullName,
   resolveType,
@@ -13,11 +13,15 @@ import {
 
 export function buildAvroOutline(root: AvroType): readonly OutlineEntry[] {
   const own = resolveType(root);
-  const parts = mergeOutlineEntries(fieldsOf(own, '', new OutlineExpansionLimiter()));
+  const parts = mergeOutlineEntries(fieldsOf(own, '', new NestedTypeExpansionLimiter()));
   return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];
 }
 
-function fieldsOf(type: AvroType, path: string, walk: OutlineExpansionLimiter<NamedAvroType>): readonly OutlineEntry[] {
+function fieldsOf(
+  type: AvroType,
+  path: string,
+  walk: NestedTypeExpansionLimiter<NamedAvroType>,
+): readonly OutlineEntry[] {
   const own = resolveType(type);
   const below = (name: string): string => (path === '' ? name : `${path}.${name}`);
   switch (own.kind) {

@@ -1,7 +1,7 @@
 // Prints Avro schemas as the Java library's `Schema.toString()` does, or in normalized form, with sorted properties and
 // aliases. Pure.
 
-import { JsonNumber, printJson, type Json, type PrintableJson } from '../../../serde/json/json-tree.ts';
+import { JsonNumber, printJson, type Json, type JsonSerializable } from '../../../serde/json/json-tree.ts';
 import { normalizeAsJavaDouble, formatJavaDouble } from '../../../serde/schemas/java-numbers.ts';
 import {
   fullName,
@@ -23,7 +23,7 @@ export function printAvroSchema(type: AvroType, { known, isNormalized }: AvroPri
   return printJson(new Printer(known, isNormalized).type(type, ''));
 }
 
-type Entries = [string, PrintableJson][];
+type Entries = [string, JsonSerializable][];
 
 const complexTypeNames = ['record', 'enum', 'array', 'map', 'union', 'fixed'];
 
@@ -36,7 +36,7 @@ class Printer {
     this.#isNormalized = isNormalized;
   }
 
-  type(type: AvroType, space: string): PrintableJson {
+  type(type: AvroType, space: string): JsonSerializable {
     switch (type.kind) {
       case 'reference':
         return type.target === null ? null : this.#named(type.target, space);
@@ -45,7 +45,7 @@ class Printer {
       case 'array':
       case 'map': {
         const items = [type.kind === 'array' ? 'items' : 'values', this.type(type.items, space)] as const;
-        return new Map<string, PrintableJson>([['type', type.kind], items, ...this.#properties(type.properties)]);
+        return new Map<string, JsonSerializable>([['type', type.kind], items, ...this.#properties(type.properties)]);
       }
       case 'record':
       case 'enum':
@@ -55,12 +55,12 @@ class Printer {
         const properties = this.#properties(type.properties);
         return properties.length === 0
           ? type.kind
-          : new Map<string, PrintableJson>([['type', type.kind], ...properties]);
+          : new Map<string, JsonSerializable>([['type', type.kind], ...properties]);
       }
     }
   }
 
-  #named(type: NamedAvroType, space: string): PrintableJson {
+  #named(type: NamedAvroType, space: string): JsonSerializable {
     const name = fullName(type.name);
     if (this.#known.has(name)) return shortName(type.name, space);
     this.#known.add(name);
@@ -96,7 +96,7 @@ class Printer {
     }
   }
 
-  #field(field: AvroField, space: string): PrintableJson {
+  #field(field: AvroField, space: string): JsonSerializable {
     const entries: Entries = [
       ['name', field.name],
       ['type', this.type(field.type, space)],

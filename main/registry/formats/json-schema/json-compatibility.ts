@@ -11,12 +11,12 @@ import {
   type Incompatibilities,
   type SchemaPath,
 } from './keyword-changes.ts';
-import { maximumMatchingSize } from './match-count.ts';
+import { maximumBipartiteMatchingSize } from './match-count.ts';
 import type {
   ArrayNode,
-  CombinedNode,
+  SchemaCombinatorNode,
   ObjectNode,
-  AdditionalConstraint,
+  UndeclaredMemberConstraint,
   SchemaNode,
   Subschema,
 } from './schema-node.ts';
@@ -155,7 +155,7 @@ class Comparison {
   }
 
   /** Whether the new `anyOf`, `oneOf` or single-part `allOf` has a part that accepts every value of the old schema. */
-  #becameCombined(old: SchemaNode, next: CombinedNode): boolean {
+  #becameCombined(old: SchemaNode, next: SchemaCombinatorNode): boolean {
     const isChoice = next.criterion !== 'allOf' || next.parts.length === 1;
     return isChoice && next.parts.some((part) => this.#fits(wrapped(old), part));
   }
@@ -164,17 +164,17 @@ class Comparison {
    * Whether the new schema accepts every value of some part of the old `allOf`. An `anyOf` or `oneOf` with only one
    * part is treated like an `allOf`.
    */
-  #wasCombined(old: CombinedNode, next: SchemaNode): boolean {
+  #wasCombined(old: SchemaCombinatorNode, next: SchemaNode): boolean {
     const wasConjunction = old.criterion === 'allOf' || old.parts.length === 1;
     return wasConjunction && old.parts.some((part) => this.#fits(part, wrapped(next)));
   }
 
-  #combined(old: CombinedNode, next: CombinedNode, path: SchemaPath): Incompatibilities {
+  #combined(old: SchemaCombinatorNode, next: SchemaCombinatorNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [distinct(old.parts), distinct(next.parts)];
     if (!isLooserCriterion(old, next)) {
       return [createIncompatibility('COMBINED_TYPE_CHANGED', path, `${old.criterion} became ${next.criterion}`)];
     }
-    const matched = maximumMatchingSize(was, is, (one, other) => this.#fits(one, other));
+    const matched = maximumBipartiteMatchingSize(was, is, (one, other) => this.#fits(one, other));
     return [
       ...(was.length < is.length && next.criterion === 'allOf'
         ? [createIncompatibility('PRODUCT_TYPE_EXTENDED', path, 'allOf requires more than before')]
@@ -292,8 +292,8 @@ class Comparison {
   }
 
   #compareAdditional(
-    was: AdditionalConstraint,
-    is: AdditionalConstraint,
+    was: UndeclaredMemberConstraint,
+    is: UndeclaredMemberConstraint,
     path: SchemaPath,
     kind: string,
   ): Incompatibilities {
@@ -366,7 +366,7 @@ class Comparison {
 }
 
 /** Returns the constraint on a property that the object does not declare. */
-function undeclaredPropertyConstraint({ patterns, rest }: ObjectNode, name: string): AdditionalConstraint {
+function undeclaredPropertyConstraint({ patterns, rest }: ObjectNode, name: string): UndeclaredMemberConstraint {
   const matching = patterns.find(([pattern]) => matches(pattern, name));
   if (matching !== undefined) return matching[1];
   // If the object has `patternProperties`, treat a property that matches no pattern as forbidden, unless
@@ -396,7 +396,7 @@ function newlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: Sc
   ];
 }
 
-function isLooserCriterion(old: CombinedNode, next: CombinedNode): boolean {
+function isLooserCriterion(old: SchemaCombinatorNode, next: SchemaCombinatorNode): boolean {
   const [wasOne, isOne] = [old.parts.length === 1, next.parts.length === 1];
   return (
     old.criterion === next.criterion ||

@@ -1,18 +1,18 @@
 // Flattens a JSON Schema into a list of properties, for describing changes. Pure.
 
-import { mergeOutlineEntries, OutlineExpansionLimiter, type OutlineEntry } from '../outline.ts';
+import { mergeOutlineEntries, NestedTypeExpansionLimiter, type OutlineEntry } from '../outline.ts';
 import type { SchemaNode, Subschema } from './schema-node.ts';
 
 export function buildJsonSchemaOutline(root: Subschema): readonly OutlineEntry[] {
   const node = root.node();
   const itself = { key: '', name: 'the schema', text: nodeText(node), unit: null };
-  return mergeOutlineEntries([itself, ...propertiesOf(node, '', new OutlineExpansionLimiter())]);
+  return mergeOutlineEntries([itself, ...propertiesOf(node, '', new NestedTypeExpansionLimiter())]);
 }
 
 function propertiesOf(
   node: SchemaNode,
   path: string,
-  walk: OutlineExpansionLimiter<SchemaNode>,
+  walk: NestedTypeExpansionLimiter<SchemaNode>,
 ): readonly OutlineEntry[] {
   if (node.kind !== 'combined' && node.kind !== 'array' && node.kind !== 'object') return [];
   return walk.expand(node, () => {

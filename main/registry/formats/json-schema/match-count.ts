@@ -5,7 +5,7 @@
  * change between versions, so each is first paired with the alternative that has the same text, or else the same
  * position. Only unpaired alternatives are compared with all others.
  */
-export function maximumMatchingSize<Item extends { readonly text: string }>(
+export function maximumBipartiteMatchingSize<Item extends { readonly text: string }>(
   was: readonly Item[],
   is: readonly Item[],
   fits: (a: Item, b: Item) => boolean,

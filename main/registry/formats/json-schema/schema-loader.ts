@@ -6,12 +6,12 @@ import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
 import { JsonSchemaRefResolver, type JsonSchemaLocation } from '../../../serde/schemas/json/json-documents.ts';
 import { validateKeywords, detectJsonSchemaDraft, type JsonSchemaDraft } from './keyword-forms.ts';
 import {
-  limitKeywords,
+  minMaxKeywordsByType,
   type ArrayNode,
   type CombinatorKeyword,
   type KeywordLimits,
   type ObjectNode,
-  type AdditionalConstraint,
+  type UndeclaredMemberConstraint,
   type SchemaNode,
   type Subschema,
 } from './schema-node.ts';
@@ -192,14 +192,18 @@ export class JsonSchemaLoader {
     const { json } = location;
     switch (type) {
       case 'string':
-        return { kind: 'string', limits: limitsOf(json, limitKeywords.string), pattern: textOf(json, 'pattern') };
+        return {
+          kind: 'string',
+          limits: limitsOf(json, minMaxKeywordsByType.string),
+          pattern: textOf(json, 'pattern'),
+        };
       case 'number':
       case 'integer': {
         const multipleOf = json.get('multipleOf');
         if (multipleOf !== undefined && !(multipleOf instanceof JsonNumber)) {
           throw new InvalidSchema('"multipleOf" must be a number');
         }
-        const limits = limitsOf(json, limitKeywords.number);
+        const limits = limitsOf(json, minMaxKeywordsByType.number);
         return { kind: 'number', isInteger: type === 'integer', limits, multipleOf: multipleOf?.text ?? null };
       }
       case 'boolean':
@@ -231,7 +235,7 @@ export class JsonSchemaLoader {
       required: new Set(requiredOf(json)),
       rest: this.#rest(location, 'additionalProperties', 'unevaluatedProperties'),
       dependencies,
-      limits: limitsOf(json, limitKeywords.object),
+      limits: limitsOf(json, minMaxKeywordsByType.object),
     };
   }
 
@@ -249,14 +253,14 @@ export class JsonSchemaLoader {
       tuple: (tuple ?? []).map((each) => this.#subschema({ ...location, json: each })),
       rest: this.#rest(location, restKeyword, 'unevaluatedItems'),
       isUnique: json.get('uniqueItems') === true,
-      limits: limitsOf(json, limitKeywords.array),
+      limits: limitsOf(json, minMaxKeywordsByType.array),
     };
   }
 
   #rest(
     location: JsonSchemaLocation & { readonly json: JsonObject },
     ...keywords: readonly string[]
-  ): AdditionalConstraint {
+  ): UndeclaredMemberConstraint {
     const given = keywords.map((keyword) => location.json.get(keyword)).find((value) => value !== undefined);
     if (given === undefined || given === true) return 'anything';
     return given === false ? 'nothing' : this.#subschema({ ...location, json: given });
@@ -283,7 +287,7 @@ function withoutKeys(json: JsonObject, keys: ReadonlySet<string>): JsonObject {
 }
 
 function partsOf(node: SchemaNode): readonly Subschema[] {
-  const rest = (value: AdditionalConstraint) => (typeof value === 'string' ? [] : [value]);
+  const rest = (value: UndeclaredMemberConstraint) => (typeof value === 'string' ? [] : [value]);
   switch (node.kind) {
     case 'combined':
       return node.parts;

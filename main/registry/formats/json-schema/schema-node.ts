@@ -12,7 +12,7 @@ export type SchemaNode =
   | { readonly kind: 'enum'; readonly values: readonly string[] }
   | { readonly kind: 'const'; readonly value: string }
   | { readonly kind: 'not'; readonly schema: Subschema }
-  | CombinedNode;
+  | SchemaCombinatorNode;
 
 /** A nested schema. Its node is built lazily, because schemas can be recursive. */
 export type Subschema = {
@@ -41,14 +41,14 @@ export type NumberNode = {
   readonly multipleOf: string | null;
 };
 /** The constraint on additional properties or items: anything, nothing, or a schema. */
-export type AdditionalConstraint = 'anything' | 'nothing' | Subschema;
+export type UndeclaredMemberConstraint = 'anything' | 'nothing' | Subschema;
 
 export type ObjectNode = {
   readonly kind: 'object';
   readonly properties: ReadonlyMap<string, Subschema>;
   readonly patterns: readonly (readonly [pattern: string, schema: Subschema])[];
   readonly required: ReadonlySet<string>;
-  readonly rest: AdditionalConstraint;
+  readonly rest: UndeclaredMemberConstraint;
   /**
    * The `dependencies`, `dependentRequired` and `dependentSchemas` keywords. Each entry applies when its property is
    * present, and holds either further required properties or a schema that the whole object must match.
@@ -60,18 +60,18 @@ export type ArrayNode = {
   readonly kind: 'array';
   readonly items: Subschema | null;
   readonly tuple: readonly Subschema[];
-  readonly rest: AdditionalConstraint;
+  readonly rest: UndeclaredMemberConstraint;
   readonly isUnique: boolean;
   readonly limits: KeywordLimits;
 };
 export type CombinatorKeyword = 'allOf' | 'anyOf' | 'oneOf';
-export type CombinedNode = {
+export type SchemaCombinatorNode = {
   readonly kind: 'combined';
   readonly criterion: CombinatorKeyword;
   readonly parts: readonly Subschema[];
 };
 
-export const limitKeywords = {
+export const minMaxKeywordsByType = {
   string: ['maxLength', 'minLength'],
   number: ['maximum', 'minimum', 'exclusiveMaximum', 'exclusiveMinimum'],
   object: ['maxProperties', 'minProperties'],

@@ -3,7 +3,7 @@
 import {
   isArray,
   isObject,
-  JsonProblem,
+  JsonParseError,
   parseJson,
   printJson,
   type Json,
@@ -82,9 +82,9 @@ export class RouteRequest {
     try {
       const value = parseJson(this.#body);
       if (isObject(value)) return value;
-      throw new JsonProblem('an object in braces is expected');
+      throw new JsonParseError('an object in braces is expected');
     } catch (error) {
-      if (!(error instanceof JsonProblem)) throw error;
+      if (!(error instanceof JsonParseError)) throw error;
       throw new RegistryError('badRequest', `the body of the request is not valid JSON: ${error.message}`, error);
     }
   }

@@ -1,6 +1,6 @@
 // Route definitions and path matching. Pure.
 
-import type { PrintableJson } from '../../../serde/json/json-tree.ts';
+import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
 import type { PlannedRegistryWrite } from '../operations/settings.ts';
 import type { RouteRequest } from './route-request.ts';
 
@@ -12,7 +12,7 @@ export type RegistryWriter = <RouteResponse>(
   decide: () => PlannedRegistryWrite<RouteResponse>,
 ) => Promise<RouteResponse>;
 
-export type RouteResponse = PrintableJson | RawTextResponse;
+export type RouteResponse = JsonSerializable | RawTextResponse;
 
 export type Route = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';

@@ -2,7 +2,7 @@
 
 import { RegistryError } from '../../registry-error.ts';
 import type { Registry } from '../operations/registry.ts';
-import { joinSubject } from '../../subjects.ts';
+import { qualifySubjectWithContext } from '../../subjects.ts';
 import { RouteRequest } from './route-request.ts';
 import { matchRouteParameters, pathSegments, type RouteResponse, type Route, type RegistryWriter } from './route.ts';
 import { createCompatibilityRoutes, createSchemaRoutes } from './schema-routes.ts';
@@ -57,9 +57,9 @@ export async function dispatchRequest(
   if (found === undefined) throw new RegistryError('methodNotAllowed', `${pathname} does not support ${method}`);
   const { route, parameters } = found;
   if (context !== null) {
-    parameters.set('subject', joinSubject(context, parameters.get('subject') ?? ''));
+    parameters.set('subject', qualifySubjectWithContext(context, parameters.get('subject') ?? ''));
     for (const name of ['subject', 'subjectPrefix'])
-      searchParams.set(name, joinSubject(context, searchParams.get(name) ?? ''));
+      searchParams.set(name, qualifySubjectWithContext(context, searchParams.get(name) ?? ''));
   }
   return route.handle(new RouteRequest(parameters, searchParams, body));
 }

@@ -1,6 +1,6 @@
 // Routes that list schemas, look them up by id or GUID, and check compatibility.
 
-import type { PrintableJson } from '../../../serde/json/json-tree.ts';
+import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
 import { registryErrorCodes, RegistryError } from '../../registry-error.ts';
 import { formatConflictMessages } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
@@ -95,7 +95,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
 }
 
 export function createCompatibilityRoutes(registry: Registry): readonly Route[] {
-  const compatibilityResponse = (call: RouteRequest, previous: readonly SchemaVersion[]): PrintableJson => {
+  const compatibilityResponse = (call: RouteRequest, previous: readonly SchemaVersion[]): JsonSerializable => {
     const isVerbose = call.isSet('verbose');
     const subject = canonicalSubject(call.parameter('subject'));
     try {

@@ -6,7 +6,7 @@ import type { Registry } from '../operations/registry.ts';
 import {
   resolveEffectiveConfig,
   deleteConfig,
-  deleteMode,
+  deleteModeSetting,
   resolveEffectiveMode,
   updateConfig,
   updateMode,
@@ -83,7 +83,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
       {
         method: 'DELETE',
         handle: async (call) => ({
-          mode: await write(() => deleteMode(state, settingScopeOf(call), call.isSet('recursive'))),
+          mode: await write(() => deleteModeSetting(state, settingScopeOf(call), call.isSet('recursive'))),
         }),
       },
     ]),

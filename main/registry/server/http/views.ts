@@ -1,6 +1,6 @@
 // Response bodies for schemas and settings, with the same fields in the same order as Confluent's registry. Pure.
 
-import type { PrintableJson } from '../../../serde/json/json-tree.ts';
+import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
 import type { RegisteredSchema } from '../operations/registration.ts';
 import { orderConfigFields, type StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
@@ -17,13 +17,13 @@ export function schemaResponseFields({ guid, schemaType, references, metadata, s
   };
 }
 
-type Changes = { readonly [key: string]: PrintableJson };
+type Changes = { readonly [key: string]: JsonSerializable };
 
 /**
  * Builds the full response for a stored schema version. `changes` overrides fields, and an undefined value omits the
  * field.
  */
-export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...changes }: Changes = {}): PrintableJson {
+export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...changes }: Changes = {}): JsonSerializable {
   const { subject, version: number, id, ruleSet, writtenMs, deleted } = version;
   const { schema, ...parts } = schemaResponseFields(version);
   return {
@@ -44,7 +44,7 @@ export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...chan
  * Builds the response to a config update. In this response, the `compatibilityLevel` field is named `compatibility`, as
  * it is in the request.
  */
-export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): PrintableJson {
+export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): JsonSerializable {
   const entries = Object.entries(orderConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
   return new Map(
     entries.map(([key, value]) =>

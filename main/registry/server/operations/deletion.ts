@@ -4,7 +4,7 @@
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord } from '../state/records.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
-import { defaultContext, joinSubject } from '../../subjects.ts';
+import { defaultContext, qualifySubjectWithContext } from '../../subjects.ts';
 import { requireWritable, type PlannedRegistryWrite } from './settings.ts';
 
 /** Deletes one version. The response is its version number. */
@@ -73,7 +73,7 @@ export function deleteSubject(
 }
 
 export function deleteContext(state: RegistryState, context: string): PlannedRegistryWrite<null> {
-  if (state.subjectsUnder(joinSubject(context, '')).length > 0) {
+  if (state.subjectsUnder(qualifySubjectWithContext(context, '')).length > 0) {
     throw new RegistryError('contextNotEmpty', `context "${context}" still has subjects, possibly soft-deleted ones`);
   }
   const isKnown = context !== defaultContext && state.contexts().includes(context);

@@ -4,7 +4,7 @@
 import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryState, SchemaVersion, VersionFilter } from '../state/registry-state.ts';
-import { subjectContext, defaultContext, joinSubject, splitSubject } from '../../subjects.ts';
+import { subjectContext, defaultContext, qualifySubjectWithContext, splitSubject } from '../../subjects.ts';
 import { SchemaRegistrationService } from './registration.ts';
 import { SchemaReader, type SchemaTextWithReferences } from './schema-reader.ts';
 
@@ -54,7 +54,7 @@ export class Registry {
     const contexts = name.context === defaultContext && name.subject !== '' ? this.state.contexts() : [name.context];
     const found = contexts.map((context) => ({ context, versions: this.state.withId(context, id) }));
     const ofSubject = found.find(({ context, versions }) =>
-      versions.some((version) => version.subject === joinSubject(context, name.subject)),
+      versions.some((version) => version.subject === qualifySubjectWithContext(context, name.subject)),
     );
     const versions = (ofSubject ?? found[0])?.versions ?? [];
     const isNamed = (version: SchemaVersion) => splitSubject(version.subject).subject === name.subject;

@@ -3,7 +3,13 @@
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord, StoredConfig } from '../state/records.ts';
 import type { RegistryState } from '../state/registry-state.ts';
-import { subjectContext, defaultContext, globalContext, joinSubject, splitSubject } from '../../subjects.ts';
+import {
+  subjectContext,
+  defaultContext,
+  globalContext,
+  qualifySubjectWithContext,
+  splitSubject,
+} from '../../subjects.ts';
 
 export const compatibilityLevels = [
   'NONE',
@@ -30,7 +36,11 @@ export type PlannedRegistryWrite<Result> = { readonly records: readonly Registry
  */
 function scopesOf(subject: string | null): readonly (string | null)[] {
   const context = subject === null ? defaultContext : subjectContext(subject);
-  return [subject, context === defaultContext ? null : joinSubject(context, ''), joinSubject(globalContext, '')];
+  return [
+    subject,
+    context === defaultContext ? null : qualifySubjectWithContext(context, ''),
+    qualifySubjectWithContext(globalContext, ''),
+  ];
 }
 
 /**
@@ -168,7 +178,7 @@ export function updateMode(
 }
 
 /** Deletes a mode setting. If `subject` names a context, `recursive` also deletes the modes of the subjects in it. */
-export function deleteMode(
+export function deleteModeSetting(
   state: RegistryState,
   subject: string | null,
   recursive: boolean,

@@ -6,7 +6,7 @@ import {
   isArray,
   isObject,
   JsonNumber,
-  JsonProblem,
+  JsonParseError,
   parseJson,
   printJson,
   type Json,
@@ -154,7 +154,7 @@ export function parseRegistryRecord({ key, value }: SerializedRegistryRecord): R
     // Karapace writes an empty value instead of a tombstone.
     return recordOf(parseJson(key), value === null || value === '' ? null : parseJson(value));
   } catch (error) {
-    if (error instanceof JsonProblem) return null;
+    if (error instanceof JsonParseError) return null;
     throw error;
   }
 }

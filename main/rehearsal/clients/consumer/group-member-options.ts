@@ -5,13 +5,13 @@ import type { ClientTimelineEvent } from '../../../contract/drill-views.ts';
 import type { Random, Runtime } from '../../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../../wire/net/node-connections.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
-import type { GroupPlan } from '../client-plans.ts';
+import type { ConsumerGroupPlan } from '../client-plans.ts';
 
 export type GroupMemberOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly random: Random;
   readonly bootstrap: readonly NodeEndpoint[];
-  readonly plan: GroupPlan;
+  readonly plan: ConsumerGroupPlan;
   readonly groupId: string;
   readonly topic: string;
   /** The member's name, such as `billing-1`, which also labels its row in the drill's timeline. */

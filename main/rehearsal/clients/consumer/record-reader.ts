@@ -4,7 +4,7 @@ import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { pause } from '../../../runtime/pause.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../../wire/protocol/messages/fetch.ts';
-import { readRecordNames } from '../read-back.ts';
+import { readRecordIds } from '../read-back.ts';
 import type { AssignmentState } from './assignment.ts';
 import { sendDeadLetter } from './dead-letter.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
@@ -157,7 +157,7 @@ export class ConsumerPollLoop {
       read(partition, [], position, highWatermark);
       return;
     }
-    const { names, nextOffset } = await readRecordNames(records, fetchOffset);
+    const { names, nextOffset } = await readRecordIds(records, fetchOffset);
     const readEvent = {
       topic,
       partition,

@@ -1,14 +1,14 @@
 // Validates the names used in a drill file, such as those of topics, clients, broker roles and metrics.
 
 import { findClosestName } from '../../../core/closest-name.ts';
-import type { DrillFile, DrillValuePath } from '../drill-file.ts';
+import type { DrillFile, DrillFileYamlPath } from '../drill-file.ts';
 import type { PartitionName } from '../drill-plan.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
-import { isValidMeasureName, measureNames } from '../measures.ts';
+import { isValidDrillMetricName, drillMetricNames } from '../measures.ts';
 import { parseBrokerRole, type BrokerRole } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
-export type DrillProblemReporter = (path: DrillValuePath, message: string) => void;
+export type DrillProblemReporter = (path: DrillFileYamlPath, message: string) => void;
 
 type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
 
@@ -32,19 +32,19 @@ export class DrillNameValidator {
   }
 
   /** Checks that the client exists and returns its name. */
-  client(kind: ClientKind, name: string, path: DrillValuePath): string {
+  client(kind: ClientKind, name: string, path: DrillFileYamlPath): string {
     const known = Object.keys(this.#file[`${kind}s`]);
     if (!known.includes(name)) this.#missing(kind, name, known, path);
     return name;
   }
 
-  anyClient(name: string, path: DrillValuePath): string {
+  anyClient(name: string, path: DrillFileYamlPath): string {
     const known = this.#clientNames;
     if (!known.includes(name)) this.#missing('client', name, known, path);
     return name;
   }
 
-  topic(name: string, path: DrillValuePath): void {
+  topic(name: string, path: DrillFileYamlPath): void {
     const known = Object.keys(this.#file.topics);
     if (!known.includes(name) && !this.#isSchemas(name)) this.#missing('topic', name, known, path);
   }
@@ -53,7 +53,7 @@ export class DrillNameValidator {
    * Parses a reference to a broker, such as "leader of orders-0" or an alias defined by an earlier step. Reports a
    * problem and returns null if the text is malformed or the alias is unknown.
    */
-  role(text: string, path: DrillValuePath): BrokerRole | null {
+  role(text: string, path: DrillFileYamlPath): BrokerRole | null {
     const role = parseBrokerRole(text);
     if (typeof role === 'string') {
       this.#problem(path, role);
@@ -73,14 +73,14 @@ export class DrillNameValidator {
     return role;
   }
 
-  partition(text: string, path: DrillValuePath): PartitionName {
+  partition(text: string, path: DrillFileYamlPath): PartitionName {
     const dash = text.lastIndexOf('-');
     const name = { topic: text.slice(0, dash), partition: Number(text.slice(dash + 1)) };
     this.#requirePartition(name, path);
     return name;
   }
 
-  #requirePartition({ topic, partition }: PartitionName, path: DrillValuePath): void {
+  #requirePartition({ topic, partition }: PartitionName, path: DrillFileYamlPath): void {
     this.topic(topic, path);
     const count = this.#file.topics[topic]?.partitions ?? (this.#isSchemas(topic) ? 1 : undefined);
     if (count !== undefined && partition >= count) {
@@ -88,18 +88,18 @@ export class DrillNameValidator {
     }
   }
 
-  measure(measure: string, path: DrillValuePath): void {
+  measure(measure: string, path: DrillFileYamlPath): void {
     const clients = this.#clientNames;
-    if (isValidMeasureName(measure, clients)) return;
-    const near = findClosestName(measure, measureNames);
+    if (isValidDrillMetricName(measure, clients)) return;
+    const near = findClosestName(measure, drillMetricNames);
     if (near !== null) return this.#problem(path, `there is no measure "${measure}"; did you mean "${near}"?`);
     this.#problem(
       path,
-      `there is no measure "${measure}"; use one of ${measureNames.join(', ')}, or a client’s measure, like lost.${clients[0] ?? 'NAME'}`,
+      `there is no measure "${measure}"; use one of ${drillMetricNames.join(', ')}, or a client’s measure, like lost.${clients[0] ?? 'NAME'}`,
     );
   }
 
-  #missing(what: string, name: string, known: readonly string[], path: DrillValuePath): void {
+  #missing(what: string, name: string, known: readonly string[], path: DrillFileYamlPath): void {
     const hint = known.length === 0 ? `this drill has no ${what}s` : `known: ${known.join(', ')}`;
     this.#problem(path, `there is no ${what} "${name}" (${hint})`);
   }

@@ -9,7 +9,7 @@ import {
 } from '../../clients/producer-presets.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../program/program-plan.ts';
 import type { TopicPlan } from '../drill-plan.ts';
-import type { CopierPlan, GroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
+import type { CopierPlan, ConsumerGroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { parseDurationMs } from '../drill-values.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning.ts';
 
@@ -76,7 +76,7 @@ export function planProducers({ file, names, problem }: PlanningContext): Produc
   });
 }
 
-export function planGroups({ file, names }: PlanningContext): GroupPlan[] {
+export function planGroups({ file, names }: PlanningContext): ConsumerGroupPlan[] {
   return Object.entries(file.groups).map(([name, group]) => {
     names.topic(group.topic, ['groups', name, 'topic']);
     if (group.deadLetters !== undefined) names.topic(group.deadLetters, ['groups', name, 'deadLetters']);
@@ -97,7 +97,7 @@ export function planGroups({ file, names }: PlanningContext): GroupPlan[] {
   });
 }
 
-export function planCopiers({ file, names, problem }: PlanningContext): CopierPlan[] {
+export function buildCopierPlans({ file, names, problem }: PlanningContext): CopierPlan[] {
   return Object.entries(file.copiers).map(([name, copier]) => {
     names.topic(copier.from, ['copiers', name, 'from']);
     names.topic(copier.to, ['copiers', name, 'to']);
@@ -106,7 +106,7 @@ export function planCopiers({ file, names, problem }: PlanningContext): CopierPl
   });
 }
 
-export function planPrograms({ file, names, problem }: PlanningContext): ProgramPlan[] {
+export function buildProgramPlans({ file, names, problem }: PlanningContext): ProgramPlan[] {
   return Object.entries(file.programs).map(([name, program]) => {
     const path = ['programs', name];
     const plan = createProgramPlan(name, { ...program, port: file.cluster.port });

@@ -2,10 +2,10 @@
 
 import { findFaultValidationError } from '../../../cluster/faults/fault-plan.ts';
 import { makeFault, faultKindDefinition } from '../../../core/fault-kinds.ts';
-import { actionNames, isActionName, type DrillValuePath, type DrillFileStep } from '../drill-file.ts';
+import { actionNames, isActionName, type DrillFileYamlPath, type DrillFileStep } from '../drill-file.ts';
 import type { DrillAction, NetworkFaultPeer, PlannedStep } from '../drill-plan.ts';
 import { parseDurationMs } from '../drill-values.ts';
-import { faultSteps, legacyFaultSteps, type FaultStep } from '../fault-steps.ts';
+import { faultSteps, legacyFaultStepSchemas, type FaultStep } from '../fault-steps.ts';
 import { describeStep } from '../step-text.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning.ts';
 import { planWait } from './waits.ts';
@@ -17,13 +17,13 @@ const groupActions = ['addMember', 'stopMember', 'crashMember', 'hangMember', 'p
 
 export function planSteps(
   steps: readonly DrillFileStep[],
-  path: DrillValuePath,
+  path: DrillFileYamlPath,
   planning: PlanningContext,
 ): PlannedStep[] {
   return steps.flatMap((step, index) => planStep(step, [...path, index], planning) ?? []);
 }
 
-function planStep(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): PlannedStep | null {
+function planStep(step: DrillFileStep, path: DrillFileYamlPath, planning: PlanningContext): PlannedStep | null {
   const { names, problem } = planning;
   const given = Object.keys(step).filter(isActionName);
   const [first] = given;
@@ -42,7 +42,7 @@ function planStep(step: DrillFileStep, path: DrillValuePath, planning: PlanningC
   return { action, as: step.as ?? null, text: step.note ?? describeStep(action) };
 }
 
-function planAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
+function planAction(step: DrillFileStep, path: DrillFileYamlPath, planning: PlanningContext): DrillAction | null {
   for (const verb of brokerVerbs) {
     const who = step[verb];
     if (who === undefined) continue;
@@ -54,10 +54,10 @@ function planAction(step: DrillFileStep, path: DrillValuePath, planning: Plannin
   );
 }
 
-function faultAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
+function faultAction(step: DrillFileStep, path: DrillFileYamlPath, planning: PlanningContext): DrillAction | null {
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
-  const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultSteps);
+  const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultStepSchemas);
   // Not a fault step. This includes `hold: 10s`, the legacy spelling of `wait: 10s`.
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
@@ -83,11 +83,15 @@ function faultAction(step: DrillFileStep, path: DrillValuePath, planning: Planni
   return action;
 }
 
-function planPeer(name: string, path: DrillValuePath, planning: PlanningContext): NetworkFaultPeer | null {
+function planPeer(name: string, path: DrillFileYamlPath, planning: PlanningContext): NetworkFaultPeer | null {
   return name === 'clients' || name === 'brokers' ? name : planning.names.role(name, path);
 }
 
-function waitOrClusterAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
+function waitOrClusterAction(
+  step: DrillFileStep,
+  path: DrillFileYamlPath,
+  planning: PlanningContext,
+): DrillAction | null {
   const time = isTime(step.wait) ? step.wait : step.hold;
   if (isTime(time)) return { kind: 'pause', forMs: parseDurationMs(time) };
   if (step.wait !== undefined && !isTime(step.wait)) {
@@ -109,7 +113,7 @@ function waitOrClusterAction(step: DrillFileStep, path: DrillValuePath, planning
   return null;
 }
 
-function loadAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
+function loadAction(step: DrillFileStep, path: DrillFileYamlPath, planning: PlanningContext): DrillAction | null {
   const { file, names, problem } = planning;
   for (const kind of ['startProducer', 'stopProducer'] as const) {
     const producer = step[kind];

@@ -1,12 +1,16 @@
 // Converts the `wait` settings of a drill file into conditions with timeouts.
 
-import type { DrillValuePath, DrillFileWait } from '../drill-file.ts';
+import type { DrillFileYamlPath, DrillFileWaitCondition } from '../drill-file.ts';
 import type { WaitWithTimeout, WaitCondition } from '../drill-plan.ts';
 import { parseDurationMs } from '../drill-values.ts';
 import { defaultWaitTimeoutMs } from '../step-text.ts';
 import type { PlanningContext } from './planning.ts';
 
-export function planWait(wait: DrillFileWait, path: DrillValuePath, planning: PlanningContext): WaitWithTimeout | null {
+export function planWait(
+  wait: DrillFileWaitCondition,
+  path: DrillFileYamlPath,
+  planning: PlanningContext,
+): WaitWithTimeout | null {
   const given = Object.keys(wait).filter((key) => key !== 'within');
   if (given.length !== 1) {
     planning.problem(
@@ -20,7 +24,11 @@ export function planWait(wait: DrillFileWait, path: DrillValuePath, planning: Pl
   return condition === null ? null : { wait: condition, withinMs };
 }
 
-function countWait(wait: DrillFileWait, path: DrillValuePath, planning: PlanningContext): WaitCondition | null {
+function countWait(
+  wait: DrillFileWaitCondition,
+  path: DrillFileYamlPath,
+  planning: PlanningContext,
+): WaitCondition | null {
   const { names, problem } = planning;
   for (const kind of ['acknowledged', 'failed'] as const) {
     const value = wait[kind];
@@ -65,7 +73,11 @@ function countWait(wait: DrillFileWait, path: DrillValuePath, planning: Planning
   return null;
 }
 
-function stateWait(wait: DrillFileWait, path: DrillValuePath, planning: PlanningContext): WaitCondition | null {
+function stateWait(
+  wait: DrillFileWaitCondition,
+  path: DrillFileYamlPath,
+  planning: PlanningContext,
+): WaitCondition | null {
   const { file, names } = planning;
   for (const kind of ['newLeader', 'offline'] as const) {
     const value = wait[kind];

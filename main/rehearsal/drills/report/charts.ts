@@ -1,8 +1,8 @@
 // Draws the SVG charts of the HTML report: the run's timeline, and line charts on the same time axis.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
-import { buildLaneLegend, timelineSymbolSvgPaths, placeBarLabel } from '../../timeline/lane-legend.ts';
-import { epochTones, type TimelineLane, type TimelineColor } from '../../timeline/lane-types.ts';
+import { buildTimelineLegend, timelineSymbolSvgPaths, placeBarLabel } from '../../timeline/lane-legend.ts';
+import { epochColors, type TimelineLane, type TimelineColor } from '../../timeline/lane-types.ts';
 import type { RunChart, RunChartLine } from '../../timeline/run-charts.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
@@ -13,7 +13,7 @@ const laneHeight = 24;
 const letterWidth = 6;
 
 export function legendHtml(lanes: readonly TimelineLane[]): string {
-  const entries = buildLaneLegend(lanes).map(({ shape, tone, text: words }) => {
+  const entries = buildTimelineLegend(lanes).map(({ shape, tone, text: words }) => {
     const sample =
       shape === 'bar'
         ? '<rect x="-6.5" y="-5" width="13" height="10" rx="2" fill-opacity=".25" stroke="currentColor"/>'
@@ -80,7 +80,7 @@ export function chartHtml(run: DrillRunRecord, chart: RunChart, isMain: boolean)
   const y = (value: number): number => bottom - (value / ceiling) * (bottom - top);
   const owners = [...new Set(lines.map(({ owner }) => owner))];
   const strokeOf = ({ owner, isDashed }: RunChartLine): string =>
-    `fill="none" stroke="${colours[epochTones[owners.indexOf(owner) % epochTones.length] ?? 'accent']}" stroke-width="1.5" stroke-linecap="round"${isDashed ? ' stroke-dasharray="5 4"' : ''}`;
+    `fill="none" stroke="${colours[epochColors[owners.indexOf(owner) % epochColors.length] ?? 'accent']}" stroke-width="1.5" stroke-linecap="round"${isDashed ? ' stroke-dasharray="5 4"' : ''}`;
   const legend = lines.map(
     (line) =>
       `<span><svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><line x2="14" y1="7" y2="7" ${strokeOf(line)}/></svg>${text(line.label)}</span>`,

@@ -5,19 +5,25 @@ import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views
 import { renderReportPage, formatReportTime } from '../../report-page.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
-import { extractCopierMetrics, measureLabel, measureText } from '../../timeline/measure-words.ts';
+import { extractCopierMetrics, formatMeasureLabel, formatMeasureValue } from '../../timeline/measure-words.ts';
 import { buildRunCharts, chooseMainChart } from '../../timeline/run-charts.ts';
-import { buildRunLanes, timelineInputFromRun } from '../../timeline/run-lanes.ts';
-import { RunNarrator } from '../../timeline/run-narrator.ts';
+import { buildDrillTimelineLanes, timelineInputFromRun } from '../../timeline/run-lanes.ts';
+import { DrillCommentaryGenerator } from '../../timeline/run-narrator.ts';
 import { planDrill } from '../plan-drill.ts';
 import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
 import { incidentCss, incidentHtml } from './incident-html.ts';
 import { rebalancesHtml, rebalancesCss } from './rebalances.ts';
-import { rehearsalCss, rehearsalHtml } from './rehearsal-report.ts';
-import { replayHtml, type ReportReplayScript } from './replay.ts';
-import { verdictDetailsHtml, headlineHtml, ledgerChartHtml, nextStepHtml, verdictCss } from './verdict-html.ts';
-import { runLogText } from './verdict-text.ts';
+import { outageRehearsalCss, renderOutageRehearsalHtml } from './rehearsal-report.ts';
+import { replayHtml, type ReplayPlayerScript } from './replay.ts';
+import {
+  verdictDetailsHtml,
+  headlineHtml,
+  renderRecordOutcomeChartHtml,
+  nextStepHtml,
+  verdictCss,
+} from './verdict-html.ts';
+import { formatDrillRunLog } from './verdict-text.ts';
 
 const style = `
 table{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums}th,td{text-align:right;padding:4px 8px;border-bottom:1px solid var(--line)}
@@ -25,7 +31,7 @@ th{color:var(--soft);font-weight:500}th:first-child,td:first-child{text-align:le
 .ok{color:var(--ok)}.bad{color:var(--bad)}.wide>svg{display:block;width:100%;height:auto;margin:4px 0}
 svg text{font:11px system-ui,sans-serif;fill:var(--soft)}svg .bar-label{fill:var(--fg);stroke:color-mix(in srgb,var(--tone) 25%,var(--bg));stroke-width:3;stroke-linejoin:round;paint-order:stroke}svg .outage{fill:var(--bad)}.legend b{color:var(--fg)}pre{background:var(--panel);padding:12px;white-space:pre-wrap;overflow-wrap:anywhere;font-size:12px;border-radius:4px}.wide{overflow-x:auto}.wide>svg{min-width:760px}.legend svg{display:inline-block;width:14px;margin:0 6px 0 0;vertical-align:-2px}.story{max-width:72ch}summary{font-size:15px;font-weight:700;margin:24px 0 8px;cursor:pointer}
 .course{margin:0;padding:0;list-style:none;font-variant-numeric:tabular-nums}.course li{display:flex;gap:12px;padding:2px 0}.course time{flex:none;width:56px;text-align:right;color:var(--soft)}
-${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${rehearsalCss}`;
+${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${outageRehearsalCss}`;
 
 /** A column header: a string for a right-aligned numeric column, or `{ words }` for a left-aligned text column. */
 type Head = string | { readonly words: string };
@@ -33,18 +39,18 @@ type Head = string | { readonly words: string };
 /** The maximum number of events in the summary. */
 const keyEventsMax = 24;
 
-export function renderHtmlReport(run: DrillRunRecord, player: ReportReplayScript | null = null): string {
+export function renderHtmlReport(run: DrillRunRecord, player: ReplayPlayerScript | null = null): string {
   const { verdict } = run;
-  const lanes = buildRunLanes(timelineInputFromRun(run));
+  const lanes = buildDrillTimelineLanes(timelineInputFromRun(run));
   const charts = buildRunCharts({ samples: run.samples, gaps: verdict?.gaps ?? null });
   const mainKind = chooseMainChart(verdict, charts);
   const chartsHtml = (isMain: boolean): string =>
     charts.map((chart) => ((chart.kind === mainKind) === isMain ? chartHtml(run, chart, isMain) : '')).join('');
   const body = `<p class="soft">${text(run.drill)} · ${formatReportTime(run.startedWallMs)} · ${text(run.brokers)} brokers · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
 ${verdict === null ? '<p>No verdict.</p>' : headlineHtml(verdict)}
-${verdict?.rehearsal ? rehearsalHtml(verdict.rehearsal) : ''}
+${verdict?.rehearsal ? renderOutageRehearsalHtml(verdict.rehearsal) : ''}
 ${replayHtml(run, player)}
-${mainKind === 'records' && verdict !== null ? ledgerChartHtml(verdict) : chartsHtml(true)}
+${mainKind === 'records' && verdict !== null ? renderRecordOutcomeChartHtml(verdict) : chartsHtml(true)}
 ${verdict?.incident ? incidentHtml(verdict.incident) : ''}
 ${verdict === null ? '' : verdictDetailsHtml(verdict)}
 ${aboutHtml(run)}
@@ -55,7 +61,7 @@ ${verdict === null ? '' : verdictHtml(verdict)}
 ${clientOutagesHtml(run)}
 ${rebalancesHtml(run)}
 <h2>Steps</h2>${stepsTable(run)}
-<details><summary>Full log</summary><pre>${text(runLogText(run))}</pre></details>
+<details><summary>Full log</summary><pre>${text(formatDrillRunLog(run))}</pre></details>
 ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
   return renderReportPage({ title: run.title, kind: 'drill report', style, body, scriptSha256: player?.sha256 });
 }
@@ -80,7 +86,7 @@ function aboutHtml({ source }: DrillRunRecord): string {
 
 /** Summarizes the run by its most important events. */
 function keyEventsHtml(run: DrillRunRecord): string {
-  const narrator = new RunNarrator(run.topics);
+  const narrator = new DrillCommentaryGenerator(run.topics);
   const lines = run.events
     .flatMap((event) => {
       const narrated = narrator.narrate(event);
@@ -121,7 +127,7 @@ function verdictHtml(verdict: DrillVerdict): string {
   );
   const expectations = verdict.expectations.map(
     ({ measure, expected, actual, passed }) =>
-      `<tr><td>${passed ? '✓ met' : '<span class="bad">✗ not met</span>'}</td><td class="text">${text(measureLabel(measure))}</td><td>${text(measureText(measure, actual))}</td><td>${text(expected)}</td></tr>`,
+      `<tr><td>${passed ? '✓ met' : '<span class="bad">✗ not met</span>'}</td><td class="text">${text(formatMeasureLabel(measure))}</td><td>${text(formatMeasureValue(measure, actual))}</td><td>${text(expected)}</td></tr>`,
   );
   const questions = verdict.questions.map(
     ({ ask, actual, because, predicted }) =>

@@ -6,7 +6,7 @@ import { partitionsText } from '../../timeline/partitions-text.ts';
 import { rebalanceKinds } from '../../timeline/rebalance-kinds.ts';
 import {
   diagramTimeAxis,
-  overlapsDiagram,
+  isSpanInTimeRange,
   isWithinTimeRange,
   type DiagramAxis,
   layOutRebalanceDiagram,
@@ -89,7 +89,7 @@ function rebalanceHtml(
   const spans = span(axis, wallMs, tookMs === null ? picture.toMs : wallMs + tookMs, 'open', '', '');
   const members = picture.lanes.slice(0, lanesMax).map((lane) => {
     const held = lane.holdings
-      .filter((each) => overlapsDiagram(picture, each))
+      .filter((each) => isSpanInTimeRange(picture, each))
       .map(({ fromMs, toMs, count, epoch, partitions }) => {
         const tip = `${lane.name} held ${plural(count, 'partition')}, epoch ${epoch}: ${partitionsText(partitions)}`;
         return span(axis, fromMs, toMs ?? picture.toMs, 'held', partitionsText(partitions), tip);

@@ -1,19 +1,19 @@
 // Renders the predicted and the observed effects of a rehearsed outage side by side, as HTML and as terminal text.
 
 import type { DrillVerdict } from '../../../contract/drill-views.ts';
-import type { RehearsalResult } from '../../../contract/rehearsal-result.ts';
+import type { OutageRehearsalResult } from '../../../contract/rehearsal-result.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import {
   buildComparisonRows,
-  describeProductionRelevance,
+  describeCloneResultLimits,
   describeCloneDifferences,
   describeRehearsalScope,
 } from '../../timeline/rehearsal-words.ts';
 import { buildVerdictHeadline } from '../../timeline/verdict-headline.ts';
 
-export const rehearsalCss = `.comparison{table-layout:fixed}.comparison th,.comparison td{text-align:left;vertical-align:top;overflow-wrap:anywhere}.comparison th:first-child{width:140px}`;
+export const outageRehearsalCss = `.comparison{table-layout:fixed}.comparison th,.comparison td{text-align:left;vertical-align:top;overflow-wrap:anywhere}.comparison th:first-child{width:140px}`;
 
-export function rehearsalHtml(result: RehearsalResult): string {
+export function renderOutageRehearsalHtml(result: OutageRehearsalResult): string {
   const rows = buildComparisonRows(result).map(({ label, predicted, observed, responses, differences }) => {
     const remarks = [
       ...(responses === '' ? [] : [`<div class="soft">${text(responses)}</div>`]),
@@ -24,11 +24,11 @@ export function rehearsalHtml(result: RehearsalResult): string {
   const list = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : `<h2>${title}</h2><ul>${items.map((item) => `<li>${text(item)}</li>`).join('')}</ul>`;
   return `<table class="comparison"><tr><th></th><th>Predicted</th><th>Observed on the clone</th></tr>${rows.join('')}</table>
-<p class="soft">${text(describeRehearsalScope(result))} ${text(describeProductionRelevance(result))}</p>
+<p class="soft">${text(describeRehearsalScope(result))} ${text(describeCloneResultLimits(result))}</p>
 ${list('Fixes applied to the clone', result.appliedFixes)}${list('Differences from the source', describeCloneDifferences(result))}`;
 }
 
-export function rehearsalText(verdict: DrillVerdict, result: RehearsalResult): string {
+export function renderOutageRehearsalText(verdict: DrillVerdict, result: OutageRehearsalResult): string {
   const { status, parts, unmet } = buildVerdictHeadline(verdict);
   const rows = buildComparisonRows(result).flatMap(({ label, predicted, observed, responses, differences }) => [
     label,
@@ -47,6 +47,6 @@ export function rehearsalText(verdict: DrillVerdict, result: RehearsalResult): s
     ...list('Differences from the source', describeCloneDifferences(result)),
     '',
     describeRehearsalScope(result),
-    describeProductionRelevance(result),
+    describeCloneResultLimits(result),
   ].join('\n');
 }

@@ -5,18 +5,18 @@ import { type DrillRunRecord, isWaitStep, type DrillReplayData } from '../../../
 import type { ClusterDelta } from '../../../contract/views.ts';
 import type { Disk } from '../../../runtime/runtime.ts';
 
-export type ReportReplayScript = { readonly script: string; readonly sha256: string };
+export type ReplayPlayerScript = { readonly script: string; readonly sha256: string };
 
 /**
  * Reads the script that animates a recorded run in the HTML report. The build generates it, so this returns null when
  * running from source without a build.
  */
-export function readReportReplayScript(disk: Disk, catalogDirectory: string): ReportReplayScript | null {
+export function loadReplayPlayerScript(disk: Disk, catalogDirectory: string): ReplayPlayerScript | null {
   const path = `${catalogDirectory}/report-player.json`;
-  return disk.exists(path) ? (JSON.parse(new TextDecoder().decode(disk.readFile(path))) as ReportReplayScript) : null;
+  return disk.exists(path) ? (JSON.parse(new TextDecoder().decode(disk.readFile(path))) as ReplayPlayerScript) : null;
 }
 
-export function replayHtml(run: DrillRunRecord, player: ReportReplayScript | null): string {
+export function replayHtml(run: DrillRunRecord, player: ReplayPlayerScript | null): string {
   if (player === null || run.topics.length === 0) return '';
   const firstAction = run.steps.find(({ kind }) => kind === 'fault') ?? run.steps.find((step) => !isWaitStep(step));
   const startMs = Math.floor(firstAction?.startMs ?? 0);

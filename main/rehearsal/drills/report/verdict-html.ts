@@ -4,10 +4,10 @@ import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import { findLongestElectionOutage, layOutElectionPhases } from '../../timeline/election-phases.ts';
 import { formatDuration } from '../../timeline/format.ts';
-import { buildRecordOutcomeBars, ledgerChartTitle } from '../../timeline/ledger-bars.ts';
+import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../timeline/ledger-bars.ts';
 import { shortenedTimeoutsText } from '../../timeline/measure-words.ts';
 import { chooseNextStep } from '../../timeline/next-step.ts';
-import { buildVerdictFigures, type VerdictFigure } from '../../timeline/verdict-figures.ts';
+import { buildDrillSummaryStatistics, type SummaryStatistic } from '../../timeline/verdict-figures.ts';
 import { buildVerdictHeadline } from '../../timeline/verdict-headline.ts';
 import { isProbeTrialRunId } from '../run-file.ts';
 
@@ -32,7 +32,7 @@ export function headlineHtml(verdict: DrillVerdict): string {
   return `<div class="verdict"><b class="status${passed ? '' : ' is-lost'}">${text(status)}</b><div><p class="sentence">${sentence.join('')}</p>${remarks.join('')}</div></div>`;
 }
 
-export function ledgerChartHtml(verdict: DrillVerdict): string {
+export function renderRecordOutcomeChartHtml(verdict: DrillVerdict): string {
   const rows = buildRecordOutcomeBars(verdict).map(({ label, parts }) => {
     const bars = parts.map(
       ({ tone, share }) => `<i class="is-${tone}" style="width:${(share * 100).toFixed(2)}%"></i>`,
@@ -40,10 +40,10 @@ export function ledgerChartHtml(verdict: DrillVerdict): string {
     const counts = parts.map((part) => `<span class="is-${part.tone}">${text(part.text)}</span>`);
     return `<tr><td>${text(label)}</td><td class="track"><span>${bars.join('')}</span></td><td>${counts.join(', ') || 'no records'}</td></tr>`;
   });
-  return `<p class="legend"><b>${ledgerChartTitle}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
+  return `<p class="legend"><b>${recordOutcomeChartTitle}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
 }
 
-export function verdictFiguresHtml(figures: readonly VerdictFigure[]): string {
+export function renderKeyMetricsHtml(figures: readonly SummaryStatistic[]): string {
   const tiles = figures.map(
     ({ label, value, tip = '', tone = 'muted' }) =>
       `<div title="${text(tip)}"><dt>${text(label)}</dt><dd class="is-${tone}">${text(value)}</dd></div>`,
@@ -53,7 +53,7 @@ export function verdictFiguresHtml(figures: readonly VerdictFigure[]): string {
 
 export function verdictDetailsHtml(verdict: DrillVerdict): string {
   const timeouts = shortenedTimeoutsText(verdict.shortTimeouts);
-  return `<h2>Results</h2>${verdictFiguresHtml(buildVerdictFigures(verdict))}${phasesHtml(verdict)}${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}`;
+  return `<h2>Results</h2>${renderKeyMetricsHtml(buildDrillSummaryStatistics(verdict))}${phasesHtml(verdict)}${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}`;
 }
 
 function phasesHtml(verdict: DrillVerdict): string {

@@ -3,9 +3,9 @@
 import type { DrillRunRecord, DrillVerdict, ElectionRecord } from '../../../contract/drill-views.ts';
 import { classifyWriteOutage } from '../../timeline/client-gaps.ts';
 import { plural } from '../../timeline/format.ts';
-import { measureText, shortenedTimeoutsText } from '../../timeline/measure-words.ts';
+import { formatMeasureValue, shortenedTimeoutsText } from '../../timeline/measure-words.ts';
 import { incidentText } from '../../incidents/incident-text.ts';
-import { RunNarrator } from '../../timeline/run-narrator.ts';
+import { DrillCommentaryGenerator } from '../../timeline/run-narrator.ts';
 
 const ms = (value: number | null) => (value === null ? '–' : `${value} ms`);
 
@@ -41,7 +41,7 @@ export function verdictText(verdict: DrillVerdict): string {
   if (timeouts !== null) lines.push(timeouts);
   lines.push('');
   for (const { measure, expected, actual, passed } of verdict.expectations) {
-    lines.push(`  ${passed ? '✓' : '✗'} ${measure}: ${measureText(measure, actual)} (expected ${expected})`);
+    lines.push(`  ${passed ? '✓' : '✗'} ${measure}: ${formatMeasureValue(measure, actual)} (expected ${expected})`);
   }
   for (const { ask, actual, because, predicted } of verdict.questions) {
     const predictionText = predicted === null ? '' : ` Your prediction: ${predicted}.`;
@@ -67,13 +67,13 @@ function electionText(each: ElectionRecord): string {
 }
 
 /** Lists a run's steps, cluster events and client events in chronological order, followed by the verdict. */
-export function runLogText(run: DrillRunRecord): string {
+export function formatDrillRunLog(run: DrillRunRecord): string {
   const lines: { atMs: number; text: string }[] = [];
   for (const { startMs, text, outcome, detail } of run.steps) {
     const tail = outcome === 'failed' ? `  ✗ ${detail}` : detail === '' ? '' : `  (${detail})`;
     lines.push({ atMs: startMs, text: `▶ ${text}${tail}` });
   }
-  const narrator = new RunNarrator(run.topics);
+  const narrator = new DrillCommentaryGenerator(run.topics);
   for (const event of run.events) {
     const narrated = narrator.narrate(event);
     if (narrated !== null && event.atMs >= 0) lines.push({ atMs: event.atMs, text: `  ${narrated.sentence}` });

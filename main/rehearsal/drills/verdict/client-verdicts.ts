@@ -3,7 +3,7 @@
 import type { ClientOutage, GroupVerdict, LostRecord, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
-import type { RunEvidence } from './evidence.ts';
+import type { DrillVerdictInput } from './evidence.ts';
 import { longestOutageMs } from './outages.ts';
 import type { OffsetsByRecord } from './ledger.ts';
 
@@ -12,7 +12,7 @@ const drainedShare = 0.02;
 
 export function computeProducerVerdict(
   producer: PacedProducer,
-  { logs, prefix, originMs }: RunEvidence,
+  { logs, prefix, originMs }: DrillVerdictInput,
   read: { stored: OffsetsByRecord; isRead: boolean; gaps: readonly ClientOutage[]; lostRecords: LostRecord[] },
 ): ProducerVerdict {
   const { name, settings, preset, topic } = producer.plan;
@@ -70,7 +70,7 @@ function reorderedOf(producer: string, logs: readonly FinalLog[]): number {
 }
 
 export function computeGroupVerdicts(
-  { clients, samples, prefix }: RunEvidence,
+  { clients, samples, prefix }: DrillVerdictInput,
   gaps: readonly ClientOutage[],
   brokenMs: number,
 ): GroupVerdict[] {

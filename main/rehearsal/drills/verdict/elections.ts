@@ -4,7 +4,7 @@
 import type { DrillStepRecord, ElectionRecord } from '../../../contract/drill-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
-import type { RunEvidence } from './evidence.ts';
+import type { DrillVerdictInput } from './evidence.ts';
 
 type Acknowledgement = { readonly client: string; readonly partition: string; readonly atMs: number };
 /** A client received NOT_LEADER_OR_FOLLOWER from a former leader. */
@@ -35,7 +35,7 @@ export function collectElectionEvidence({
   events,
   steps,
   clients,
-}: RunEvidence): ElectionEvidence {
+}: DrillVerdictInput): ElectionEvidence {
   const acknowledgements: Acknowledgement[] = [];
   for (const [client, { plan: producer, sentRecords }] of clients.producers) {
     for (const { outcome, endMs, partition } of sentRecords) {

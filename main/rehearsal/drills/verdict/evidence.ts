@@ -9,7 +9,7 @@ import type { FinalLog } from '../../delivery-checks/history.ts';
 import type { DrillClients } from '../drill-clients.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 
-export type RunEvidence = {
+export type DrillVerdictInput = {
   readonly plan: DrillPlan;
   readonly prefix: string;
   readonly originMs: number;

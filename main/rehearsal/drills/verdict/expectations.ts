@@ -2,18 +2,22 @@
 
 import type { AnsweredQuestion, ExpectationResult } from '../../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../../contract/incident-views.ts';
-import { measureLabel, measureText } from '../../timeline/measure-words.ts';
-import type { ExpectationBound } from '../drill-file.ts';
-import type { RunEvidence } from './evidence.ts';
+import { formatMeasureLabel, formatMeasureValue } from '../../timeline/measure-words.ts';
+import type { ExpectedValueOrRange } from '../drill-file.ts';
+import type { DrillVerdictInput } from './evidence.ts';
 import type { DrillMetrics } from './metrics.ts';
 
-export function checkExpectation(measure: string, bound: ExpectationBound, measures: DrillMetrics): ExpectationResult {
+export function checkExpectation(
+  measure: string,
+  bound: ExpectedValueOrRange,
+  measures: DrillMetrics,
+): ExpectationResult {
   const actual = measures[measure] ?? null;
   const { atLeast, atMost } = typeof bound === 'number' ? { atLeast: bound, atMost: bound } : bound;
   const texts = [
-    ...(typeof bound === 'number' ? [measureText(measure, bound)] : []),
-    ...(typeof bound !== 'number' && atLeast !== undefined ? [`at least ${measureText(measure, atLeast)}`] : []),
-    ...(typeof bound !== 'number' && atMost !== undefined ? [`at most ${measureText(measure, atMost)}`] : []),
+    ...(typeof bound === 'number' ? [formatMeasureValue(measure, bound)] : []),
+    ...(typeof bound !== 'number' && atLeast !== undefined ? [`at least ${formatMeasureValue(measure, atLeast)}`] : []),
+    ...(typeof bound !== 'number' && atMost !== undefined ? [`at most ${formatMeasureValue(measure, atMost)}`] : []),
   ];
   const passed =
     actual !== null && (atLeast === undefined || actual >= atLeast) && (atMost === undefined || actual <= atMost);
@@ -36,7 +40,7 @@ export function checkIncidentExpectations(
   return [...isFound, expect('repairMs', 'healthy clients', areClientsHealthy(report))];
 }
 
-export function gradePredictions({ plan, predictions }: RunEvidence, measures: DrillMetrics): AnsweredQuestion[] {
+export function gradePredictions({ plan, predictions }: DrillVerdictInput, measures: DrillMetrics): AnsweredQuestion[] {
   return plan.questions.map(({ ask, answers, measure }, index) => {
     const value = measures[measure] ?? null;
     const fitting = answers.find((answer) => value !== null && (answer.upTo === undefined || value <= answer.upTo));
@@ -44,7 +48,7 @@ export function gradePredictions({ plan, predictions }: RunEvidence, measures: D
       ask,
       answers: answers.map((answer) => answer.say),
       actual: value === null ? 'not measured' : (fitting?.say ?? answers.at(-1)?.say ?? ''),
-      because: `${measureLabel(measure)}: ${measureText(measure, value)}`,
+      because: `${formatMeasureLabel(measure)}: ${formatMeasureValue(measure, value)}`,
       predicted: predictions[index] ?? null,
     };
   });

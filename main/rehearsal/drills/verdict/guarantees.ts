@@ -3,10 +3,10 @@
 
 import { checkHistory } from '../../delivery-checks/check-history.ts';
 import type { HistoryEvent, IsrSnapshot } from '../../delivery-checks/history.ts';
-import type { RunEvidence } from './evidence.ts';
+import type { DrillVerdictInput } from './evidence.ts';
 
 /** Returns one message per violation, starting with the name of the violated rule. */
-export function findGuaranteeViolations(evidence: RunEvidence): string[] {
+export function findGuaranteeViolations(evidence: DrillVerdictInput): string[] {
   const { clients, logs, prefix, plan } = evidence;
   const skipping = new Set(
     plan.groups.filter((each) => each.offsetReset === 'latest').map(({ name }) => prefix + name),
@@ -41,7 +41,7 @@ export function findGuaranteeViolations(evidence: RunEvidence): string[] {
  * Returns each partition's leader and ISR over time, from the recorded cluster state updates and leader election
  * events.
  */
-function inSyncFacts({ events, deltas, originMs, plan, prefix }: RunEvidence): IsrSnapshot[] {
+function inSyncFacts({ events, deltas, originMs, plan, prefix }: DrillVerdictInput): IsrSnapshot[] {
   const topics = new Set(plan.topics.map((topic) => prefix + topic.name));
   const facts: IsrSnapshot[] = [];
   for (const { atMs, delta } of deltas) {

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
 import { shortenedTimeoutsText } from '../../timeline/measure-words.ts';
-import { findShortenedTimeouts } from './kafka-timeouts.ts';
+import { findTimeoutsBelowKafkaDefaults } from './kafka-timeouts.ts';
 import { planDrill } from '../plan-drill.ts';
 
 const drill = (name: string) =>
@@ -26,22 +26,22 @@ const shrunk = (changed: number): JournalEntry => {
 
 test("after a leader is killed, findShortenedTimeouts reports only broker.session.timeout.ms as shorter than Kafka's default", () => {
   const run = { plan: drill('leader-crash'), profile: 'laptop', events: toEvents(fenced, shrunk(2)) } as const;
-  expect(findShortenedTimeouts(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
-  expect(shortenedTimeoutsText(findShortenedTimeouts(run))).toBe(
+  expect(findTimeoutsBelowKafkaDefaults(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
+  expect(shortenedTimeoutsText(findTimeoutsBelowKafkaDefaults(run))).toBe(
     'The timeouts of this run are short. With Kafka’s defaults, an unresponsive broker is fenced after 9 s (broker.session.timeout.ms).',
   );
-  expect(findShortenedTimeouts({ ...run, profile: 'kafka' })).toEqual([]);
+  expect(findTimeoutsBelowKafkaDefaults({ ...run, profile: 'kafka' })).toEqual([]);
   expect(shortenedTimeoutsText([])).toBeNull();
 });
 
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
   const slow = { plan: drill('slow-follower'), profile: 'laptop', events: toEvents(shrunk(3)) } as const;
-  expect(findShortenedTimeouts(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
+  expect(findTimeoutsBelowKafkaDefaults(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
   // The cluster profile sets only broker timeouts. Members of a classic group choose their own session timeout, so both
   // profiles give the same result.
   for (const profile of ['laptop', 'kafka'] as const) {
     const plan = drill('consumer-crash-eager');
-    expect(findShortenedTimeouts({ plan, profile, events: [] })).toEqual([
+    expect(findTimeoutsBelowKafkaDefaults({ plan, profile, events: [] })).toEqual([
       { setting: 'session.timeout.ms', defaultMs: 45_000 },
     ]);
   }
@@ -54,8 +54,8 @@ test('reports the request timeout only if a broker was frozen for longer than th
     return paused === undefined || resumed === undefined ? [] : [paused, { ...resumed, monotonicMs: ms }];
   };
   const run = { plan: drill('acks-one-loses'), profile: 'laptop' } as const;
-  expect(findShortenedTimeouts({ ...run, events: frozenFor(200) })).toEqual([]);
-  expect(findShortenedTimeouts({ ...run, events: frozenFor(2000) })).toEqual([
+  expect(findTimeoutsBelowKafkaDefaults({ ...run, events: frozenFor(200) })).toEqual([]);
+  expect(findTimeoutsBelowKafkaDefaults({ ...run, events: frozenFor(2000) })).toEqual([
     { setting: 'request.timeout.ms', defaultMs: 30_000 },
   ]);
 });

@@ -6,7 +6,7 @@ import type { ClusterView } from '../../../contract/views.ts';
 import type { JournalEvent } from '../../../core/journal.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 
-export type ShortenedTimeoutsInput = {
+export type TimeoutComparisonInput = {
   readonly plan: Pick<DrillPlan, 'producers' | 'groups' | 'steps'>;
   /** The cluster's timeout profile: `kafka` uses Kafka's defaults and `laptop` uses shorter timeouts. */
   readonly profile: ClusterView['profile'];
@@ -23,7 +23,11 @@ const defaultsMs = {
   'group.consumer.session.timeout.ms': 45_000,
 } as const;
 
-export function findShortenedTimeouts({ plan, profile, events }: ShortenedTimeoutsInput): readonly ShortenedTimeout[] {
+export function findTimeoutsBelowKafkaDefaults({
+  plan,
+  profile,
+  events,
+}: TimeoutComparisonInput): readonly ShortenedTimeout[] {
   const found = new Set<keyof typeof defaultsMs>();
   if (profile === 'laptop') {
     const fenced = new Set<number>();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
-import { countOutOfKeyOrderRecords } from './key-order.ts';
+import { countKeyOrderViolations } from './key-order.ts';
 
 const read = (...numbers: number[]) =>
   ({
@@ -20,8 +20,8 @@ const keys = ['shoes', 'games', 'shoes', 'shoes', null, null];
 const producers = new Map([['shop', { sentRecords: keys.map((key) => ({ key })) }]]);
 
 test('a record is out of order if it is first read after a newer record with the same key', () => {
-  expect(countOutOfKeyOrderRecords([read(0, 2), read(1, 3)], producers)).toBe(0);
-  expect(countOutOfKeyOrderRecords([read(3), read(0, 1, 2)], producers)).toBe(2);
-  expect(countOutOfKeyOrderRecords([read(0, 2, 3), read(0, 2, 3)], producers)).toBe(0);
-  expect(countOutOfKeyOrderRecords([read(5, 4)], producers)).toBe(0);
+  expect(countKeyOrderViolations([read(0, 2), read(1, 3)], producers)).toBe(0);
+  expect(countKeyOrderViolations([read(3), read(0, 1, 2)], producers)).toBe(2);
+  expect(countKeyOrderViolations([read(0, 2, 3), read(0, 2, 3)], producers)).toBe(0);
+  expect(countKeyOrderViolations([read(5, 4)], producers)).toBe(0);
 });

@@ -9,7 +9,7 @@ type Read = Extract<HistoryEvent, { type: 'read' }>;
 type Sent = ReadonlyMap<string, { readonly sentRecords: readonly Pick<SentRecord, 'key'>[] }>;
 
 /** Counts the records delivered after a newer record with the same key. Redeliveries are ignored. */
-export function countOutOfKeyOrderRecords(reads: readonly Read[], producers: Sent): number {
+export function countKeyOrderViolations(reads: readonly Read[], producers: Sent): number {
   const newest = new Map<string, number>();
   const seen = new Map<string, OffsetSet>();
   let count = 0;

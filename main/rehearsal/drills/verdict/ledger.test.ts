@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { generateDeliveryLabDrill, deliveryDrillName, deliveryFaults } from '../../labs/models/delivery-lab.ts';
+import { generateDeliverySemanticsDrill, deliveryDrillName, deliveryFaults } from '../../labs/models/delivery-lab.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
-import { indexOffsetsByRecord, buildLedgers } from './ledger.ts';
+import { buildOffsetsByRecord, tallyRecordOutcomes } from './ledger.ts';
 import { planDrill } from '../plan-drill.ts';
 
-const plan = planDrill(generateDeliveryLabDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
+const plan = planDrill(generateDeliverySemanticsDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
 
 test.each(deliveryFaults)('generateDeliveryLabDrill produces a drill file that parses for the fault $name', (fault) => {
-  expect(planDrill(generateDeliveryLabDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
+  expect(planDrill(generateDeliverySemanticsDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
 });
 
 const sending = (number: number, changes: Partial<SentRecord> = {}): SentRecord => ({
@@ -56,8 +56,8 @@ function ledgerOf(client: string, sentRecords: SentRecord[]) {
       records: log.records,
     },
   ];
-  const evidence = { copies: indexOffsetsByRecord([log]), history, prefix: 'drill-', originMs: 1000 };
-  return buildLedgers([{ plan: producer, sentRecords }], [], evidence)[0];
+  const evidence = { copies: buildOffsetsByRecord([log]), history, prefix: 'drill-', originMs: 1000 };
+  return tallyRecordOutcomes([{ plan: producer, sentRecords }], [], evidence)[0];
 }
 
 test('classifies each record as written once, duplicated, lost or unknown', () => {
@@ -91,7 +91,7 @@ test("counts a copier's lost and duplicated records from its output", () => {
   if (copier === undefined) throw new Error('no copier');
   const copiesByInput = [[4], [], [5, 9]].map((copies, offset) => ({ partition: 0, offset, copies }));
   const evidence = { copies: new Map(), history: [], prefix: '', originMs: 0 };
-  expect(buildLedgers([], [{ plan: copier, copiesByInput }], evidence)).toMatchObject([
+  expect(tallyRecordOutcomes([], [{ plan: copier, copiesByInput }], evidence)).toMatchObject([
     { client: 'at-most-once', sent: 3, once: 1, twice: 1, lost: 1, lostAcknowledged: 1 },
   ]);
 });

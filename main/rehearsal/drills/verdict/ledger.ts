@@ -9,7 +9,7 @@ import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts'
 /** Maps `producer#number` to all the offsets at which that record is stored in the log. */
 export type OffsetsByRecord = ReadonlyMap<string, readonly number[]>;
 
-export type LedgerEvidence = {
+export type RecordOutcomeInput = {
   readonly copies: OffsetsByRecord;
   readonly history: readonly HistoryEvent[];
   readonly prefix: string;
@@ -21,7 +21,7 @@ const examplesMax = 30;
 const onceExamplesMax = 3;
 const readersMax = 8;
 
-export function indexOffsetsByRecord(logs: readonly FinalLog[]): OffsetsByRecord {
+export function buildOffsetsByRecord(logs: readonly FinalLog[]): OffsetsByRecord {
   const copies = new Map<string, number[]>();
   for (const { records } of logs) {
     for (const { producer, number, offset } of records) {
@@ -38,10 +38,10 @@ export function indexOffsetsByRecord(logs: readonly FinalLog[]): OffsetsByRecord
  * Counts how many of each client's records were stored once, more than once or not at all. Producers come first in the
  * result, then read-process-write clients.
  */
-export function buildLedgers(
+export function tallyRecordOutcomes(
   producers: Iterable<Pick<PacedProducer, 'plan' | 'sentRecords'>>,
   copiers: Iterable<Pick<CopierWorkload, 'plan' | 'copiesByInput'>>,
-  evidence: LedgerEvidence,
+  evidence: RecordOutcomeInput,
 ): readonly Ledger[] {
   const sent = [...producers].map((producer) => producerLedger(producer, evidence));
   const names = sent.flatMap(({ client, records }) => records.map(({ number }) => `${client}#${number}`));
@@ -57,7 +57,7 @@ export function buildLedgers(
 
 function producerLedger(
   { plan, sentRecords }: Pick<PacedProducer, 'plan' | 'sentRecords'>,
-  evidence: LedgerEvidence,
+  evidence: RecordOutcomeInput,
 ): Ledger {
   const entries = new LedgerBuilder(plan.name);
   // With acks=0 the client marks a record as "acknowledged" as soon as it is sent, although no broker has confirmed it.
@@ -118,7 +118,7 @@ function responseText({ outcome, offset, error, isRefused }: SentRecord): string
  */
 function readersOf(
   names: ReadonlySet<string>,
-  { history, originMs }: LedgerEvidence,
+  { history, originMs }: RecordOutcomeInput,
 ): ReadonlyMap<string, LedgerRecord['readBy']> {
   const readers = new Map<string, LedgerRecord['readBy'][number][]>();
   for (const event of history) {

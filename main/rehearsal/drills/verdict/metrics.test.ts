@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { RunEvidence } from './evidence.ts';
+import type { DrillVerdictInput } from './evidence.ts';
 import { checkExpectation } from './expectations.ts';
-import { clearLogBasedMetrics, computeClientMetrics } from './metrics.ts';
+import { withoutReadBackMetrics, computeClientMetrics } from './metrics.ts';
 
 test('clearLogBasedMetrics nulls the metrics that are computed from partition contents, including per-client values', () => {
   const figures = { lost: 0, 'lost.checkout': 0, 'duplicated.checkout': 0, violations: 0, 'consumed.billing': 7 };
-  expect(clearLogBasedMetrics(figures)).toEqual({
+  expect(withoutReadBackMetrics(figures)).toEqual({
     lost: null,
     'lost.checkout': null,
     'duplicated.checkout': null,
@@ -27,7 +27,7 @@ test.each([
       ]),
     );
     const evidence = { originMs: 0, clients: { programs, registrars: new Map(), copiers: new Map() } };
-    const metrics = computeClientMetrics([], [], evidence as unknown as RunEvidence, 0);
+    const metrics = computeClientMetrics([], [], evidence as unknown as DrillVerdictInput, 0);
     expect(metrics).toMatchObject({ 'recordsLost.finished': 0, 'recordsLost.unfinished': null, handled: 17 });
     expect(checkExpectation('recordsLost', 0, metrics)).toMatchObject({ actual: null, passed: false });
   },
@@ -44,5 +44,5 @@ test("total recordsLost reports one program's known losses even if another progr
     ['unfinished', program([], 3)],
   ]);
   const evidence = { originMs: 0, clients: { programs, registrars: new Map(), copiers: new Map() } };
-  expect(computeClientMetrics([], [], evidence as unknown as RunEvidence, 0)).toMatchObject({ recordsLost: 2 });
+  expect(computeClientMetrics([], [], evidence as unknown as DrillVerdictInput, 0)).toMatchObject({ recordsLost: 2 });
 });

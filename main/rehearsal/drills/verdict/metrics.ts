@@ -8,8 +8,8 @@ import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts'
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 import { summarizeLinkLoads } from '../../timeline/link-load.ts';
 import { computeIsrMetrics, type ElectionEvidence } from './elections.ts';
-import type { RunEvidence } from './evidence.ts';
-import { countOutOfKeyOrderRecords } from './key-order.ts';
+import type { DrillVerdictInput } from './evidence.ts';
+import { countKeyOrderViolations } from './key-order.ts';
 
 /** Metric values by name. Null means not measured. */
 export type DrillMetrics = Readonly<Record<string, number | null>>;
@@ -32,7 +32,7 @@ const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered'
  * Returns a copy in which every metric listed in `fromLogs` is null (unknown). Use it when the partitions could not be
  * read back after the run.
  */
-export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
+export function withoutReadBackMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(
     Object.entries(figures).map(([name, value]) => [name, fromLogs.has(name.split('.', 1)[0] ?? '') ? null : value]),
   );
@@ -45,7 +45,7 @@ export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
 export function computeClientMetrics(
   producers: readonly ProducerVerdict[],
   groups: readonly GroupVerdict[],
-  evidence: RunEvidence,
+  evidence: DrillVerdictInput,
   brokenMs: number,
 ): DrillMetrics {
   const { clients, originMs } = evidence;
@@ -116,7 +116,7 @@ function hottestShare(sentRecords: readonly SentRecord[]): number | null {
 function ofGroup(
   verdict: GroupVerdict,
   group: ConsumerGroupWorkload | undefined,
-  { clients, logs, prefix }: RunEvidence,
+  { clients, logs, prefix }: DrillVerdictInput,
 ): DrillMetrics {
   const { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs } = verdict;
   const seen = { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs };
@@ -128,7 +128,7 @@ function ofGroup(
     ...seen,
     readsUnavailableMs,
     skipped: logs.length === 0 ? null : own.reduce((sum, log) => sum + group.skippedIn(log), 0),
-    overtaken: countOutOfKeyOrderRecords(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
+    overtaken: countKeyOrderViolations(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
     crashes: group.crashes,
     unownedTotalMs: Math.round(group.unownedTotalMs),
     partitionsUnowned: group.partitionsUnowned,
@@ -138,7 +138,7 @@ function ofGroup(
 export function computeClusterMetrics(
   input: ElectionEvidence,
   elections: readonly ElectionRecord[],
-  { plan, prefix, events, samples }: RunEvidence,
+  { plan, prefix, events, samples }: DrillVerdictInput,
 ): DrillMetrics {
   const fullSize = new Map(plan.topics.map((topic) => [prefix + topic.name, topic.replicationFactor]));
   const isr = computeIsrMetrics(input, fullSize, samples.at(-1)?.atMs ?? 0);
@@ -172,7 +172,7 @@ function electionFigures(elections: readonly ElectionRecord[]): DrillMetrics {
   };
 }
 
-function truncatedRecords(events: RunEvidence['events'], topics: ReadonlySet<string>): number {
+function truncatedRecords(events: DrillVerdictInput['events'], topics: ReadonlySet<string>): number {
   let count = 0;
   for (const { entry } of events) {
     if (entry.kind === 'replica.truncated' && topics.has(entry.topic)) count += entry.from - entry.to;

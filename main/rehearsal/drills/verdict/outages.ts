@@ -3,7 +3,7 @@
 import type { ClientOutage } from '../../../contract/drill-views.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import type { DrillPlan } from '../drill-plan.ts';
-import type { RunEvidence } from './evidence.ts';
+import type { DrillVerdictInput } from './evidence.ts';
 
 /** A record that takes at least this long to be acknowledged counts as write unavailability. */
 const unavailableFromMs = 250;
@@ -12,7 +12,7 @@ const unavailableFromMs = 250;
  * Returns the client outages in chronological order. Anything before `brokenMs`, the time of the first fault, is cut
  * off, because the fault cannot have caused it.
  */
-export function findClientOutages({ clients, originMs, prefix }: RunEvidence, brokenMs: number): ClientOutage[] {
+export function findClientOutages({ clients, originMs, prefix }: DrillVerdictInput, brokenMs: number): ClientOutage[] {
   const gaps: ClientOutage[] = [];
   for (const { plan, sentRecords } of clients.producers.values()) {
     gaps.push(...findWriteOutages(plan.name, prefix + plan.topic, sentRecords, originMs));
@@ -41,7 +41,7 @@ export function firstFaultAtMs({
   steps,
   plan,
 }: {
-  readonly steps: RunEvidence['steps'];
+  readonly steps: DrillVerdictInput['steps'];
   readonly plan: Pick<DrillPlan, 'steps'>;
 }): number {
   const first = steps.find(

@@ -5,28 +5,28 @@ import type { DrillVerdict, LostRecord } from '../../../contract/drill-views.ts'
 import type { FinalLog } from '../../delivery-checks/history.ts';
 import { computeGroupVerdicts, computeProducerVerdict } from './client-verdicts.ts';
 import { collectElectionEvidence, findElections } from './elections.ts';
-import type { RunEvidence } from './evidence.ts';
+import type { DrillVerdictInput } from './evidence.ts';
 import { gradePredictions, checkExpectation, checkIncidentExpectations } from './expectations.ts';
 import {
   computeClientMetrics,
   computeClusterMetrics,
   computeIncidentMetrics,
-  clearLogBasedMetrics,
+  withoutReadBackMetrics,
   type DrillMetrics,
 } from './metrics.ts';
 import { firstFaultAtMs, findClientOutages } from './outages.ts';
-import { findShortenedTimeouts } from './kafka-timeouts.ts';
-import { indexOffsetsByRecord, buildLedgers } from './ledger.ts';
+import { findTimeoutsBelowKafkaDefaults } from './kafka-timeouts.ts';
+import { buildOffsetsByRecord, tallyRecordOutcomes } from './ledger.ts';
 import { findGuaranteeViolations } from './guarantees.ts';
 import { summarizeVerdict } from './summary.ts';
 
 const lostRecordsMax = 100;
 const gapsMax = 500;
 
-export function computeVerdict(all: RunEvidence): DrillVerdict {
+export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
   const evidence = { ...all, logs: withoutDeadLetters(all) };
   const { plan, clients, failure, incident, prefix, originMs } = evidence;
-  const stored = indexOffsetsByRecord(evidence.logs);
+  const stored = buildOffsetsByRecord(evidence.logs);
   const isRead = evidence.logs.length > 0;
   const brokenMs = firstFaultAtMs(evidence);
   const gaps = findClientOutages(evidence, brokenMs);
@@ -44,7 +44,7 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
     violations: violations.length,
     ...(incident === null ? {} : computeIncidentMetrics(incident)),
   };
-  const measures = isRead ? figures : clearLogBasedMetrics(figures);
+  const measures = isRead ? figures : withoutReadBackMetrics(figures);
   const expectations = plan.expectations.map(({ measure, bound }) => checkExpectation(measure, bound, measures));
   if (!plan.expectations.some(({ measure }) => measure === 'violations')) {
     expectations.push(checkExpectation('violations', 0, measures));
@@ -65,7 +65,7 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
     gaps: gaps.slice(0, gapsMax),
     lostRecords: lostRecords.slice(0, lostRecordsMax),
     ledgers: isRead
-      ? buildLedgers(clients.producers.values(), clients.copiers.values(), {
+      ? tallyRecordOutcomes(clients.producers.values(), clients.copiers.values(), {
           copies: stored,
           history: clients.history,
           prefix,
@@ -73,7 +73,7 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
         })
       : [],
     violations,
-    shortTimeouts: findShortenedTimeouts(evidence),
+    shortTimeouts: findTimeoutsBelowKafkaDefaults(evidence),
     questions: gradePredictions(evidence, measures),
     incident,
   };
@@ -83,7 +83,7 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
  * Returns the logs without those of dead-letter topics. A record that was copied there would otherwise count as a
  * duplicate.
  */
-function withoutDeadLetters({ logs, plan, prefix }: RunEvidence): readonly FinalLog[] {
+function withoutDeadLetters({ logs, plan, prefix }: DrillVerdictInput): readonly FinalLog[] {
   const topics = new Set(plan.groups.map(({ deadLetters }) => prefix + (deadLetters ?? '')));
   return logs.filter(({ topic }) => !topics.has(topic));
 }

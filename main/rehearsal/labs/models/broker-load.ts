@@ -1,6 +1,6 @@
 // Estimates how much of each broker's bandwidth is used, given a distribution of record keys over partitions.
 
-import type { KeyLabSetup } from '../../../contract/lab-views.ts';
+import type { KeySkewLabSetup } from '../../../contract/lab-views.ts';
 import type { KeyLoadDistribution } from './key-load.ts';
 
 export type BrokerLoad = {
@@ -13,7 +13,7 @@ export type BrokerLoad = {
 
 /** Computes the load on each broker. Returns an empty list if `brokers` is not set. */
 export function computeBrokerLoads(
-  { brokers, perSecond, recordBytes }: KeyLabSetup,
+  { brokers, perSecond, recordBytes }: KeySkewLabSetup,
   { partitions }: Pick<KeyLoadDistribution, 'partitions'>,
 ): readonly BrokerLoad[] {
   if (brokers === undefined) return [];

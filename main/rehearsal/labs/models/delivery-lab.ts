@@ -1,21 +1,21 @@
 // The delivery-semantics lab runs seven producer and consumer configurations under the same fault. This module
 // generates a drill file for each fault.
 
-export type DeliveryVariant = {
+export type DeliveryClientConfig = {
   /** The client's name in the drill. */
   readonly client: string;
   readonly title: string;
   readonly hint: string;
 };
 
-export const producerVariants: readonly DeliveryVariant[] = [
+export const producerVariants: readonly DeliveryClientConfig[] = [
   { client: 'acks-0', title: 'acks=0', hint: 'no acknowledgement' },
   { client: 'acks-1', title: 'acks=1', hint: 'acknowledged by the leader alone' },
   { client: 'retries', title: 'acks=all, not idempotent', hint: 'a retry can write a record twice' },
   { client: 'idempotent', title: 'acks=all, idempotent', hint: 'the leader detects retries' },
 ];
 
-export const consumerVariants: readonly DeliveryVariant[] = [
+export const consumerVariants: readonly DeliveryClientConfig[] = [
   { client: 'at-most-once', title: 'Commit offset, then write', hint: 'at most once' },
   { client: 'at-least-once', title: 'Write, then commit offset', hint: 'at least once' },
   {
@@ -98,7 +98,7 @@ const faultSteps: Readonly<Record<DeliveryFault['name'], string>> = {
 ${copied(100)}`,
 };
 
-export function generateDeliveryLabDrill({ name, title, story }: DeliveryFault): string {
+export function generateDeliverySemanticsDrill({ name, title, story }: DeliveryFault): string {
   const topic = '{ configs: { min.insync.replicas: 2 } }';
   const producer = (preset: string): string =>
     `{ topic: payments, preset: ${preset}, rate: 60, settings: { compression.type: none } }`;

@@ -1,4 +1,4 @@
-import type { KeyLabSetup, KeyDistribution, KeyLabLayout } from '../../../contract/lab-views.ts';
+import type { KeySkewLabSetup, KeyDistribution, KeySkewLabTuning } from '../../../contract/lab-views.ts';
 import { expect, test } from 'vitest';
 import { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 import {
@@ -9,7 +9,7 @@ import {
   expandCompositeKeys,
   computeSkew,
 } from './key-load.ts';
-import { createWeightedKeyPicker, expandKeyStream } from './key-stream.ts';
+import { createWeightedKeyPicker, expandKeyDistribution } from './key-stream.ts';
 
 const blackFriday: KeyDistribution = {
   kind: 'hot',
@@ -20,9 +20,9 @@ const blackFriday: KeyDistribution = {
     { key: 'phones', share: 0.2 },
   ],
 };
-const layout: KeyLabLayout = { partitions: 12, members: 3, keying: { kind: 'plain' } };
-const setup: KeyLabSetup = { stream: blackFriday, perSecond: 400, recordBytes: 100, workMs: 5, layout };
-const keys = expandKeyStream(blackFriday);
+const layout: KeySkewLabTuning = { partitions: 12, members: 3, keying: { kind: 'plain' } };
+const setup: KeySkewLabSetup = { stream: blackFriday, perSecond: 400, recordBytes: 100, workMs: 5, layout };
+const keys = expandKeyDistribution(blackFriday);
 const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
 test("expandKeyStream returns each key's share of the traffic, largest first, and the shares sum to 1", () => {
@@ -39,12 +39,12 @@ test("expandKeyStream returns each key's share of the traffic, largest first, an
       ],
     },
   ];
-  for (const stream of streams) expect(sum(expandKeyStream(stream).map(({ share }) => share))).toBeCloseTo(1, 9);
-  expect(expandKeyStream(streams[3] as KeyDistribution).map(({ key, share }) => [key, share])).toEqual([
+  for (const stream of streams) expect(sum(expandKeyDistribution(stream).map(({ share }) => share))).toBeCloseTo(1, 9);
+  expect(expandKeyDistribution(streams[3] as KeyDistribution).map(({ key, share }) => [key, share])).toEqual([
     ['b', 0.75],
     ['a', 0.25],
   ]);
-  const zipf = expandKeyStream(streams[2] as KeyDistribution);
+  const zipf = expandKeyDistribution(streams[2] as KeyDistribution);
   expect((zipf[0]?.share ?? 0) / (zipf[1]?.share ?? 1)).toBeCloseTo(2 ** 1.2, 9);
 });
 
@@ -65,7 +65,7 @@ test('computeKeyLoad assigns each key to the partition that a producer would cho
 });
 
 test('a composite key spreads a hot key over several partitions, but adding partitions does not', () => {
-  const composite: KeyLabLayout = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
+  const composite: KeySkewLabTuning = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
   const before = computeKeyLoad(setup, keys);
   const cured = computeKeyLoad(setup, keys, composite);
   expect(cured.skew.gini).toBeLessThan(before.skew.gini / 2);
@@ -102,7 +102,7 @@ test.each([
   [12, 24, 0.5],
   [7, 7, 0],
 ])('going from %i to %i partitions moves %f of all keys', (before, after, share) => {
-  const many = expandKeyStream({ kind: 'uniform', keys: 20_000 });
+  const many = expandKeyDistribution({ kind: 'uniform', keys: 20_000 });
   expect(movedKeyShare(before, after)).toBeCloseTo(share, 3);
   expect(Math.abs(findMovedKeys(many, before, after).count / many.length - share)).toBeLessThan(0.015);
 });

@@ -1,7 +1,7 @@
 // Computes how the records of a key distribution are spread over partitions and consumers, using Kafka's default
 // partitioner and range assignor.
 
-import type { KeyLabSetup, KeyLabLayout } from '../../../contract/lab-views.ts';
+import type { KeySkewLabSetup, KeySkewLabTuning } from '../../../contract/lab-views.ts';
 import { partitionOfHash } from '../../../wire/protocol/partitioning.ts';
 import { hashKey, type HashedKey } from './key-stream.ts';
 
@@ -50,7 +50,7 @@ export const keysShownMax = 6;
  */
 const hotKeyThreshold = 0.5;
 
-export function isHotKey(key: { readonly share: number }, setup: KeyLabSetup): boolean {
+export function isHotKey(key: { readonly share: number }, setup: KeySkewLabSetup): boolean {
   return key.share * setup.layout.partitions > hotKeyThreshold;
 }
 
@@ -58,14 +58,14 @@ export function isHotKey(key: { readonly share: number }, setup: KeyLabSetup): b
  * A key as the producer sends it. For a composite key such as `shoes|3`, `of` is the original key `shoes`. Otherwise
  * `of` equals the key.
  */
-export type ProducedRecordKey = HashedKey & { readonly of: string };
+export type HashedKeyWithOriginal = HashedKey & { readonly of: string };
 
 export function expandCompositeKeys(
-  setup: KeyLabSetup,
+  setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
-  { keying }: KeyLabLayout,
-): readonly ProducedRecordKey[] {
-  return keys.flatMap((key): ProducedRecordKey | ProducedRecordKey[] => {
+  { keying }: KeySkewLabTuning,
+): readonly HashedKeyWithOriginal[] {
+  return keys.flatMap((key): HashedKeyWithOriginal | HashedKeyWithOriginal[] => {
     const { key: of, share } = key;
     if (keying.kind !== 'composite' || !isHotKey(key, setup)) return { ...key, of };
     return Array.from({ length: keying.suffixes }, (_, suffix) => {
@@ -76,9 +76,9 @@ export function expandCompositeKeys(
 }
 
 export function computeKeyLoad(
-  setup: KeyLabSetup,
+  setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
-  layout: KeyLabLayout = setup.layout,
+  layout: KeySkewLabTuning = setup.layout,
 ): KeyLoadDistribution {
   const flows = flowsOf(setup, keys, layout);
   const shares = new Float64Array(layout.partitions);
@@ -91,9 +91,9 @@ export function computeKeyLoad(
 }
 
 function flowsOf(
-  setup: KeyLabSetup,
+  setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
-  layout: KeyLabLayout,
+  layout: KeySkewLabTuning,
 ): readonly KeyTrafficByPartition[] {
   const shown = keys.slice(0, keysShownMax).filter((key) => isHotKey(key, setup));
   const flows = new Map(shown.map(({ key, share }) => [key, { key, share, to: new Map<number, number>() }]));
@@ -119,7 +119,7 @@ function flowsOf(
 export function computeRangeAssignment({
   partitions,
   members,
-}: Pick<KeyLabLayout, 'partitions' | 'members'>): readonly number[] {
+}: Pick<KeySkewLabTuning, 'partitions' | 'members'>): readonly number[] {
   const least = Math.floor(partitions / members);
   const extra = partitions % members;
   return Array.from({ length: members }, (_, member) =>
@@ -128,8 +128,8 @@ export function computeRangeAssignment({
 }
 
 function membersOf(
-  { perSecond, workMs }: KeyLabSetup,
-  { members }: KeyLabLayout,
+  { perSecond, workMs }: KeySkewLabSetup,
+  { members }: KeySkewLabTuning,
   partitions: readonly PartitionLoad[],
 ): readonly MemberLoad[] {
   return Array.from({ length: members }, (_, member) => {
@@ -166,9 +166,9 @@ export type RequiredConsumerCount = { readonly members: number; readonly busiest
  * that would take more consumers than `membersMax` or than there are partitions.
  */
 export function findRequiredConsumerCount(
-  setup: KeyLabSetup,
+  setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
-  { partitions }: KeyLabLayout,
+  { partitions }: KeySkewLabTuning,
   membersMax: number,
 ): RequiredConsumerCount | null {
   const { partitions: loads } = computeKeyLoad(setup, keys, { partitions, members: 1, keying: { kind: 'plain' } });
@@ -231,9 +231,9 @@ export function findMovedKeys(
 
 /** Returns the partitions that a key's records go to, or an empty list if records have no key. */
 export function findPartitionsForKey(
-  setup: KeyLabSetup,
+  setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
-  layout: KeyLabLayout,
+  layout: KeySkewLabTuning,
   key: string,
 ): readonly number[] {
   if (layout.keying.kind === 'none') return [];
@@ -244,8 +244,8 @@ export function findPartitionsForKey(
   return [...new Set(targetPartitions)].sort((a, b) => a - b);
 }
 
-export function areLayoutsEqual(one: KeyLabLayout, other: KeyLabLayout): boolean {
-  const suffixes = ({ keying }: KeyLabLayout) => (keying.kind === 'composite' ? keying.suffixes : 0);
+export function areLayoutsEqual(one: KeySkewLabTuning, other: KeySkewLabTuning): boolean {
+  const suffixes = ({ keying }: KeySkewLabTuning) => (keying.kind === 'composite' ? keying.suffixes : 0);
   return (
     one.partitions === other.partitions &&
     one.members === other.members &&

@@ -25,7 +25,7 @@ export function hashKey(key: string): number {
 }
 
 /** Returns the keys, hottest first. Their shares sum to 1 unless there are none. */
-export function expandKeyStream(stream: KeyDistribution): readonly HashedKey[] {
+export function expandKeyDistribution(stream: KeyDistribution): readonly HashedKey[] {
   const weighed = weightsOf(stream).filter(({ weight }) => weight > 0);
   const total = weighed.reduce((sum, { weight }) => sum + weight, 0);
   return weighed

@@ -1,13 +1,13 @@
 // Generates the drill files that compare rebalance protocols. In each drill, a member joins, leaves or dies in three
 // groups that read the same topic with different protocols.
 
-export type RebalanceVariant = {
-  /** The consumer group's name in the YAML that `generateRebalanceLabDrill` produces. */
+export type RebalanceGroupConfig = {
+  /** The consumer group's name in the YAML that `generateRebalanceComparisonDrill` produces. */
   readonly group: string;
   readonly title: string;
 };
 
-export const rebalanceVariants: readonly RebalanceVariant[] = [
+export const rebalanceVariants: readonly RebalanceGroupConfig[] = [
   { group: 'eager', title: 'Classic, eager (range)' },
   { group: 'cooperative', title: 'Classic, cooperative-sticky' },
   { group: 'kip-848', title: 'KIP-848, server-side assignment' },
@@ -35,7 +35,7 @@ const membersAfter = { joins: 4, leaves: 2, dies: 2 } as const;
 /** Returns the name of the drill for an event. Saved runs are looked up by this name. */
 export const rebalanceDrillName = (event: RebalanceEvent['name']): string => `rebalance-member-${event}`;
 
-export function generateRebalanceLabDrill({ name, title, story }: RebalanceEvent): string {
+export function generateRebalanceComparisonDrill({ name, title, story }: RebalanceEvent): string {
   const all = (line: (group: string) => string): string => rebalanceVariants.map(({ group }) => line(group)).join('\n');
   const stable = (members: number): string =>
     all((group) => `  - wait: { groupStable: { of: ${group}, members: ${members} }, within: 60s }`);

@@ -4,7 +4,7 @@ import { decode, type DecodeOptions } from 'cborg';
 import { formatEpochNanoseconds, parseDateTime } from '../../schemas/date-times.ts';
 import { decodeTwosComplement } from '../../schemas/decimals.ts';
 import { DecimalValue, TimeValue } from '../../schemas/typed-values.ts';
-import { decodeWithLibrary } from './library-values.ts';
+import { decodeMessagePackOrCbor } from './library-values.ts';
 
 /** Supplies a decoder for every tag number, because the CBOR library rejects a tag that has none. */
 const tags: NonNullable<DecodeOptions['tags']> = new Proxy(
@@ -19,7 +19,7 @@ const tags: NonNullable<DecodeOptions['tags']> = new Proxy(
 
 /** Decodes one CBOR value. Throws SchemaDecodeError if the bytes are invalid. */
 export function readCbor(bytes: Uint8Array): unknown {
-  return decodeWithLibrary('CBOR', () => decode(bytes, { useMaps: true, rejectDuplicateMapKeys: true, tags }));
+  return decodeMessagePackOrCbor('CBOR', () => decode(bytes, { useMaps: true, rejectDuplicateMapKeys: true, tags }));
 }
 
 /**

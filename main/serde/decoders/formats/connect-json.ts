@@ -3,7 +3,7 @@
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { decodeLogicalTime } from '../../schemas/avro/avro-reader.ts';
-import { connectLogicalTypeOf, variableScaleDecimalTypeName } from '../../schemas/avro/logical-types.ts';
+import { findConnectLogicalType, variableScaleDecimalTypeName } from '../../schemas/avro/logical-types.ts';
 import { SchemaDecodeError, toNumberIfSafe } from '../../schemas/byte-reader.ts';
 import { decodeBase64 } from '../../../core/bytes.ts';
 import { decodeTwosComplement } from '../../schemas/decimals.ts';
@@ -53,7 +53,7 @@ function typedValue(json: Json, schema: JsonObject): unknown {
     const scale = json.get('scale');
     return scale instanceof JsonNumber ? decimalOfBase64(json.get('value'), Number(scale.text)) : null;
   }
-  const logical = connectLogicalTypeOf(
+  const logical = findConnectLogicalType(
     avroKinds.get(schema.get('type')) ?? '',
     schema.get('name'),
     schema.get('parameters'),

@@ -11,7 +11,7 @@ const depthMax = 200;
  * Calls `read`, which runs a library's decoder, and converts the result. For a library that returns maps as plain
  * objects, `keyOf` converts a property name back to the original map key. Throws SchemaDecodeError if `read` fails.
  */
-export function decodeWithLibrary(
+export function decodeMessagePackOrCbor(
   format: string,
   read: () => unknown,
   keyOf = (property: unknown) => property,

@@ -4,7 +4,7 @@ import { decode, decodeTimestampToTimeSpec, EXT_TIMESTAMP, type DecoderOptions }
 import { SchemaDecodeError } from '../../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../../schemas/date-times.ts';
 import { TimeValue } from '../../schemas/typed-values.ts';
-import { decodeWithLibrary } from './library-values.ts';
+import { decodeMessagePackOrCbor } from './library-values.ts';
 
 const options: DecoderOptions = {
   useBigInt64: true,
@@ -18,7 +18,7 @@ export function readMessagePack(bytes: Uint8Array): unknown {
   // replaced by a unique property name that holds its index in `keys`.
   const keys: unknown[] = [];
   const mapKeyConverter = (key: unknown): string => `#${keys.push(key) - 1}`;
-  return decodeWithLibrary(
+  return decodeMessagePackOrCbor(
     'MessagePack',
     () => decode(bytes, { ...options, mapKeyConverter }),
     (property) => keys[Number(String(property).slice(1))],

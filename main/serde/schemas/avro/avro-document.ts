@@ -1,8 +1,8 @@
 // Finds the main Avro schema in pasted text or a registry response, which may also contain referenced schemas. Pure.
 
-import { JsonProblem } from '../../json/json-tree.ts';
+import { JsonParseError } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { extractSchemas, withReferenceHint } from '../schema-text.ts';
+import { extractSchemas, withReferenceNamesInErrors } from '../schema-text.ts';
 import { AvroParser } from './avro-parser.ts';
 import { resolveType, type AvroType, type NamedAvroType } from './avro-types.ts';
 
@@ -13,7 +13,7 @@ import { resolveType, type AvroType, type NamedAvroType } from './avro-types.ts'
 export function parseAvroDocument(text: string): AvroType {
   if (isIdl(text)) throw new InvalidSchema('this is Avro IDL: convert it to .avsc with "avro-tools idl2schemata"');
   const texts = extractSchemas(text, 'Avro');
-  const types = withReferenceHint(texts, () => parsed(texts.map((each) => each.text)));
+  const types = withReferenceNamesInErrors(texts, () => parsed(texts.map((each) => each.text)));
   const used = types.length === 1 ? [] : types.map((type) => typesIn(type));
   // The main schema is the last one that no other schema references. If all are referenced, use the last schema.
   const isUsed = (type: AvroType): boolean => types.some((other, index) => other !== type && used[index]?.has(type));
@@ -30,7 +30,8 @@ function parsed(texts: readonly string[]): readonly AvroType[] {
   try {
     return new AvroParser({ isNew: false, isLenient: true }).parseAll(texts);
   } catch (error) {
-    if (error instanceof JsonProblem) throw new InvalidSchema(`this is not JSON: ${error.message}`, { cause: error });
+    if (error instanceof JsonParseError)
+      throw new InvalidSchema(`this is not JSON: ${error.message}`, { cause: error });
     throw error;
   }
 }

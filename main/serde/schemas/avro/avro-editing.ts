@@ -14,7 +14,7 @@ import { createAvroWriter } from './avro-writer.ts';
  * Returns a function that decodes Avro bytes to JSON, or to null if the bytes do not match the schema. Encoding that
  * JSON gives the same Avro value again.
  */
-export function createEditableJsonDecoder(type: AvroType): (bytes: Uint8Array) => string | null {
+export function createAvroToEditableJsonConverter(type: AvroType): (bytes: Uint8Array) => string | null {
   const [plain, named, write] = [
     createAvroReader(type),
     createAvroReader(type, { namesBranches: true }),

@@ -41,7 +41,7 @@ export function createAvroReader(type: AvroType, { namesBranches = false } = {})
  * Like `createAvroReader`, but wraps a union value in its branch name if the branch would otherwise be ambiguous.
  * Returns null if the schema has no ambiguous union.
  */
-export function createBranchNamingAvroReader(type: AvroType): ReadBytes | null {
+export function createUnionDisambiguatingAvroReader(type: AvroType): ReadBytes | null {
   const compiler = new Compiler('alike');
   const read = compiler.compile(type);
   return compiler.hasNamed ? readEntireValue(read) : null;

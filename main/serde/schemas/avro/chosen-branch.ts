@@ -13,7 +13,7 @@ type BranchMatch = { readonly index: number; readonly value: Json };
  * Returns the value as it is if the Avro encoder would choose the branch at `index` for it. Otherwise wraps the value
  * in that branch's name.
  */
-export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: number, value: Json): Json {
+export function tagUnionValueIfNeeded(branches: readonly AvroType[], index: number, value: Json): Json {
   const branch = branches[index];
   if (branch === undefined) return value;
   const best = writableBranches(branches, value);

@@ -59,7 +59,7 @@ export function isVariableScaleDecimal(type: AvroType): boolean {
  * Returns the logical type of a Kafka Connect schema, or null if it has none. `kind` is the Avro name of the underlying
  * type, and `name` and `parameters` come from the Connect schema.
  */
-export function connectLogicalTypeOf(
+export function findConnectLogicalType(
   kind: string,
   name: Json | undefined,
   parameters: Json | undefined,
@@ -76,7 +76,7 @@ export function logicalTypeOf(type: AvroType): LogicalType | null {
   const { kind, properties } = type;
   const name = properties.get('logicalType');
   if (typeof name !== 'string') {
-    return connectLogicalTypeOf(kind, properties.get('connect.name'), properties.get('connect.parameters'));
+    return findConnectLogicalType(kind, properties.get('connect.name'), properties.get('connect.parameters'));
   }
   if (name === 'decimal' && (kind === 'bytes' || kind === 'fixed')) {
     return { kind: 'decimal', precision: numberOf(properties, 'precision'), scale: numberOf(properties, 'scale') };

@@ -3,11 +3,11 @@
 import { printJson } from '../../json/json-tree.ts';
 import { resolveType, type AvroType, type AvroField, type AvroPrimitiveType } from '../avro/avro-types.ts';
 import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from '../avro/logical-types.ts';
-import { findUnionBranchForValue, wrapInBranchNameIfNeeded } from '../avro/chosen-branch.ts';
+import { findUnionBranchForValue, tagUnionValueIfNeeded } from '../avro/chosen-branch.ts';
 import { branchName } from '../avro/union-branches.ts';
-import type { FormField, ValueFormDescription } from './form-type.ts';
+import type { FormField, InputFormDescription } from './form-type.ts';
 
-export function buildAvroForm(type: AvroType): ValueFormDescription {
+export function buildAvroForm(type: AvroType): InputFormDescription {
   const resolved = resolveType(type);
   const logical = logicalTypeOf(resolved);
   const logicalDescription = logical && describeLogicalType(logical);
@@ -43,7 +43,7 @@ const kinds = {
   float: 'number',
   double: 'number',
   bytes: 'text',
-} as const satisfies Readonly<Record<Exclude<AvroPrimitiveType['kind'], 'string'>, ValueFormDescription['kind']>>;
+} as const satisfies Readonly<Record<Exclude<AvroPrimitiveType['kind'], 'string'>, InputFormDescription['kind']>>;
 
 function fieldOf({ name, type, doc, default: given }: AvroField): FormField {
   const resolved = resolveType(type);
@@ -53,13 +53,13 @@ function fieldOf({ name, type, doc, default: given }: AvroField): FormField {
   return { name, type: buildAvroForm(type), doc, absent };
 }
 
-function unionForm(branches: readonly AvroType[]): ValueFormDescription {
+function unionForm(branches: readonly AvroType[]): InputFormDescription {
   return {
     kind: 'choice',
     words: branches.map(branchName).join(' or '),
     options: () => branches.map(buildAvroForm),
     chosen: (value) => findUnionBranchForValue(branches, value),
-    written: (index, value) => wrapInBranchNameIfNeeded(branches, index, value),
+    written: (index, value) => tagUnionValueIfNeeded(branches, index, value),
   };
 }
 

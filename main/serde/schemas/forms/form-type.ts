@@ -3,9 +3,9 @@
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 
-export type ValueFormDescription = { readonly words: string } & (
+export type InputFormDescription = { readonly words: string } & (
   | RecordForm
-  | { readonly kind: 'list' | 'map'; readonly items: () => ValueFormDescription }
+  | { readonly kind: 'list' | 'map'; readonly items: () => InputFormDescription }
   | ChoiceForm
   | { readonly kind: 'enum'; readonly symbols: readonly Json[] }
   | { readonly kind: 'number' | 'truth' | 'null' | 'any' }
@@ -26,7 +26,7 @@ export type FormField = {
   readonly name: string;
   /** Another name that the encoder accepts for this field, such as its Protobuf JSON name. */
   readonly alias?: string;
-  readonly type: ValueFormDescription;
+  readonly type: InputFormDescription;
   readonly doc: string | null;
   /**
    * The label that explains what happens if the field is omitted, such as "default 5" or "not set". Null if the field
@@ -40,7 +40,7 @@ export type FormField = {
 /** A choice between several types, such as a union. */
 export type ChoiceForm = {
   readonly kind: 'choice';
-  readonly options: () => readonly ValueFormDescription[];
+  readonly options: () => readonly InputFormDescription[];
   /**
    * Finds the alternative (union branch) that a value matches. Returns its index and the value, unwrapped if it has
    * Avro's form {"int": 5}. Returns null if no alternative matches.
@@ -58,7 +58,7 @@ export type ChosenOption = { readonly index: number; readonly value: Json };
  * Whether the input for this type needs a wide layout. That is the case if the type contains a record or is deeply
  * nested.
  */
-export function needsWideLayout(type: ValueFormDescription, depth = 0): boolean {
+export function needsWideLayout(type: InputFormDescription, depth = 0): boolean {
   if (type.kind === 'record' || depth > wideLayoutDepthMax) return true;
   if (type.kind === 'list' || type.kind === 'map') return needsWideLayout(type.items(), depth + 1);
   return type.kind === 'choice' && type.options().some((option) => needsWideLayout(option, depth + 1));
@@ -71,7 +71,7 @@ const wideLayoutDepthMax = 3;
  * Returns the initial value of a form input, such as an empty string or list. For an Avro record or other object type,
  * fills in only the required fields that have an obvious initial value, such as an empty list.
  */
-export function initialFormValue(type: ValueFormDescription, depth = 0): Json {
+export function initialFormValue(type: InputFormDescription, depth = 0): Json {
   switch (type.kind) {
     case 'record': {
       const blank = new Map<string, Json>();
@@ -116,7 +116,7 @@ const initialValueDepthMax = 5;
  * Whether a value of this type can be created without user input. A record, list or map can start empty, and an enum
  * with one symbol has only one value.
  */
-function needsNoInput(type: ValueFormDescription): boolean {
+function needsNoInput(type: InputFormDescription): boolean {
   if (type.kind === 'enum') return type.symbols.length === 1;
   return type.kind === 'record' || type.kind === 'list' || type.kind === 'map';
 }
@@ -170,7 +170,7 @@ export function withFieldValue(
  * Whether a value could belong to this type. The check is loose, because the user may not have finished entering the
  * value.
  */
-export function mayMatchType(type: ValueFormDescription, value: Json): boolean {
+export function mayMatchType(type: InputFormDescription, value: Json): boolean {
   switch (type.kind) {
     case 'record':
       return (

@@ -3,7 +3,7 @@
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../json/json-parts.ts';
-import { mayMatchType, type FormField, type ValueFormDescription } from './form-type.ts';
+import { mayMatchType, type FormField, type InputFormDescription } from './form-type.ts';
 
 /**
  * The maximum depth of nested references and alternatives. It stops the recursion in a schema that refers to itself.
@@ -18,7 +18,7 @@ const optionsMax = 2000;
 /** Counters that are checked against `stepsMax` and `optionsMax` while the form of one subschema is built. */
 type WorkDone = { readonly steps: number; readonly options: { count: number } };
 
-export function buildJsonSchemaForm(root: Json): ValueFormDescription {
+export function buildJsonSchemaForm(root: Json): InputFormDescription {
   return formOf(root, root);
 }
 
@@ -26,7 +26,7 @@ function formOf(
   schema: Json,
   root: Json,
   workDone: WorkDone = { steps: 0, options: { count: 0 } },
-): ValueFormDescription {
+): InputFormDescription {
   if (workDone.steps > stepsMax || workDone.options.count++ > optionsMax) return { kind: 'any', words: 'any JSON' };
   const merged = resolved(schema, root);
   const symbols = merged.has('const') ? [merged.get('const') ?? null] : merged.get('enum');
@@ -94,8 +94,8 @@ function typeByKeywords(schema: JsonObject): Json | undefined {
   return schema.has('items') || schema.has('prefixItems') ? 'array' : undefined;
 }
 
-function choiceOf(options: readonly JsonObject[], root: Json, workDone: WorkDone): ValueFormDescription {
-  const forms = options.map((option): ValueFormDescription => {
+function choiceOf(options: readonly JsonObject[], root: Json, workDone: WorkDone): InputFormDescription {
+  const forms = options.map((option): InputFormDescription => {
     const form = formOf(option, root, { ...workDone, steps: workDone.steps + 1 });
     const title = option.get('title');
     return typeof title === 'string' ? { ...form, words: title } : form;
@@ -114,7 +114,7 @@ function choiceOf(options: readonly JsonObject[], root: Json, workDone: WorkDone
   };
 }
 
-function objectForm(schema: JsonObject, root: Json): ValueFormDescription {
+function objectForm(schema: JsonObject, root: Json): InputFormDescription {
   const properties = schema.get('properties');
   const rest = schema.get('additionalProperties') ?? true;
   if (!isObject(properties) || properties.size === 0) {

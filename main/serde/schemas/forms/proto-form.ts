@@ -1,23 +1,23 @@
 // Builds the input form description for a Protobuf message. Pure.
 
-import { findConnectTextConverter } from '../protobuf/connect-types.ts';
+import { findTextConverterForMessageType } from '../protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ProtoFieldValueType } from '../protobuf/message-types.ts';
 import { scalarOfWrapperType } from '../protobuf/proto-reader.ts';
-import type { FormField, ValueFormDescription } from './form-type.ts';
+import type { FormField, InputFormDescription } from './form-type.ts';
 
-export function buildProtobufForm(type: MessageType): ValueFormDescription {
+export function buildProtobufForm(type: MessageType): InputFormDescription {
   const wrapped = scalarOfWrapperType(type.fullName);
   if (wrapped !== null) return scalarForm(wrapped);
   return wellKnown.get(type.fullName) ?? messageForm(type);
 }
 
-function messageForm({ fullName, fields }: MessageType): ValueFormDescription {
+function messageForm({ fullName, fields }: MessageType): InputFormDescription {
   const words = fullName.slice(fullName.lastIndexOf('.') + 1);
   return { kind: 'record', words, fields: () => Array.from(fields.values(), fieldOf) };
 }
 
-const any: ValueFormDescription = { kind: 'any', words: 'any JSON' };
-const wellKnown: ReadonlyMap<string, ValueFormDescription> = new Map<string, ValueFormDescription>([
+const any: InputFormDescription = { kind: 'any', words: 'any JSON' };
+const wellKnown: ReadonlyMap<string, InputFormDescription> = new Map<string, InputFormDescription>([
   ['google.protobuf.Timestamp', { kind: 'text', words: 'time, like 2026-01-31T12:30:00Z' }],
   ['google.protobuf.Duration', { kind: 'text', words: 'duration, like 1.5s' }],
   ['google.protobuf.FieldMask', { kind: 'text', words: 'comma-separated field names' }],
@@ -30,7 +30,7 @@ const wellKnown: ReadonlyMap<string, ValueFormDescription> = new Map<string, Val
 function fieldOf(field: MessageField): FormField {
   const { name, jsonName, type, mapKey, isRepeated, isRequired, hasPresence, oneof } = field;
   const one = valueForm(type);
-  const form: ValueFormDescription =
+  const form: InputFormDescription =
     mapKey !== null
       ? { kind: 'map', words: `map keyed by ${mapKey}`, items: () => one }
       : isRepeated
@@ -46,10 +46,10 @@ function fieldOf(field: MessageField): FormField {
   return { name, ...(jsonName === name ? {} : { alias: jsonName }), type: form, doc: null, absent, oneof };
 }
 
-function valueForm(type: ProtoFieldValueType): ValueFormDescription {
+function valueForm(type: ProtoFieldValueType): InputFormDescription {
   switch (type.kind) {
     case 'message': {
-      const connect = findConnectTextConverter(type);
+      const connect = findTextConverterForMessageType(type);
       return connect === null ? buildProtobufForm(type) : { kind: 'text', words: connect.words };
     }
     case 'enum':
@@ -63,7 +63,7 @@ function valueForm(type: ProtoFieldValueType): ValueFormDescription {
   }
 }
 
-function scalarForm(name: ScalarName): ValueFormDescription {
+function scalarForm(name: ScalarName): InputFormDescription {
   if (name === 'bool') return { kind: 'truth', words: 'bool' };
   if (name === 'string') return { kind: 'text', words: 'string', isFree: true };
   if (name === 'bytes') return { kind: 'text', words: 'bytes in Base64, or as 0x and hex digits' };

@@ -4,7 +4,7 @@ import { createMessageWriter, type WriterSchema } from '../message-writer.ts';
 import {
   initialFormValue,
   type FormField,
-  type ValueFormDescription,
+  type InputFormDescription,
   findFieldValue,
   parseNumberInput,
   withFieldValue,
@@ -32,13 +32,13 @@ const avro: WriterSchema = {
   }),
 };
 
-const fieldsOf = (type: ValueFormDescription): readonly FormField[] => (type.kind === 'record' ? type.fields() : []);
-function field(type: ValueFormDescription, name: string): FormField {
+const fieldsOf = (type: InputFormDescription): readonly FormField[] => (type.kind === 'record' ? type.fields() : []);
+function field(type: InputFormDescription, name: string): FormField {
   const found = fieldsOf(type).find((each) => each.name === name);
   if (found === undefined) throw new Error(`no field ${name}`);
   return found;
 }
-const choice = (type: ValueFormDescription, name: string) => {
+const choice = (type: InputFormDescription, name: string) => {
   const { type: inner } = field(type, name);
   if (inner.kind !== 'choice') throw new Error(`${name} is no choice`);
   return inner;

@@ -4,7 +4,7 @@ import { parseAvroDocument } from '../avro/avro-document.ts';
 import { parseJsonSchemaDocument } from '../json/json-document.ts';
 import { parseProtoMessageTypes, type WriterSchema } from '../message-writer.ts';
 import { buildAvroForm } from './avro-form.ts';
-import type { ValueFormDescription } from './form-type.ts';
+import type { InputFormDescription } from './form-type.ts';
 import { buildJsonSchemaForm } from './json-form.ts';
 import { buildProtobufForm } from './proto-form.ts';
 
@@ -12,7 +12,7 @@ import { buildProtobufForm } from './proto-form.ts';
  * Builds the input form for a schema. `message` is the Protobuf message type, or null for the first one. Throws
  * InvalidSchema.
  */
-export function buildFormForSchema(schema: WriterSchema, message: string | null): ValueFormDescription {
+export function buildFormForSchema(schema: WriterSchema, message: string | null): InputFormDescription {
   const { kind, text } = schema;
   switch (kind) {
     case 'AVRO':

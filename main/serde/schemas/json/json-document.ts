@@ -1,7 +1,7 @@
 // Parses a JSON Schema from pasted text or a registry response. The first schema in the text is the main one, and it
 // can refer to the following schemas by their `$id`. Pure.
 
-import { isObject, JsonProblem, parseJson, type Json } from '../../json/json-tree.ts';
+import { isObject, JsonParseError, parseJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
 import { extractSchemas } from '../schema-text.ts';
 import { bundleJsonSchema } from './json-bundle.ts';
@@ -26,7 +26,7 @@ function schemaOf(text: string): Json {
     const schema = parseJson(text);
     if (isObject(schema) || typeof schema === 'boolean') return schema;
   } catch (error) {
-    if (!(error instanceof JsonProblem)) throw error;
+    if (!(error instanceof JsonParseError)) throw error;
     throw new InvalidSchema(`this is not JSON: ${error.message}`, { cause: error });
   }
   throw new InvalidSchema('a JSON Schema is an object in braces, true or false');

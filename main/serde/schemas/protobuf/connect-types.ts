@@ -93,7 +93,7 @@ const byName: ReadonlyMap<string, ConnectTextConverter> = new Map([
  * Returns the text converter for a decimal, date or time message type, or null for any other type. Both the type's name
  * and its field names must match.
  */
-export function findConnectTextConverter({ fullName, fields }: MessageType): ConnectTextConverter | null {
+export function findTextConverterForMessageType({ fullName, fields }: MessageType): ConnectTextConverter | null {
   const found = byName.get(fullName);
   if (found === undefined) return null;
   return Array.from(fields.values(), ({ name }) => name).join() === found.fields.join() ? found : null;

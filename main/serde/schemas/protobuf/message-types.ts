@@ -1,10 +1,10 @@
 // Protobuf message types with their field types resolved, as the reader and writer need them. Pure.
 
 import { InvalidSchema } from '../invalid-schema.ts';
-import { extractSchemas, withReferenceHint } from '../schema-text.ts';
+import { extractSchemas, withReferenceNamesInErrors } from '../schema-text.ts';
 import {
   groupToField,
-  groupsToMessages,
+  convertProto2GroupsToMessageTypes,
   optionText,
   scalarTypes,
   type FieldDeclaration,
@@ -92,7 +92,7 @@ export class ProtoMessageTypes {
     this.names = declaredNames(this.#files.flatMap(messagesOf));
     if (this.names.length === 0) throw new InvalidSchema('there is no message in this file');
     for (const file of this.#files) this.#addExtensions(file);
-    withReferenceHint(texts, () => this.names.map((name) => this.#message(name)));
+    withReferenceNamesInErrors(texts, () => this.names.map((name) => this.#message(name)));
     this.#roots = rootsOf((isMainFirst ? first : this.#mainFile()) ?? first);
   }
 
@@ -322,7 +322,10 @@ function declaredNames(messages: readonly QualifiedMessage[]): readonly string[]
 
 /** Lists a message and all message types nested in it, including those declared as proto2 groups. */
 function withGroups(outer: QualifiedMessage): readonly QualifiedMessage[] {
-  const nested = [...nestedOf(outer), ...qualifyMessages(groupsToMessages(outer.message), outer.fullName)];
+  const nested = [
+    ...nestedOf(outer),
+    ...qualifyMessages(convertProto2GroupsToMessageTypes(outer.message), outer.fullName),
+  ];
   return [outer, ...nested.flatMap(withGroups)];
 }
 

@@ -121,7 +121,10 @@ export function groupToField({ label, name, number }: GroupDeclaration): FieldDe
 }
 
 /** Returns the nested message types that a message declares as proto2 groups. */
-export function groupsToMessages({ groups, oneofs }: MessageDeclaration): readonly MessageDeclaration[] {
+export function convertProto2GroupsToMessageTypes({
+  groups,
+  oneofs,
+}: MessageDeclaration): readonly MessageDeclaration[] {
   return [...groups, ...oneofs.flatMap((oneof) => oneof.groups)].map(({ name, fields, groups: inside }) => ({
     kind: 'message',
     name,

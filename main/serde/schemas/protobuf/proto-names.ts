@@ -3,7 +3,7 @@
 import { InvalidSchema } from '../invalid-schema.ts';
 import {
   parseMapType,
-  groupsToMessages,
+  convertProto2GroupsToMessageTypes,
   optionText,
   scalarTypes,
   type MapType,
@@ -90,7 +90,7 @@ export class ProtoNameResolver {
       const fullName = packageName === '' ? localName : `${packageName}.${localName}`;
       this.#types.set(fullName, { fullName, localName, kind: type.kind, type, isForeign });
       if (type.kind !== 'message') continue;
-      this.#add([...type.types, ...groupsToMessages(type)], packageName, `${localName}.`, isForeign);
+      this.#add([...type.types, ...convertProto2GroupsToMessageTypes(type)], packageName, `${localName}.`, isForeign);
     }
   }
 }

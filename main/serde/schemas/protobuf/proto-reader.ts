@@ -6,7 +6,7 @@ import { parseProtobufBytes } from '../byte-text.ts';
 import { formatProtoDuration, formatEpochNanoseconds } from '../date-times.ts';
 import { DurationValue, DecodedProtoMessage, TimeValue } from '../typed-values.ts';
 import type { DecodedObject } from '../value-json.ts';
-import { findConnectTextConverter } from './connect-types.ts';
+import { findTextConverterForMessageType } from './connect-types.ts';
 import {
   type MessageField,
   type MessageType,
@@ -139,7 +139,7 @@ export class ProtoReader {
         const inner = new ByteReader(readLengthDelimited(reader));
         inner.path.push(...reader.path);
         const message = this.#message(inner, type, null, earlier);
-        return (message instanceof Map ? findConnectTextConverter(type)?.read(message) : null) ?? message;
+        return (message instanceof Map ? findTextConverterForMessageType(type)?.read(message) : null) ?? message;
       }
     }
   }

@@ -8,8 +8,8 @@ import { parseProtobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseInteger } from '../decimals.ts';
 import { parseDuration, parseDateTime, nanosecondsPerSecond } from '../date-times.ts';
-import { formatValuePreview, PathTracker, numberOrStringText } from '../value-problem.ts';
-import { findConnectTextConverter } from './connect-types.ts';
+import { formatValuePreview, PathTracker, getJsonNumberOrStringText } from '../value-problem.ts';
+import { findTextConverterForMessageType } from './connect-types.ts';
 import {
   type EnumType,
   type MessageField,
@@ -194,7 +194,7 @@ class ProtoWriter {
    * quotes 64-bit integers.
    */
   #integer(name: ScalarName, value: Json): bigint {
-    const text = numberOrStringText(value);
+    const text = getJsonNumberOrStringText(value);
     const integer = parseInteger(text) ?? this.#fail('a whole number', value);
     const [bits = 64, isSigned = true] = integerBits.get(name) ?? [];
     const fits = (isSigned ? BigInt.asIntN(bits, integer) : BigInt.asUintN(bits, integer)) === integer;
@@ -222,9 +222,9 @@ class ProtoWriter {
    * and nanos. Returns null if the value is not in such a form.
    */
   #wellKnown(type: MessageType, value: Json): JsonObject | null {
-    const connect = findConnectTextConverter(type);
+    const connect = findTextConverterForMessageType(type);
     if (connect !== null && !isObject(value)) {
-      const text = numberOrStringText(value);
+      const text = getJsonNumberOrStringText(value);
       return connect.write(text) ?? this.#fail(`a ${connect.words},`, value);
     }
     if (!type.fullName.startsWith('google.protobuf.')) return null;

@@ -1,7 +1,7 @@
 // Tests SASL from the client's side: the responses in each state, Kafka's error messages, and session expiry.
 
 import { describe, expect, it } from 'vitest';
-import { present } from '../../../core/assert.ts';
+import { assertDefined } from '../../../core/assert.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { encodeRequest, readResponseHeader } from '../../protocol/headers.ts';
 import { apiVersionsApi } from '../../protocol/messages/api-versions.ts';
@@ -9,7 +9,7 @@ import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
 import { metadataApi } from '../../protocol/messages/metadata.ts';
 import { saslAuthenticateApi } from '../../protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../../protocol/messages/sasl-handshake.ts';
-import type { Api, Writable } from '../../protocol/schema.ts';
+import type { Api, Encodable } from '../../protocol/schema.ts';
 import { WireReader } from '../../protocol/wire-reader.ts';
 import { SimulatedWorld } from '../../../runtime/simulated/simulated-world.ts';
 import type { AuthenticatorDecision } from '../authentication.ts';
@@ -19,7 +19,7 @@ import { SaslAuthenticator } from './sasl-authenticator.ts';
 import { hmac, deriveSaltedPassword, scramMechanisms, deriveServerKey, deriveStoredKey } from './scram-keys.ts';
 import { createScramSaslMechanism } from './scram-mechanism.ts';
 
-const sha256 = present(scramMechanisms[0], 'SCRAM-SHA-256');
+const sha256 = assertDefined(scramMechanisms[0], 'SCRAM-SHA-256');
 /** The example exchange from RFC 7677. */
 const rfc = {
   salt: Buffer.from('W22ZaJ0SNY7soEsUEjb6gQ==', 'base64'),
@@ -69,7 +69,7 @@ class Client {
     });
   }
 
-  send<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): { step: AuthenticatorDecision; response: P | null } {
+  send<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): { step: AuthenticatorDecision; response: P | null } {
     const frame = encodeRequest(api, version, { correlationId: 7, clientId: 'c' }, body).chunks;
     const step = this.authenticator.take(Buffer.concat(frame).subarray(4), this.source);
     const answer = step.kind === 'serve' ? null : step.answer;

@@ -15,7 +15,7 @@ import { apiVersionsApi } from '../../protocol/messages/api-versions.ts';
 import { saslAuthenticateApi, type SaslAuthenticateResponse } from '../../protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../../protocol/messages/sasl-handshake.ts';
 import { ProtocolError } from '../../protocol/protocol-error.ts';
-import type { EncodedChunks, Writable } from '../../protocol/schema.ts';
+import type { EncodedChunks, Encodable } from '../../protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../protocol/versions.ts';
 import { WireReader } from '../../protocol/wire-reader.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
@@ -133,7 +133,7 @@ export class SaslAuthenticator implements Authenticator {
       });
     }
     const { authBytes } = saslAuthenticateApi.request.decode(reader, header.apiVersion);
-    const respond = (body: Writable<SaslAuthenticateResponse>): EncodedChunks =>
+    const respond = (body: Encodable<SaslAuthenticateResponse>): EncodedChunks =>
       encodeResponse(saslAuthenticateApi, header.apiVersion, header.correlationId, body);
     try {
       const step = this.#evaluate(authBytes, state);
@@ -231,7 +231,7 @@ function illegalState({ api, apiVersion, correlationId }: RequestHeader): Encode
     includesVersion(api.versions, apiVersion) &&
     includesVersion(parseVersions(errorField.versions), apiVersion);
   return hasErrorField
-    ? encodeResponse(api, apiVersion, correlationId, { errorCode: ErrorCode.ILLEGAL_SASL_STATE } as Writable<unknown>)
+    ? encodeResponse(api, apiVersion, correlationId, { errorCode: ErrorCode.ILLEGAL_SASL_STATE } as Encodable<unknown>)
     : null;
 }
 

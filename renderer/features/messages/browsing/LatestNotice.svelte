@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import { formatCount, plural } from '../../../text/format.ts';
-  import { type MessageFeed, messagesKeptMax } from '../message-feed.svelte.ts';
+  import { type MessageFeed, retainedMessagesMax } from '../message-feed.svelte.ts';
 
   /** `newer` is the number of offsets beyond the end of the scanned range. */
   const { feed, newer }: { feed: MessageFeed; newer: number } = $props();
@@ -23,7 +23,7 @@
     {#if newer > 0}{plural(newer, 'later offset')} not included: new, or behind an open transaction.{/if}
   {/if}
   {#if feed.latest.isLimited}
-    The limit of {formatCount(messagesKeptMax)} keys was reached, so others are missing. Add a filter or choose a partition.
+    The limit of {formatCount(retainedMessagesMax)} keys was reached, so others are missing. Add a filter or choose a partition.
   {/if}
   {#if feed.latest.keyless > 0}Skipped {plural(feed.latest.keyless, 'record')} without a key.{/if}
 </p>

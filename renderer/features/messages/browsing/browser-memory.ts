@@ -18,7 +18,11 @@ const savedPrefix = (topic: string): string => `messages.query:${topic}:`;
 const querySchema = v.record(v.string(), v.string());
 const visitsSchema = v.array(v.object({ topic: v.string(), query: querySchema, recent: v.array(querySchema) }));
 
-export type TopicVisit = { readonly topic: string; readonly query: RouteQuery; readonly recent: readonly RouteQuery[] };
+export type TopicQueryHistory = {
+  readonly topic: string;
+  readonly query: RouteQuery;
+  readonly recent: readonly RouteQuery[];
+};
 export type SavedQuery = { readonly name: string; readonly query: RouteQuery };
 
 export class BrowsingPreferences {
@@ -29,11 +33,11 @@ export class BrowsingPreferences {
   }
 
   /** The recently visited topics with their queries, most recent first. */
-  get visits(): readonly TopicVisit[] {
+  get visits(): readonly TopicQueryHistory[] {
     return this.#store.get(visitsEntry, visitsSchema, []);
   }
 
-  visitOf(topic: string): TopicVisit {
+  visitOf(topic: string): TopicQueryHistory {
     return this.visits.find((visit) => visit.topic === topic) ?? { topic, query: {}, recent: [] };
   }
 

@@ -1,13 +1,13 @@
 // Finds, names and reads the message fields that can be table columns. Paths are written as in filter expressions, for
 // example `value.items[0].sku` or `headers["trace-id"]`. Pure.
 
-import type { DecodedView, MessageView } from '../../../../main/contract/endpoints/messages.ts';
+import type { DecodedKeyOrValue, MessageView } from '../../../../main/contract/endpoints/messages.ts';
 import { isJson } from '../../../../main/serde/json/exact-json.ts';
 import {
   isArray,
   isObject,
   type Json,
-  JsonProblem,
+  JsonParseError,
   parseJson,
   printJson,
 } from '../../../../main/serde/json/json-tree.ts';
@@ -76,9 +76,9 @@ export function suggestFields(messages: readonly MessageView[]): readonly string
 const stepText = (name: string): string => (namePattern.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`);
 
 /** The parsed JSON of each key and value, cached because several columns may read the same one. */
-const trees = new WeakMap<DecodedView, Json | undefined>();
+const trees = new WeakMap<DecodedKeyOrValue, Json | undefined>();
 
-function treeOf(decoded: DecodedView | null): Json | undefined {
+function treeOf(decoded: DecodedKeyOrValue | null): Json | undefined {
   if (decoded === null) return undefined;
   if (!trees.has(decoded)) trees.set(decoded, parseTree(decoded.textWithDefaults ?? decoded.text));
   return trees.get(decoded);
@@ -89,7 +89,7 @@ function parseTree(text: string): Json | undefined {
     // `trimStart` also removes a leading byte-order mark.
     return parseJson(text.trimStart());
   } catch (error) {
-    if (error instanceof JsonProblem) return undefined;
+    if (error instanceof JsonParseError) return undefined;
     throw error;
   }
 }

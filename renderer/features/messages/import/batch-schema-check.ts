@@ -1,18 +1,21 @@
 // Checks the schema ids in the batches of an import, as `highwater produce` does.
 
-import type { Bridge } from '../../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../../main/contract/contract.ts';
 import { listSubjects, SchemaIdCheck } from '../../../../main/contract/schema-id-check.ts';
 import { decodeBase64 } from '../../../../main/core/bytes.ts';
 import type { ImportBatch } from '../../../../main/serde/import/import-job.ts';
 import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
-import { toRefusal } from '../../../engine/engine-link.ts';
+import { toDisplayableError } from '../../../engine/engine-link.ts';
 import { formatCount } from '../../../text/format.ts';
 
 /**
  * Returns a function that checks the schema ids in a batch. The function resolves to an error message, or to null if
  * the batch may be written.
  */
-export function createBatchSchemaCheck(bridge: Bridge, topic: string): (batch: ImportBatch) => Promise<string | null> {
+export function createBatchSchemaCheck(
+  bridge: EngineTransport,
+  topic: string,
+): (batch: ImportBatch) => Promise<string | null> {
   let check: SchemaIdCheck | null = null;
   return async ({ records, lines, framed }) => {
     if (framed.size === 0) return null;
@@ -28,7 +31,7 @@ export function createBatchSchemaCheck(bridge: Bridge, topic: string): (batch: I
       }
       return null;
     } catch (error) {
-      return `The schema ids could not be checked: ${toRefusal(error).message}`;
+      return `The schema ids could not be checked: ${toDisplayableError(error).message}`;
     }
   };
 }

@@ -1,7 +1,7 @@
 // The state of the import dialog: the source, the worker's scan results, the user's choices and the write progress.
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
-import type { Bridge } from '../../../../main/contract/contract.ts';
+import type { EngineTransport } from '../../../../main/contract/contract.ts';
 import type { RecordProduceResult } from '../../../../main/contract/endpoints/messages.ts';
 import { decodeBase64 } from '../../../../main/core/bytes.ts';
 import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
@@ -32,7 +32,7 @@ export type ImportWriteOptions = {
 };
 
 /** The state of an import's writes. In the `stopped` state, `reason` is the error, or null if the user cancelled. */
-export type ImportWriteState =
+export type ImportStatus =
   { readonly kind: 'none' | 'running' | 'done' } | { readonly kind: 'stopped'; readonly reason: string | null };
 
 export class FileImport {
@@ -43,7 +43,7 @@ export class FileImport {
   isReading = $state(false);
   /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);
-  state = $state.raw<ImportWriteState>({ kind: 'none' });
+  state = $state.raw<ImportStatus>({ kind: 'none' });
   /**
    * The schema id error that stopped the import, or null. If the user continues despite this error, the remaining
    * batches are not checked.
@@ -105,7 +105,7 @@ export class FileImport {
   }
 
   /** Writes the valid records. After a stop, resumes after the last batch that completed. */
-  async write(bridge: Bridge, { topic, partitionCount, rate }: ImportWriteOptions): Promise<void> {
+  async write(bridge: EngineTransport, { topic, partitionCount, rate }: ImportWriteOptions): Promise<void> {
     const { source, found } = this;
     if (source === null || found === null) return;
     const controller = new AbortController();

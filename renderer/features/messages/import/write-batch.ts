@@ -1,8 +1,8 @@
 // Sizes and writes the batches of an import, and describes failures.
 
-import type { Bridge, OutputOf } from '../../../../main/contract/contract.ts';
+import type { EngineTransport, OutputOf } from '../../../../main/contract/contract.ts';
 import { unknownOutcomeCodes } from '../../../../main/contract/endpoints/messages.ts';
-import { toRefusal } from '../../../engine/engine-link.ts';
+import { toDisplayableError } from '../../../engine/engine-link.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { ImportBatch, BatchLimits } from '../../../../main/serde/import/import-job.ts';
 
@@ -35,7 +35,7 @@ export function batchLimitsForRate(rate: number): BatchLimits {
 
 /** Writes one batch. If the request itself fails, the error is returned in `refusal` instead of being thrown. */
 export async function writeBatch(
-  bridge: Bridge,
+  bridge: EngineTransport,
   topic: string,
   { records, lines }: ImportBatch,
   firstTold: number,
@@ -43,7 +43,7 @@ export async function writeBatch(
   try {
     return await bridge.request('messages.import', { topic, records, firstTold });
   } catch (error) {
-    const { code, message, advice } = toRefusal(error);
+    const { code, message, advice } = toDisplayableError(error);
     // Append the error's advice, because it warns the user when the records may have been written.
     const words = advice === null ? message : `${message} ${advice}`;
     return { written: 0, refused: lines.length, unconfirmed: 0, told: [], refusal: { code, message: words } };

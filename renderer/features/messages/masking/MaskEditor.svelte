@@ -3,7 +3,7 @@
   import type { PartitionOffset } from '../../../../main/contract/endpoints/messages.ts';
   import { encodeHex } from '../../../../main/core/bytes.ts';
   import {
-    maskRulesProblem,
+    findMaskRulesProblem,
     maskSecretLengthMin,
     type MaskingSettings,
     type MaskRules,
@@ -46,7 +46,7 @@
     const lines = texts[mode].split('\n').map((line) => line.trim());
     return { mode, paths: [...new Set(lines.filter((line) => line !== ''))] };
   });
-  const rulesProblem = $derived(rules && maskRulesProblem(rules));
+  const rulesProblem = $derived(rules && findMaskRulesProblem(rules));
   const isSecretShort = $derived(typedSecret !== '' && typedSecret.length < maskSecretLengthMin);
   $effect(() => {
     const masking = rules && { rules, secret: typedSecret || randomSecret };

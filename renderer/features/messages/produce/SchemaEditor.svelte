@@ -10,9 +10,9 @@
   import Segmented from '../../../ui/Segmented.svelte';
   import type { KeyOrValueDraft } from '../record-draft.ts';
   import ValueForm from './form/ValueForm.svelte';
-  import type { SchemaWriter, EditorTextProblem } from './schema-writer.ts';
+  import type { SchemaCodec, EditorTextProblem } from './schema-writer.ts';
 
-  type Props = { part: KeyOrValueDraft; schema: SchemaWriter; label: string; height: number };
+  type Props = { part: KeyOrValueDraft; schema: SchemaCodec; label: string; height: number };
   let { part = $bindable(), schema, label, height }: Props = $props();
   const { preferences } = getPage();
   const fields = $derived(schema.fieldsOf(part.message));

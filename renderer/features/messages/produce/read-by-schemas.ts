@@ -5,15 +5,15 @@ import type { SchemaForReading } from '../../../../main/contract/endpoints/schem
 import {
   schemaGuidFromHeader,
   schemaHeaderNames,
-  type SchemaReference,
+  type SchemaIdOrGuid,
 } from '../../../../main/serde/decoders/schema-reference.ts';
 import { schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';
-import { type HeaderDraft, type KeyOrValueDraft, type RecordDraft, decodePartWithSchema } from '../record-draft.ts';
-import { SchemaWriter } from './schema-writer.ts';
+import { type HeaderDraft, type KeyOrValueDraft, type RecordDraft, decodeDraftWithSchema } from '../record-draft.ts';
+import { SchemaCodec } from './schema-writer.ts';
 
-type FindSchema = (part: 'key' | 'value', reference: SchemaReference) => Promise<SchemaForReading | null>;
+type FindSchema = (part: 'key' | 'value', reference: SchemaIdOrGuid) => Promise<SchemaForReading | null>;
 
 /**
  * Decodes a record's key and value to JSON that can be edited in the produce form. `own` holds the locally saved
@@ -53,25 +53,25 @@ async function readPart(
   const guid = naming && schemaGuidFromHeader(naming);
   if (naming !== null && guid !== null) {
     const schema = await findSchema(name, guid);
-    const writer = schema && (await loadWriterOrNull(() => SchemaWriter.load({ ...schema, guid })));
-    const read = writer === null ? part : decodePartWithSchema(part, writer, naming);
+    const writer = schema && (await loadWriterOrNull(() => SchemaCodec.load({ ...schema, guid })));
+    const read = writer === null ? part : decodeDraftWithSchema(part, writer, naming);
     return read === part ? unread : { part: read, header };
   }
   const id = schemaIdOf(part.given.bytes);
   // Try the user's saved schema first, both with and without a schema id prefix. A plain payload can start with bytes
   // that look like such a prefix.
-  for (const load of own === null ? [] : [id, null].map((one) => () => SchemaWriter.loadSaved(own, one))) {
+  for (const load of own === null ? [] : [id, null].map((one) => () => SchemaCodec.loadSaved(own, one))) {
     const writer = await loadWriterOrNull(load);
-    const read = writer === null ? part : decodePartWithSchema(part, writer);
+    const read = writer === null ? part : decodeDraftWithSchema(part, writer);
     if (read !== part) return { part: read, header: null };
   }
   const schema = id === null ? null : await findSchema(name, id);
-  const writer = schema && (await loadWriterOrNull(() => SchemaWriter.load(schema)));
-  return writer === null ? unread : { part: decodePartWithSchema(part, writer), header: null };
+  const writer = schema && (await loadWriterOrNull(() => SchemaCodec.load(schema)));
+  return writer === null ? unread : { part: decodeDraftWithSchema(part, writer), header: null };
 }
 
 /** Returns null for a schema that the writer does not support. */
-async function loadWriterOrNull(load: () => Promise<SchemaWriter>): Promise<SchemaWriter | null> {
+async function loadWriterOrNull(load: () => Promise<SchemaCodec>): Promise<SchemaCodec | null> {
   try {
     return await load();
   } catch (error) {

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import {
-  encodePartDraft,
+  encodeKeyOrValueBytes,
   draftFromRecord,
-  createPartDraftFromBytes,
+  createKeyOrValueDraft,
   emptyKeyOrValueDraft,
   buildRecordHeaders,
-  encodePart,
+  encodeKeyOrValue,
   type RecordDraft,
-  decodePartWithSchema,
+  decodeDraftWithSchema,
 } from '../record-draft.ts';
 import { decodeRecordToDraft } from './read-by-schemas.ts';
-import { SchemaWriter, type Schema } from './schema-writer.ts';
+import { SchemaCodec, type Schema } from './schema-writer.ts';
 
 const place = { subject: 'orders-value', version: 2, id: 258 };
 const avro: Schema = {
@@ -32,41 +32,41 @@ const proto: Schema = {
 const hexOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString('hex');
 
 test('shows Avro bytes as JSON, and encodes them again only after an edit', async () => {
-  const schema = await SchemaWriter.load(avro);
+  const schema = await SchemaCodec.load(avro);
   const bytes = Uint8Array.from(Buffer.from('00000001020a020278', 'hex'));
-  const part = decodePartWithSchema(createPartDraftFromBytes(bytes, false), schema);
+  const part = decodeDraftWithSchema(createKeyOrValueDraft(bytes, false), schema);
   expect(JSON.parse(part.text)).toEqual({ a: 5, b: 'x' });
-  expect(encodePartDraft(part)).toBe(bytes);
+  expect(encodeKeyOrValueBytes(part)).toBe(bytes);
   part.text = '{"a": 6}';
-  expect(hexOf(encodePartDraft(part))).toBe('00000001020c00');
+  expect(hexOf(encodeKeyOrValueBytes(part))).toBe('00000001020c00');
 });
 
 test('keeps the union branch of an edited record when another branch has the same fields', async () => {
   const record = (name: string) => ({ type: 'record', name, fields: [{ name: 'id', type: ['null', 'long'] }] });
   const text = JSON.stringify([record('Placed'), record('Cancelled')]);
-  const schema = await SchemaWriter.load({ ...place, kind: 'AVRO', text });
-  const edited = (hex: string) => decodePartWithSchema(createPartDraftFromBytes(bytesOf(hex), false), schema);
+  const schema = await SchemaCodec.load({ ...place, kind: 'AVRO', text });
+  const edited = (hex: string) => decodeDraftWithSchema(createKeyOrValueDraft(bytesOf(hex), false), schema);
   expect(JSON.parse(edited('000000010200020a').text)).toEqual({ Placed: { id: { long: 5 } } });
   const cancelled = edited('000000010202020a');
   expect(JSON.parse(cancelled.text)).toEqual({ Cancelled: { id: { long: 5 } } });
   cancelled.text = cancelled.text.replace('5', '6');
-  expect(hexOf(encodePartDraft(cancelled))).toBe('000000010202020c');
+  expect(hexOf(encodeKeyOrValueBytes(cancelled))).toBe('000000010202020c');
 });
 
 test('decodeRecordToDraft decodes a Protobuf value using the schema id in the payload prefix', async () => {
   const value = Uint8Array.from(Buffer.from('000000010202020a0178', 'hex'));
   const draft = {
     key: emptyKeyOrValueDraft(true),
-    value: createPartDraftFromBytes(value, false),
+    value: createKeyOrValueDraft(value, false),
     headers: [],
     partition: null,
   };
   const shown = await decodeRecordToDraft(draft, (_, id) => Promise.resolve(id === 258 ? proto : null));
   expect(shown.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });
   expect(shown.key.schema).toBeNull();
-  expect(encodePartDraft(shown.value)).toBe(value);
+  expect(encodeKeyOrValueBytes(shown.value)).toBe(value);
   shown.value.text = '{"s":"y"}';
-  expect(hexOf(encodePartDraft(shown.value))).toBe('000000010202020a0179');
+  expect(hexOf(encodeKeyOrValueBytes(shown.value))).toBe('000000010202020a0179');
 });
 
 const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
@@ -81,7 +81,7 @@ function besideHeader(value: string, header: string): Promise<RecordDraft> {
   return decodeRecordToDraft(draft, (_, one) => Promise.resolve(one === guid ? proto : null));
 }
 const sent = (draft: RecordDraft): readonly string[] => {
-  const [key, value] = [encodePart(draft.key), encodePart(draft.value)];
+  const [key, value] = [encodeKeyOrValue(draft.key), encodeKeyOrValue(draft.value)];
   return [
     hexOf(value.bytes),
     ...buildRecordHeaders(draft, { key, value }).map((header) => `${header.key} ${hexOf(header.value)}`),
@@ -114,9 +114,9 @@ test('a value is sent unchanged, with its schema header, if the registry does no
 
 test('decodes a Protobuf payload without message indexes (written by kafkajs) as the first message type', async () => {
   const bytes = bytesOf('00000001020805');
-  const part = decodePartWithSchema(createPartDraftFromBytes(bytes, false), await SchemaWriter.load(proto));
+  const part = decodeDraftWithSchema(createKeyOrValueDraft(bytes, false), await SchemaCodec.load(proto));
   expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: 's.A' });
-  expect(encodePartDraft(part)).toBe(bytes);
+  expect(encodeKeyOrValueBytes(part)).toBe(bytes);
 });
 
 test('encoding with a locally saved schema writes a schema id only if the original message had one', async () => {
@@ -124,10 +124,10 @@ test('encoding with a locally saved schema writes a schema id only if the origin
   const typed = {
     ...emptyKeyOrValueDraft(false),
     text: '{"s":"x"}',
-    schema: await SchemaWriter.loadSaved(saved),
+    schema: await SchemaCodec.loadSaved(saved),
     message: 's.B',
   };
-  expect(hexOf(encodePartDraft(typed))).toBe('0a0178');
+  expect(hexOf(encodeKeyOrValueBytes(typed))).toBe('0a0178');
 
   const again = async (value: string): Promise<RecordDraft> => {
     const draft = draftFromRecord({ key: null, value: bytesOf(value), headers: [] });
@@ -145,7 +145,7 @@ test('encoding with a locally saved schema writes a schema id only if the origin
 });
 
 test('locates validation errors in the text', async () => {
-  const schema = await SchemaWriter.load(avro);
+  const schema = await SchemaCodec.load(avro);
   expect(schema.validate('{"b": "x", "a": "y"}', null)).toEqual({
     from: 16,
     to: 19,
@@ -157,7 +157,7 @@ test('locates validation errors in the text', async () => {
 });
 
 test('lists the fields of the selected Protobuf message', async () => {
-  const schema = await SchemaWriter.load(proto);
+  const schema = await SchemaCodec.load(proto);
   expect(schema.fieldsOf(null)).toEqual([{ name: 'n', text: 'int32 = 1' }]);
   expect(schema.fieldsOf('s.B')).toEqual([{ name: 's', text: 'string = 1' }]);
 });

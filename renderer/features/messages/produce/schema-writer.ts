@@ -3,9 +3,9 @@
 
 import type { SchemaForReading, SchemaForWriting } from '../../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../../main/core/error-message.ts';
-import { findValueRange, indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
+import { findJsonValueTextRange, indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
 import type { RandomSource } from '../../../../main/serde/generator/field-values.ts';
-import type { ValueFormDescription } from '../../../../main/serde/schemas/forms/form-type.ts';
+import type { InputFormDescription } from '../../../../main/serde/schemas/forms/form-type.ts';
 import type { MessageWriter } from '../../../../main/serde/schemas/message-writer.ts';
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
@@ -45,7 +45,7 @@ type Modules = {
   readonly forms: typeof import('../../../../main/serde/schemas/forms/value-form.ts');
 };
 
-export class SchemaWriter {
+export class SchemaCodec {
   readonly schema: Schema;
   readonly #modules: Modules;
   readonly #writer: MessageWriter;
@@ -57,20 +57,20 @@ export class SchemaWriter {
   }
 
   /** Creates a writer for a schema. Throws InvalidSchema if the schema cannot be used. */
-  static async load(schema: Schema): Promise<SchemaWriter> {
+  static async load(schema: Schema): Promise<SchemaCodec> {
     const [writing, framing, generating, forms] = await Promise.all([
       import('../../../../main/serde/schemas/message-writer.ts'),
       import('../../../../main/serde/schemas/framing.ts'),
       import('../../../../main/serde/generator/value-generator.ts'),
       import('../../../../main/serde/schemas/forms/value-form.ts'),
     ]);
-    return new SchemaWriter(schema, { writing, framing, generating, forms });
+    return new SchemaCodec(schema, { writing, framing, generating, forms });
   }
 
   /** Loads a saved schema. Messages are encoded without a schema id prefix unless `id` is given. */
-  static loadSaved({ name, kind, text, message }: SavedSchema, id: number | null = null): Promise<SchemaWriter> {
+  static loadSaved({ name, kind, text, message }: SavedSchema, id: number | null = null): Promise<SchemaCodec> {
     const kinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
-    return SchemaWriter.load({ id, kind: kinds[kind], text, subject: name, version: 0, isMainFirst: false, message });
+    return SchemaCodec.load({ id, kind: kinds[kind], text, subject: name, version: 0, isMainFirst: false, message });
   }
 
   /** The Protobuf message types to choose from. */
@@ -119,13 +119,13 @@ export class SchemaWriter {
     } catch (error) {
       const path = (error as { readonly path?: ValuePath }).path ?? [];
       const extent = isJson(json)
-        ? findValueRange(json, path)
+        ? findJsonValueTextRange(json, path)
         : { from: parseErrorOffset(json, errorMessage(error)), to: json.length };
       return { ...extent, message: errorMessage(error), path };
     }
   }
 
-  form(message: string | null): ValueFormDescription {
+  form(message: string | null): InputFormDescription {
     return this.#modules.forms.buildFormForSchema(this.schema, message);
   }
 

@@ -1,13 +1,13 @@
 <!-- Lists the ways in which a clone differs from its source. Long lists of names are collapsed. -->
 <script lang="ts">
-  import { cloneNoteHeadings, describeCloneNote } from '../../../../main/contract/clone-text.ts';
-  import type { CloneNote } from '../../../../main/contract/clone-views.ts';
+  import { headingsByCloneNoteKind, describeCloneNote } from '../../../../main/contract/clone-text.ts';
+  import type { CloneDeviation } from '../../../../main/contract/clone-views.ts';
 
-  const { notes }: { notes: readonly CloneNote[] } = $props();
+  const { notes }: { notes: readonly CloneDeviation[] } = $props();
   const shownSubjects = 5;
 </script>
 
-{#each Object.entries(cloneNoteHeadings) as [kind, heading] (kind)}
+{#each Object.entries(headingsByCloneNoteKind) as [kind, heading] (kind)}
   {@const some = notes.filter((note) => note.kind === kind)}
   {#if some.length > 0}
     <div class="notes wide">

@@ -9,17 +9,17 @@ import { joinGroupApi, type JoinGroupRequest } from '../../../../main/wire/proto
 import { leaveGroupApi } from '../../../../main/wire/protocol/messages/leave-group.ts';
 import { listGroupsApi } from '../../../../main/wire/protocol/messages/list-groups.ts';
 import { syncGroupApi, type SyncGroupRequest } from '../../../../main/wire/protocol/messages/sync-group.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const protocols = [{ name: 'range', metadata: Buffer.from('m') }];
 
-function join(groupId: string, memberId: string, more: Writable<JoinGroupRequest> = {}): Writable<JoinGroupRequest> {
+function join(groupId: string, memberId: string, more: Encodable<JoinGroupRequest> = {}): Encodable<JoinGroupRequest> {
   const timeouts = { sessionTimeoutMs: 300_000, rebalanceTimeoutMs: 30_000 };
   return { groupId, memberId, ...timeouts, protocolType: 'consumer', protocols, ...more };
 }
 
-function sync(groupId: string, memberId: string, generationId: number, more: Writable<SyncGroupRequest> = {}) {
+function sync(groupId: string, memberId: string, generationId: number, more: Encodable<SyncGroupRequest> = {}) {
   const assignments = [{ memberId, assignment: Buffer.from('a') }];
   return { groupId, memberId, generationId, assignments, protocolType: 'consumer', protocolName: 'range', ...more };
 }

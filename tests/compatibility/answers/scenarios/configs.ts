@@ -7,7 +7,7 @@ import {
   type IncrementalAlterConfigsRequest,
 } from '../../../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { listConfigResourcesApi } from '../../../../main/wire/protocol/messages/list-config-resources.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const types = { topic: 2, broker: 4, clientMetrics: 16, group: 32 } as const;
@@ -45,7 +45,7 @@ const descriptions: RequestScenario = {
   },
 };
 
-type Changes = Writable<IncrementalAlterConfigsRequest['resources'][number]['configs']>;
+type Changes = Encodable<IncrementalAlterConfigsRequest['resources'][number]['configs']>;
 const operations = { set: 0, remove: 1, append: 2, subtract: 3 } as const;
 
 const changes: RequestScenario = {

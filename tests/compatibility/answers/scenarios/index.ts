@@ -10,7 +10,7 @@ import { configScenarios } from './configs.ts';
 import { controllerScenarios } from './controller.ts';
 import { beforeAnyGroupExistsScenario, randomRequestRegressionScenarios } from './found-by-seeds.ts';
 import { resourceAuthorizationScenarios } from './guests.ts';
-import { heartbeatProtocolGroupScenarios } from './newer-groups.ts';
+import { nonClassicGroupScenarios } from './newer-groups.ts';
 import { offsetScenarios } from './offsets.ts';
 import { produceScenarios } from './produce.ts';
 import { partitionReadScenarios } from './reading.ts';
@@ -30,7 +30,7 @@ export const scenarios: readonly RequestScenario[] = [
   ...topicScenarios,
   ...classicGroupScenarios,
   ...offsetScenarios,
-  ...heartbeatProtocolGroupScenarios,
+  ...nonClassicGroupScenarios,
   ...transactionScenarios,
   ...clusterScenarios,
   ...controllerScenarios,

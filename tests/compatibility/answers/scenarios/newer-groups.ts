@@ -19,13 +19,13 @@ import { shareGroupDescribeApi } from '../../../../main/wire/protocol/messages/s
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { streamsGroupDescribeApi } from '../../../../main/wire/protocol/messages/streams-group-describe.ts';
 import { streamsGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 
 const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const otherId = 'bWVtYmVyLXR3by1mb3ItYQ';
-type Beat = Writable<ConsumerGroupHeartbeatRequest>;
+type Beat = Encodable<ConsumerGroupHeartbeatRequest>;
 
 const joining = { memberEpoch: 0, rebalanceTimeoutMs: 30_000, topicPartitions: [] };
 
@@ -248,4 +248,4 @@ const streams: RequestScenario = {
   },
 };
 
-export const heartbeatProtocolGroupScenarios: readonly RequestScenario[] = [consumers, shares, streams];
+export const nonClassicGroupScenarios: readonly RequestScenario[] = [consumers, shares, streams];

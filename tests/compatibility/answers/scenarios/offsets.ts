@@ -3,7 +3,7 @@
 import { offsetCommitApi, type OffsetCommitRequest } from '../../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetDeleteApi } from '../../../../main/wire/protocol/messages/offset-delete.ts';
 import { offsetFetchApi, type OffsetFetchRequest } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import type { RequestScenario } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 
@@ -14,8 +14,8 @@ function commit(
   groupId: string,
   { name, topicId }: Topic,
   partition: object = {},
-  more: Writable<OffsetCommitRequest> = {},
-): (version: number) => Writable<OffsetCommitRequest> {
+  more: Encodable<OffsetCommitRequest> = {},
+): (version: number) => Encodable<OffsetCommitRequest> {
   const partitions = [{ partitionIndex: 0, committedOffset: 5, committedMetadata: 'note', ...partition }];
   return (version) => ({ groupId, ...more, topics: [version >= 10 ? { topicId, partitions } : { name, partitions }] });
 }
@@ -24,7 +24,7 @@ function committed(
   groupId: string,
   topics: readonly Topic[] | null,
   more: object = {},
-): (version: number) => Writable<OffsetFetchRequest> {
+): (version: number) => Encodable<OffsetFetchRequest> {
   const partitionIndexes = [0, 1, 9];
   return (version) => {
     const rows = topics?.map(({ name, topicId }) => ({
@@ -129,7 +129,7 @@ const members: RequestScenario = {
   async run(side) {
     const topic = { name: 'members-offsets', topicId: await side.createTopic('members-offsets', 1) };
     const memberId = await createStableGroup(side, 'with-member');
-    const as = (more: Writable<OffsetCommitRequest>) => commit('with-member', topic, {}, more);
+    const as = (more: Encodable<OffsetCommitRequest>) => commit('with-member', topic, {}, more);
     await side.askEach('by the member', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 1 }));
     await side.askEach('of the former generation', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 0 }));
     await side.askEach('of the next generation', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 2 }));

@@ -4,7 +4,7 @@
 import { apiVersionsApi } from '../../../../main/wire/protocol/messages/api-versions.ts';
 import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-producer-id.ts';
 import { produceApi, type ProduceRequest } from '../../../../main/wire/protocol/messages/produce.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { RequestScenario, ScenarioClient } from '../side.ts';
 import {
@@ -23,9 +23,9 @@ const unknownId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 function to(
   { name, topicId = unknownId }: Target,
   records: Buffer | null,
-  more: Partial<Writable<ProduceRequest>> = {},
+  more: Partial<Encodable<ProduceRequest>> = {},
   index = 0,
-): (version: number) => Writable<ProduceRequest> {
+): (version: number) => Encodable<ProduceRequest> {
   return (version) => ({
     acks: -1,
     timeoutMs: 3000,
@@ -104,7 +104,7 @@ const refusals: RequestScenario = {
 
 /** A Produce with acks=0 gets no response. A follow-up request shows whether the broker closed the connection. */
 async function withoutAcks(side: ScenarioClient, topic: Target): Promise<void> {
-  const cases: [string, (version: number) => Writable<ProduceRequest>][] = [
+  const cases: [string, (version: number) => Encodable<ProduceRequest>][] = [
     ['a record', to(topic, buildSmallBatch(), { acks: 0 })],
     ['no such topic', to({ name: 'nowhere' }, buildSmallBatch(), { acks: 0 })],
     ['a broken checksum', to(topic, buildCorruptBatch(), { acks: 0 })],

@@ -9,14 +9,14 @@ import { fetchApi, type FetchRequest } from '../../../../main/wire/protocol/mess
 import { listOffsetsApi } from '../../../../main/wire/protocol/messages/list-offsets.ts';
 import { offsetForLeaderEpochApi } from '../../../../main/wire/protocol/messages/offset-for-leader-epoch.ts';
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
 import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { buildSmallBatch, pastTimestampMs } from './records.ts';
 
 type Topic = { readonly name: string; readonly topicId: string };
-type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
+type Position = Encodable<FetchRequest['topics'][number]['partitions'][number]>;
 
 /** Creates a topic whose partition 0 holds three batches of two records, at offsets 0 to 5. */
 async function filledTopic(side: ScenarioClient, name: string, options: BatchOptions = {}): Promise<Topic> {
@@ -31,8 +31,8 @@ async function filledTopic(side: ScenarioClient, name: string, options: BatchOpt
 function from(
   { name, topicId }: Topic,
   position: Position,
-  more: Writable<FetchRequest> = {},
-): (version: number) => Writable<FetchRequest> {
+  more: Encodable<FetchRequest> = {},
+): (version: number) => Encodable<FetchRequest> {
   const partitions = [{ partition: 0, partitionMaxBytes: 100_000, ...position }];
   return (version) => ({
     maxWaitMs: 0,
@@ -122,7 +122,7 @@ const sessions: RequestScenario = {
   async run(side) {
     const topic = await filledTopic(side, 'sessions');
     for (const version of [7, 11, 12, 16]) {
-      const ask = (what: string, more: Writable<FetchRequest>, fetchOffset = 0) =>
+      const ask = (what: string, more: Encodable<FetchRequest>, fetchOffset = 0) =>
         side.ask(what, fetchApi, version, from(topic, { fetchOffset }, more)(version));
       const opened = await ask('opened', { sessionId: 0, sessionEpoch: 0 });
       const sessionId = opened?.sessionId ?? 0;

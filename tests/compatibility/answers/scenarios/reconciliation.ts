@@ -16,7 +16,7 @@ import {
   type StreamsGroupHeartbeatRequest,
 } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 
@@ -34,7 +34,7 @@ const consumers: RequestScenario = {
     const having = (partitions: readonly number[]) => ({
       topicPartitions: partitions.length === 0 ? [] : [{ topicId, partitions }],
     });
-    type Beat = Writable<ConsumerGroupHeartbeatRequest>;
+    type Beat = Encodable<ConsumerGroupHeartbeatRequest>;
     type Answer = ConsumerGroupHeartbeatResponse;
     const held = ({ assignment }: Answer): readonly number[] => assignment?.topicPartitions[0]?.partitions ?? [];
     const beat = (what: string, memberId: string, memberEpoch: number, body: Beat = {}) =>
@@ -147,7 +147,7 @@ const streams: RequestScenario = {
     await side.createTopic('source-of-two', 2);
     await side.createTopic('source-of-three', 3);
     await createStableGroup(side, 'warm-topologies');
-    type Topology = NonNullable<Writable<StreamsGroupHeartbeatRequest>['topology']>;
+    type Topology = NonNullable<Encodable<StreamsGroupHeartbeatRequest>['topology']>;
     type Subtopology = NonNullable<Topology['subtopologies']>[number];
     const none = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
     const joining = (groupId: string, subtopologies: readonly Subtopology[], memberId = first) => ({
@@ -159,7 +159,7 @@ const streams: RequestScenario = {
       ...none,
       topology: { epoch: 0, subtopologies },
     });
-    const beat = (what: string, body: Writable<StreamsGroupHeartbeatRequest>) =>
+    const beat = (what: string, body: Encodable<StreamsGroupHeartbeatRequest>) =>
       side.ask(what, streamsGroupHeartbeatApi, 0, body);
     const source = { subtopologyId: '0', sourceTopics: ['source-of-two'] };
     const together = {
@@ -187,11 +187,11 @@ const streams: RequestScenario = {
 
 async function ofTwo(
   side: ScenarioClient,
-  one: Writable<StreamsGroupHeartbeatRequest>,
-  other: Writable<StreamsGroupHeartbeatRequest>,
+  one: Encodable<StreamsGroupHeartbeatRequest>,
+  other: Encodable<StreamsGroupHeartbeatRequest>,
 ): Promise<void> {
   const groupId = 'streaming-two';
-  const beat = (what: string, body: Writable<StreamsGroupHeartbeatRequest>) =>
+  const beat = (what: string, body: Encodable<StreamsGroupHeartbeatRequest>) =>
     side.ask(what, streamsGroupHeartbeatApi, 0, body);
   await beat('the first', one);
   const all = [{ subtopologyId: '0', partitions: [0, 1] }];

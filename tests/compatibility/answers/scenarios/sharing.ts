@@ -10,7 +10,7 @@ import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { shareAcknowledgeApi } from '../../../../main/wire/protocol/messages/share-acknowledge.ts';
 import { shareFetchApi, type ShareFetchRequest } from '../../../../main/wire/protocol/messages/share-fetch.ts';
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { buildSmallBatch } from './records.ts';
 
@@ -49,7 +49,7 @@ const taking: RequestScenario = {
     await fromTheStart(side);
     const join = { groupId, memberEpoch: 0, subscribedTopicNames: ['taken'] };
     await side.unrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId });
-    const fetching = (rows: readonly Acknowledged[] = [], more: Writable<ShareFetchRequest> = {}) => ({
+    const fetching = (rows: readonly Acknowledged[] = [], more: Encodable<ShareFetchRequest> = {}) => ({
       groupId,
       memberId,
       maxWaitMs: 100,

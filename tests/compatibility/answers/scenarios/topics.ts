@@ -6,7 +6,7 @@ import { createTopicsApi, type CreateTopicsRequest } from '../../../../main/wire
 import { deleteTopicsApi } from '../../../../main/wire/protocol/messages/delete-topics.ts';
 import { describeTopicPartitionsApi } from '../../../../main/wire/protocol/messages/describe-topic-partitions.ts';
 import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { RequestScenario, ScenarioClient } from '../side.ts';
 
@@ -83,7 +83,7 @@ async function describeInPages(side: ScenarioClient): Promise<void> {
   await ask('from a negative row', pages(['known'], { cursor: { topicName: 'known', partitionIndex: -1 } }));
 }
 
-type NewTopic = Writable<CreateTopicsRequest['topics'][number]>;
+type NewTopic = Encodable<CreateTopicsRequest['topics'][number]>;
 
 const creations: RequestScenario = {
   name: 'CreateTopics',

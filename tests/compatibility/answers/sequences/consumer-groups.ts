@@ -13,7 +13,7 @@ import { errorName } from '../../../../main/wire/protocol/errors.ts';
 import { createPartitionsApi } from '../../../../main/wire/protocol/messages/create-partitions.ts';
 import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 type Member = {
@@ -200,7 +200,7 @@ class Group {
   async #sendHeartbeat(
     member: Member,
     what: string,
-    body: Writable<ConsumerGroupHeartbeatRequest>,
+    body: Encodable<ConsumerGroupHeartbeatRequest>,
     appliesResponse = true,
   ): Promise<boolean> {
     const answer = await this.#walk.side.unrecorded(consumerGroupHeartbeatApi, 1, {

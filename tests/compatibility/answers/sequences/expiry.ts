@@ -18,7 +18,7 @@ const briefMs = 1000;
 /** The time to wait for offsets to expire: the broker's offset retention of one minute, plus a margin. */
 const expiryWaitMs = 64_000;
 
-export const offsetExpirySequence = defineSequence(
+export const offsetExpiryRequestSequence = defineSequence(
   'Expiring offsets',
   async (walk) => {
     const { side, mark } = walk;

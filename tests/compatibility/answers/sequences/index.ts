@@ -2,23 +2,23 @@
 
 import { classicGroupSequence } from './classic-groups.ts';
 import { consumerGroupSequence } from './consumer-groups.ts';
-import { offsetExpirySequence } from './expiry.ts';
-import { partitionLogActionSequence } from './logs.ts';
+import { offsetExpiryRequestSequence } from './expiry.ts';
+import { partitionRequestSequence } from './logs.ts';
 import { quotaSequence } from './quotas.ts';
-import { shareGroupSequence } from './share-groups.ts';
-import { streamsGroupSequence } from './streams-groups.ts';
-import { delegationTokenSequence } from './tokens.ts';
-import { transactionSequence } from './transactions.ts';
+import { shareGroupRequestSequence } from './share-groups.ts';
+import { streamsGroupRequestSequence } from './streams-groups.ts';
+import { delegationTokenRequestSequence } from './tokens.ts';
+import { transactionRequestSequence } from './transactions.ts';
 import type { SeededScenarioFactory } from './walk.ts';
 
 export const randomSequences: readonly SeededScenarioFactory[] = [
-  transactionSequence,
-  partitionLogActionSequence,
-  shareGroupSequence,
+  transactionRequestSequence,
+  partitionRequestSequence,
+  shareGroupRequestSequence,
   classicGroupSequence,
   consumerGroupSequence,
-  streamsGroupSequence,
+  streamsGroupRequestSequence,
   quotaSequence,
-  delegationTokenSequence,
-  offsetExpirySequence,
+  delegationTokenRequestSequence,
+  offsetExpiryRequestSequence,
 ];

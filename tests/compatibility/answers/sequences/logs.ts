@@ -22,8 +22,8 @@ import type { ScenarioClient } from '../side.ts';
 import {
   readLogAsLines,
   describeBatch,
-  saveLogContentsAsStep,
-  saveActiveProducersAsStep,
+  recordLogContentsForComparison,
+  recordActiveProducersForComparison,
   type PartitionRef,
 } from './reading.ts';
 import { defineSequence, type RandomRequestSequence } from './walk.ts';
@@ -208,9 +208,9 @@ class Log {
   }
 
   async recordState(): Promise<void> {
-    await saveLogContentsAsStep(this.#walk.side, this.#walk.stepName('what it holds'), this.#partitionRef);
+    await recordLogContentsForComparison(this.#walk.side, this.#walk.stepName('what it holds'), this.#partitionRef);
     const asked = { topics: [{ name: this.#partitionRef.name, partitionIndexes: [0] }] };
-    await saveActiveProducersAsStep(this.#walk.side, this.#walk.stepName('who writes'), asked);
+    await recordActiveProducersForComparison(this.#walk.side, this.#walk.stepName('who writes'), asked);
   }
 
   /** Compacts every segment except the active one, which holds only the last record. */
@@ -265,7 +265,7 @@ async function untilConfigsApplied(
   await pause(100);
 }
 
-export const partitionLogActionSequence = defineSequence('Logs', async (walk) => {
+export const partitionRequestSequence = defineSequence('Logs', async (walk) => {
   const { side } = walk;
   await prepareCompression('zstd');
   // Prevent compaction until the end of the sequence.

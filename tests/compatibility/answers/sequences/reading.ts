@@ -18,7 +18,11 @@ const committedOnly = 1;
  * Records the log's contents, its start and end offsets, and its read_committed view as the result of one scenario
  * step.
  */
-export async function saveLogContentsAsStep(side: ScenarioClient, step: string, place: PartitionRef): Promise<void> {
+export async function recordLogContentsForComparison(
+  side: ScenarioClient,
+  step: string,
+  place: PartitionRef,
+): Promise<void> {
   const everything = await read(side, place, all);
   const { aborted, ...committed } = await read(side, place, committedOnly);
   side.note(step, { everything: everything.lines, ...committed, aborted: [...aborted].sort((a, b) => a - b) });
@@ -28,7 +32,7 @@ export async function saveLogContentsAsStep(side: ScenarioClient, step: string, 
  * Saves the partition's active producers as a step result, without their ids and timestamps, which differ between
  * clusters.
  */
-export async function saveActiveProducersAsStep(
+export async function recordActiveProducersForComparison(
   side: ScenarioClient,
   step: string,
   asked: { readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] },

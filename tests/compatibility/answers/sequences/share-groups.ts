@@ -220,7 +220,7 @@ class Group {
 const formatAcknowledgements = (rows: Rows): string =>
   rows.map((row) => ` (${row.firstOffset}–${row.lastOffset}: ${row.acknowledgeTypes.join()})`).join('');
 
-export const shareGroupSequence = defineSequence('Share groups', async (walk) => {
+export const shareGroupRequestSequence = defineSequence('Share groups', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);

@@ -9,7 +9,7 @@ import {
   streamsGroupHeartbeatApi,
   type StreamsGroupHeartbeatRequest,
 } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
-import type { Writable } from '../../../../main/wire/protocol/schema.ts';
+import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
 import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 type Tasks = readonly { readonly subtopologyId: string; readonly partitions: readonly number[] }[];
@@ -142,7 +142,7 @@ class Group {
     this.#walk.side.note(this.#walk.stepName('what it is'), told);
   }
 
-  async #beat(member: Member, what: string, body: Writable<StreamsGroupHeartbeatRequest>): Promise<boolean> {
+  async #beat(member: Member, what: string, body: Encodable<StreamsGroupHeartbeatRequest>): Promise<boolean> {
     const answer = await this.#walk.side.unrecorded(streamsGroupHeartbeatApi, 0, {
       groupId: this.#groupId,
       memberId: member.memberId,
@@ -175,7 +175,7 @@ class Group {
   }
 }
 
-export const streamsGroupSequence = defineSequence('Streams groups', async (walk) => {
+export const streamsGroupRequestSequence = defineSequence('Streams groups', async (walk) => {
   await walk.side.createTopic(walk.mark, 6);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk);

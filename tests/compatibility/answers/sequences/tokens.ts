@@ -20,7 +20,7 @@ const briefMs = 2000;
 const fromNow = (timeMs: number): number | string =>
   timeMs < Date.now() + 10_000 ? 'over' : Math.ceil((timeMs - Date.now()) / 120_000) * 2;
 
-export const delegationTokenSequence = defineSequence(
+export const delegationTokenRequestSequence = defineSequence(
   'Delegation tokens',
   async (walk) => {
     const { side } = walk;

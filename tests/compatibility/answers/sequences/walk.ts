@@ -11,7 +11,7 @@ import type { RequestScenario, ScenarioClient } from '../side.ts';
  * One action of a random sequence. An action that is not possible in the current state resolves with false, and the
  * sequence then picks another action.
  */
-export type SequenceAction = () => Promise<boolean | void>;
+export type RandomClientAction = () => Promise<boolean | void>;
 
 export class RandomRequestSequence {
   readonly side: ScenarioClient;
@@ -42,7 +42,7 @@ export class RandomRequestSequence {
   }
 
   /** Performs `count` actions, each chosen at random from `moves` according to its weight. */
-  async take(count: number, moves: readonly (readonly [often: number, move: SequenceAction])[]): Promise<void> {
+  async take(count: number, moves: readonly (readonly [often: number, move: RandomClientAction])[]): Promise<void> {
     const bag = moves.flatMap(([often, move]) => Array.from({ length: often }, () => move));
     for (let taken = 0; taken < count;) if ((await this.pick(bag)()) !== false) taken += 1;
   }

@@ -12,7 +12,7 @@ import {
   expectEqual,
   expectMatch,
   expectThat,
-  type ProgramCaseContext,
+  type ProgramTestContext,
   type ProgramTestCase,
   type ThirdPartyProgram,
 } from '../program.ts';
@@ -37,7 +37,7 @@ export const compactionProgram: ThirdPartyProgram = {
   },
 };
 
-function crashOfTheCleaner(classPath: string, around: ProgramCaseContext, tools: KafkaCliTools): ProgramTestCase {
+function crashOfTheCleaner(classPath: string, around: ProgramTestContext, tools: KafkaCliTools): ProgramTestCase {
   return {
     name: 'a million updates of 10,000 keys, the broker killed while its cleaner works',
     run: async () => {

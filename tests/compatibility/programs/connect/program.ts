@@ -10,7 +10,7 @@ import {
   expectEqual,
   expectThat,
   withClusterObserver,
-  type ProgramCaseContext,
+  type ProgramTestContext,
   type ProgramTestCase,
   type ThirdPartyProgram,
 } from '../program.ts';
@@ -27,7 +27,7 @@ export const connectProgram: ThirdPartyProgram = {
   },
 };
 
-function fileToFile(classPath: string, around: ProgramCaseContext): ProgramTestCase {
+function fileToFile(classPath: string, around: ProgramTestContext): ProgramTestCase {
   return {
     name: 'file source, file sink, stopped and started again',
     run: async () => {

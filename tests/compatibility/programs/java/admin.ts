@@ -2,7 +2,7 @@
 
 import { runJava } from '../jvm.ts';
 import { normalizeOutput } from '../normal.ts';
-import { expectThat, type ProgramCaseContext, type ProgramTestCase } from '../program.ts';
+import { expectThat, type ProgramTestContext, type ProgramTestCase } from '../program.ts';
 
 /** The pattern that each call's output must match. A call without a pattern must succeed, unless it is in `mayFail`. */
 const expected: Readonly<Record<string, RegExp>> = {
@@ -78,7 +78,7 @@ const mayFail = new Set([
   'clientInstanceId',
 ]);
 
-export function createAdminClientCase(classPath: string, around: ProgramCaseContext): ProgramTestCase {
+export function createAdminClientTestCase(classPath: string, around: ProgramTestContext): ProgramTestCase {
   return {
     name: 'Admin, call by call',
     run: async () => {

@@ -5,13 +5,13 @@
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import type { ClusterObserver } from '../../../benchmarks/observer.ts';
 import { JvmProcess, runJava } from '../jvm.ts';
-import { expectThat, withClusterObserver, type ProgramCaseContext, type ProgramTestCase } from '../program.ts';
+import { expectThat, withClusterObserver, type ProgramTestContext, type ProgramTestCase } from '../program.ts';
 
 const recordsPerKill = 4000;
 const patienceMs = 180_000;
 const internalTopics = ['__consumer_offsets', '__transaction_state'];
 
-export function createExactlyOnceCopyCases(classPath: string, around: ProgramCaseContext): readonly ProgramTestCase[] {
+export function createExactlyOnceCopyCases(classPath: string, around: ProgramTestContext): readonly ProgramTestCase[] {
   return (['classic', 'consumer'] as const).map((protocol) => ({
     name: `read, write and commit exactly once while all brokers are killed, protocol ${protocol}`,
     run: () => withClusterObserver(around, (observer) => copyUnderKills(classPath, around, observer, protocol)),
@@ -20,7 +20,7 @@ export function createExactlyOnceCopyCases(classPath: string, around: ProgramCas
 
 async function copyUnderKills(
   classPath: string,
-  { bootstrap, cluster }: ProgramCaseContext,
+  { bootstrap, cluster }: ProgramTestContext,
   observer: ClusterObserver,
   protocol: 'classic' | 'consumer',
 ): Promise<string> {

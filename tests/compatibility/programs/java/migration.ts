@@ -4,7 +4,7 @@
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { GroupMemberProcess } from '../../member.ts';
-import { expectThat, withClusterObserver, type ProgramCaseContext, type ProgramTestCase } from '../program.ts';
+import { expectThat, withClusterObserver, type ProgramTestContext, type ProgramTestCase } from '../program.ts';
 
 const topic = 'moving';
 const group = 'movers';
@@ -12,7 +12,7 @@ const partitionCount = 4;
 const patienceMs = 60_000;
 const everyMs = 10;
 
-export function createGroupProtocolMigrationCase(classPath: string, around: ProgramCaseContext): ProgramTestCase {
+export function createGroupProtocolMigrationCase(classPath: string, around: ProgramTestContext): ProgramTestCase {
   return {
     name: 'a group moves between protocols and back while it reads',
     run: async () => {

@@ -4,7 +4,7 @@
 import { compileJavaClients, ensureKafkaJars, requireJava } from '../jvm.ts';
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
 import type { ThirdPartyProgram } from '../program.ts';
-import { createAdminClientCase } from './admin.ts';
+import { createAdminClientTestCase } from './admin.ts';
 import { createExactlyOnceCopyCases } from './copying.ts';
 import { createGroupProtocolMigrationCase } from './migration.ts';
 import { createShareConsumerCase } from './share.ts';
@@ -23,7 +23,7 @@ export const javaClientsProgram: ThirdPartyProgram = {
     return {
       version: pinnedVersions.java,
       cases: (around) => [
-        createAdminClientCase(classPath, around),
+        createAdminClientTestCase(classPath, around),
         createShareConsumerCase(classPath, around),
         ...createKafkaStreamsCases(classPath, around),
         createGroupProtocolMigrationCase(classPath, around),

@@ -6,11 +6,11 @@ import {
   expectEqual,
   expectThat,
   withClusterObserver,
-  type ProgramCaseContext,
+  type ProgramTestContext,
   type ProgramTestCase,
 } from '../program.ts';
 
-export function createShareConsumerCase(classPath: string, around: ProgramCaseContext): ProgramTestCase {
+export function createShareConsumerCase(classPath: string, around: ProgramTestContext): ProgramTestCase {
   return {
     name: 'ShareConsumer: accept, release, reject; two members',
     run: async () => {

@@ -8,7 +8,7 @@ import {
   expectEqual,
   expectThat,
   withClusterObserver,
-  type ProgramCaseContext,
+  type ProgramTestContext,
   type ProgramTestCase,
 } from '../program.ts';
 
@@ -17,7 +17,7 @@ const linesAfter = 2000;
 const wordCount = (linesBefore + linesAfter) * 5;
 const patienceMs = 180_000;
 
-export function createKafkaStreamsCases(classPath: string, around: ProgramCaseContext): readonly ProgramTestCase[] {
+export function createKafkaStreamsCases(classPath: string, around: ProgramTestContext): readonly ProgramTestCase[] {
   return (['classic', 'streams'] as const).map((protocol) => ({
     name: `Streams: exactly_once_v2, killed half-way, protocol ${protocol}`,
     run: () => countKilled(classPath, around, protocol),
@@ -26,7 +26,7 @@ export function createKafkaStreamsCases(classPath: string, around: ProgramCaseCo
 
 async function countKilled(
   classPath: string,
-  around: ProgramCaseContext,
+  around: ProgramTestContext,
   protocol: 'classic' | 'streams',
 ): Promise<string> {
   const [input, output, application] = [`lines-${protocol}`, `counts-${protocol}`, `word-count-${protocol}`];
@@ -67,7 +67,7 @@ async function countKilled(
   return `${wordCount} words counted once each`;
 }
 
-async function counts(classPath: string, { bootstrap }: ProgramCaseContext, output: string): Promise<string[]> {
+async function counts(classPath: string, { bootstrap }: ProgramTestContext, output: string): Promise<string[]> {
   const out = await wordCounter(classPath, ['read', bootstrap, output]);
   return out.split('\n').filter(Boolean);
 }

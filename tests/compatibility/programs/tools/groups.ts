@@ -11,7 +11,7 @@ import type { KafkaCliTools } from './kafka-tools.ts';
 /** Timestamp of the first record in the topic `timed`. */
 const firstMs = Date.UTC(2026, 0, 1);
 
-export function createGroupToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
+export function createGroupCliTestCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [

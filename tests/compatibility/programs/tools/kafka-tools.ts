@@ -3,7 +3,7 @@
 
 import { JvmProcess, runJava, type JvmExit, type JavaOptions } from '../jvm.ts';
 import { normalizeOutput } from '../normal.ts';
-import { expectThat, type ProgramCaseContext } from '../program.ts';
+import { expectThat, type ProgramTestContext } from '../program.ts';
 
 const classes = {
   acls: 'org.apache.kafka.tools.AclCommand',
@@ -48,10 +48,10 @@ const listOf = (args: ToolArguments): readonly string[] =>
   typeof args === 'string' ? args.split(' ').filter(Boolean) : args;
 
 export class KafkaCliTools {
-  readonly around: ProgramCaseContext;
+  readonly around: ProgramTestContext;
   readonly #classPath: string;
 
-  constructor(classPath: string, around: ProgramCaseContext) {
+  constructor(classPath: string, around: ProgramTestContext) {
     this.#classPath = classPath;
     this.around = around;
   }

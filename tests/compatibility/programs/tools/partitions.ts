@@ -8,7 +8,7 @@ import { keepMatchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
-export function createPartitionToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
+export function createPartitionCliTestCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [

@@ -4,12 +4,12 @@ import { pinnedVersions, type InstallOptions } from '../../clients.ts';
 import { ensureKafkaJars, requireJava } from '../jvm.ts';
 import type { ThirdPartyProgram } from '../program.ts';
 import { createAclToolCases } from './acls.ts';
-import { createGroupToolCases } from './groups.ts';
+import { createGroupCliTestCases } from './groups.ts';
 import { KafkaCliTools } from './kafka-tools.ts';
 import { createPerformanceToolCases } from './load.ts';
-import { createPartitionToolCases } from './partitions.ts';
+import { createPartitionCliTestCases } from './partitions.ts';
 import { createQuorumToolCases } from './quorum.ts';
-import { createTopicToolCases } from './topics.ts';
+import { createTopicCliTestCases } from './topics.ts';
 
 export const kafkaCliToolsProgram: ThirdPartyProgram = {
   name: 'kafka-tools',
@@ -21,9 +21,9 @@ export const kafkaCliToolsProgram: ThirdPartyProgram = {
       cases: (around) => {
         const tools = new KafkaCliTools(`${jars}/*`, around);
         return [
-          createTopicToolCases,
-          createGroupToolCases,
-          createPartitionToolCases,
+          createTopicCliTestCases,
+          createGroupCliTestCases,
+          createPartitionCliTestCases,
           createPerformanceToolCases,
           createAclToolCases,
           createQuorumToolCases,

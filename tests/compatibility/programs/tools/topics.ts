@@ -10,7 +10,7 @@ import type { KafkaCliTools } from './kafka-tools.ts';
 export const sampleWords = ['alpha', 'beta', 'gamma', 'delta', 'epsilon', 'zeta', 'eta', 'theta', 'iota', 'kappa'];
 const keyed = sampleWords.map((word, n) => `${word}:${n}\n`).join('');
 
-export function createTopicToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
+export function createTopicCliTestCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [

@@ -3,11 +3,11 @@
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { ShareGroupDescribeResponse } from '../../../../wire/protocol/messages/share-group-describe.ts';
-import type { Writable } from '../../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../../wire/protocol/schema.ts';
 import type { Group } from '../group-registry.ts';
 import { ShareGroup } from './share-group.ts';
 
-export type DescribedShareGroup = NonNullable<Writable<ShareGroupDescribeResponse>['groups']>[number];
+export type DescribedShareGroup = NonNullable<Encodable<ShareGroupDescribeResponse>['groups']>[number];
 
 const assignorName = 'simple';
 

@@ -7,7 +7,7 @@ import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { emptyTargetAssignment, type PartitionsByTopicId } from '../consumer-group-member.ts';
-import type { ReplayUndoCallback } from '../consumer-group.ts';
+import type { UndoCallback } from '../consumer-group.ts';
 import {
   newShareGroupMember,
   type ShareGroupMember,
@@ -102,7 +102,7 @@ export class ShareGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: ShareGroupRecord, nowMs: number): ReplayUndoCallback {
+  apply(record: ShareGroupRecord, nowMs: number): UndoCallback {
     switch (record.name) {
       case 'ShareGroupMetadata': {
         const { epoch, metadataHash } = record.value ?? { epoch: firstEpoch, metadataHash: 0n };
@@ -148,7 +148,7 @@ export class ShareGroup {
     values: Partial<
       Pick<ShareGroup, 'epoch' | 'metadataHash' | 'assignmentEpoch' | 'assignmentTimestampMs' | 'topics'>
     >,
-  ): ReplayUndoCallback {
+  ): UndoCallback {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
@@ -157,14 +157,14 @@ export class ShareGroup {
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 
-  #setMember(memberId: string, member: ShareGroupMember | null): ReplayUndoCallback {
+  #setMember(memberId: string, member: ShareGroupMember | null): UndoCallback {
     const before = this.#members.get(memberId) ?? null;
     if (member === null) this.#members.delete(memberId);
     else this.#members.set(memberId, member);
     return () => void this.#setMember(memberId, before);
   }
 
-  #setTarget(memberId: string, target: PartitionsByTopicId | null): ReplayUndoCallback {
+  #setTarget(memberId: string, target: PartitionsByTopicId | null): UndoCallback {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

@@ -23,7 +23,7 @@ import type {
   ShareGroupHeartbeatRequest,
   ShareGroupHeartbeatResponse,
 } from '../../../../wire/protocol/messages/share-group-heartbeat.ts';
-import type { Writable } from '../../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../wire/protocol/uuid.ts';
 import { CoordinatorError, toCoordinatorErrorCode } from '../../runtime/coordinator-error.ts';
 import type { CoordinatorRuntime } from '../../runtime/coordinator-runtime.ts';
@@ -37,9 +37,9 @@ import { validateShareHeartbeat, type ShareHeartbeatOutcome } from './share-hear
 import { unknownTopicMessage } from './share-offsets.ts';
 import type { PartitionIndexesByTopic } from './share-topics.ts';
 
-type DescribedOffsets = NonNullable<Writable<DescribeShareGroupOffsetsResponse>['groups']>[number];
+type DescribedOffsets = NonNullable<Encodable<DescribeShareGroupOffsetsResponse>['groups']>[number];
 type DescribedTopic = NonNullable<DescribedOffsets['topics']>[number];
-type DescribedGroup = NonNullable<Writable<ShareGroupDescribeResponse>['groups']>[number];
+type DescribedGroup = NonNullable<Encodable<ShareGroupDescribeResponse>['groups']>[number];
 
 export type PartitionEndOffsetResult =
   { readonly errorCode: typeof ErrorCode.NONE; readonly endOffset: number } | { readonly errorCode: number };
@@ -86,7 +86,7 @@ export class ShareGroupService {
   async heartbeat(
     client: ClientIdentity,
     request: ShareGroupHeartbeatRequest,
-  ): Promise<Writable<ShareGroupHeartbeatResponse>> {
+  ): Promise<Encodable<ShareGroupHeartbeatResponse>> {
     if (!isValidShareMemberId(request.memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
     const validationError = validateShareHeartbeat(request);
     if (validationError !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: validationError };
@@ -201,7 +201,7 @@ export class ShareGroupService {
   async alterOffsets({
     groupId,
     topics,
-  }: AlterShareGroupOffsetsRequest): Promise<Writable<AlterShareGroupOffsetsResponse>> {
+  }: AlterShareGroupOffsetsRequest): Promise<Encodable<AlterShareGroupOffsetsResponse>> {
     if (groupId === '') return invalidGroupId;
     const begun = await this.#write(groupId, (machine) => machine.shareOffsets.beginAlteration(groupId, topics));
     if (begun.value === null) return errorOf(begun);
@@ -241,7 +241,7 @@ export class ShareGroupService {
   async deleteOffsets({
     groupId,
     topics,
-  }: DeleteShareGroupOffsetsRequest): Promise<Writable<DeleteShareGroupOffsetsResponse>> {
+  }: DeleteShareGroupOffsetsRequest): Promise<Encodable<DeleteShareGroupOffsetsResponse>> {
     if (groupId === '') return invalidGroupId;
     const names = topics.map(({ topicName }) => topicName);
     const begun = await this.#write(groupId, (machine) => machine.shareOffsets.beginDeletion(groupId, names));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { present } from '../../../../core/assert.ts';
+import { assertDefined } from '../../../../core/assert.ts';
 import { GroupHarness } from '../../coordinators.test-kit.ts';
 
 it('a topic recreated during a coordinator outage does not make the group epoch increase forever', async () => {
@@ -7,7 +7,7 @@ it('a topic recreated during a coordinator outage does not make the group epoch 
   harness.createTopics({ jobs: 2 });
   let memberEpoch = 0;
   const beat = async (): Promise<number> => {
-    const shares = present(harness.coordinator.shares, 'share groups');
+    const shares = assertDefined(harness.coordinator.shares, 'share groups');
     const response = await harness.settle(
       shares.heartbeat(
         { clientId: 'client', clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: null },

@@ -11,7 +11,7 @@ import type {
   ShareGroupHeartbeatRequest,
   ShareGroupHeartbeatResponse,
 } from '../../../../wire/protocol/messages/share-group-heartbeat.ts';
-import type { Writable } from '../../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { runSimpleShareAssignor } from '../assignors/simple.ts';
 import {
@@ -57,7 +57,7 @@ import {
 } from './share-topics.ts';
 
 export type ShareHeartbeatOutcome = {
-  readonly response: Writable<ShareGroupHeartbeatResponse>;
+  readonly response: Encodable<ShareGroupHeartbeatResponse>;
   /**
    * The partitions that the caller must initialize at the share coordinator after the records are committed.
    * `stateEpoch` is the group epoch.

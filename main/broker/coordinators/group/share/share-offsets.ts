@@ -18,7 +18,7 @@ import {
   shareStateMetadataRecord,
   markPartitionsInitialized,
   markPartitionsInitializing,
-  dropFailedInitializations,
+  removePartitionsFromInitializing,
   removeShareTopics,
 } from './share-topics.ts';
 
@@ -61,7 +61,7 @@ export class ShareStateOperations {
   initializationFailed(groupId: string, failed: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null || group.topics.initializing.size === 0) return { records: [], response: null };
-    return { records: [this.#record(groupId, dropFailedInitializations(group.topics, failed))], response: null };
+    return { records: [this.#record(groupId, removePartitionsFromInitializing(group.topics, failed))], response: null };
   }
 
   beginAlteration(

@@ -130,7 +130,7 @@ export function markPartitionsInitialized(
 }
 
 /** Removes the `failed` partitions from `initializing`, so that the next heartbeat initializes them again. */
-export function dropFailedInitializations(
+export function removePartitionsFromInitializing(
   topics: ShareStatePartitionMetadata,
   failed: PartitionIndexesByTopic,
 ): ShareStatePartitionMetadata {

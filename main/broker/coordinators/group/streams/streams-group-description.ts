@@ -2,13 +2,13 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { StreamsGroupDescribeResponse } from '../../../../wire/protocol/messages/streams-group-describe.ts';
-import type { Writable } from '../../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../../wire/protocol/schema.ts';
 import type { Group } from '../group-registry.ts';
 import { StreamsGroup } from './streams-group.ts';
 import { toStoredTasksByRole } from './tasks.ts';
 import type { InternalTopic, StreamsTopology } from './topology.ts';
 
-export type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>['groups']>[number];
+export type DescribedStreamsGroup = NonNullable<Encodable<StreamsGroupDescribeResponse>['groups']>[number];
 type DescribedTopology = NonNullable<DescribedStreamsGroup['topology']>;
 
 export function describeStreamsGroup(group: Group | null, groupId: string): DescribedStreamsGroup {

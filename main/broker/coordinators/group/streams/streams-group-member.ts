@@ -5,7 +5,7 @@ import type {
   StreamsGroupCurrentMemberAssignmentValue,
   StreamsGroupMemberMetadataValue,
 } from '../../../../wire/protocol/messages/streams-group-records.ts';
-import { type TasksWithEpochs, noTasksWithEpochs, toTaskSet, type TaskEpochs } from './tasks.ts';
+import { type TasksWithEpochs, emptyTasksWithEpochs, toTaskSet, type TaskEpochs } from './tasks.ts';
 
 /**
  * The reconciliation state of a member:
@@ -63,8 +63,8 @@ export function newStreamsGroupMember(memberId: string): StreamsGroupMember {
     memberEpoch: 0,
     previousMemberEpoch: 0,
     state: 'stable',
-    assigned: noTasksWithEpochs,
-    pendingRevocation: noTasksWithEpochs,
+    assigned: emptyTasksWithEpochs,
+    pendingRevocation: emptyTasksWithEpochs,
   };
 }
 
@@ -101,7 +101,7 @@ export function applyStreamsAssignmentRecord(
 ): StreamsGroupMember {
   if (value === null) {
     const released = { memberEpoch: releasedEpoch, previousMemberEpoch: releasedEpoch, state: 'stable' } as const;
-    return { ...member, ...released, assigned: noTasksWithEpochs, pendingRevocation: noTasksWithEpochs };
+    return { ...member, ...released, assigned: emptyTasksWithEpochs, pendingRevocation: emptyTasksWithEpochs };
   }
   const { memberEpoch, previousMemberEpoch } = value;
   return {

@@ -14,7 +14,7 @@ import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { OffsetCommitRequest } from '../../../../wire/protocol/messages/offset-commit.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import type { ReplayUndoCallback } from '../consumer-group.ts';
+import type { UndoCallback } from '../consumer-group.ts';
 import {
   isReconciledToEpoch,
   newStreamsGroupMember,
@@ -218,7 +218,7 @@ export class StreamsGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: StreamsGroupRecord): ReplayUndoCallback {
+  apply(record: StreamsGroupRecord): UndoCallback {
     switch (record.name) {
       case 'StreamsGroupMetadata': {
         const { epoch, metadataHash, validatedTopologyEpoch, lastAssignmentConfigs } =
@@ -263,7 +263,7 @@ export class StreamsGroup {
     return this.#members.get(memberId) ?? newStreamsGroupMember(memberId);
   }
 
-  #assign(values: Partial<PersistedFields>): ReplayUndoCallback {
+  #assign(values: Partial<PersistedFields>): UndoCallback {
     const { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs, topology } = this;
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
@@ -280,7 +280,7 @@ export class StreamsGroup {
       });
   }
 
-  #setMember(memberId: string, member: StreamsGroupMember | null): ReplayUndoCallback {
+  #setMember(memberId: string, member: StreamsGroupMember | null): UndoCallback {
     const before = this.#members.get(memberId) ?? null;
     if (member === null) this.#members.delete(memberId);
     else this.#members.set(memberId, member);
@@ -288,7 +288,7 @@ export class StreamsGroup {
     return () => void this.#setMember(memberId, before);
   }
 
-  #setTarget(memberId: string, target: TasksByRole | null): ReplayUndoCallback {
+  #setTarget(memberId: string, target: TasksByRole | null): UndoCallback {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

@@ -10,7 +10,7 @@ import type {
   StreamsGroupHeartbeatRequest,
   StreamsGroupHeartbeatResponse,
 } from '../../../../wire/protocol/messages/streams-group-heartbeat.ts';
-import type { Writable } from '../../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { ClassicGroup } from '../classic-group.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
@@ -28,7 +28,7 @@ import type { StreamsMembership } from './streams-membership.ts';
 import type { StreamsMemberUpdate } from './streams-member-update.ts';
 import { reconcileTasks } from './streams-reconciliation.ts';
 import { type StreamsTargetAssignment, StreamsTargetAssignmentManager } from './streams-targets.ts';
-import { isTaskSubset, areTasksWithEpochsEqual, toStoredTasksByRole, toTaskSet, type TasksByRole } from './tasks.ts';
+import { isTaskSubset, areTasksAndEpochsEqual, toStoredTasksByRole, toTaskSet, type TasksByRole } from './tasks.ts';
 import {
   configureTopology,
   type ConfiguredTopology,
@@ -41,7 +41,7 @@ import {
 import { listPartitionsByUserEndpoint } from './user-endpoints.ts';
 
 export type StreamsHeartbeatOutcome = {
-  readonly response: Writable<StreamsGroupHeartbeatResponse>;
+  readonly response: Encodable<StreamsGroupHeartbeatResponse>;
   /** Internal topics that the topology needs and that do not exist yet. */
   readonly missingTopics: readonly InternalTopic[];
 };
@@ -229,9 +229,9 @@ export class StreamsHeartbeatHandler {
     member: StreamsGroupMember,
     configured: ConfiguredTopology,
     { memberEpoch, endpointInformationEpoch: knownEndpointEpoch }: Request,
-  ): Writable<StreamsGroupHeartbeatResponse> {
+  ): Encodable<StreamsGroupHeartbeatResponse> {
     const { groupId } = group;
-    const includesTasks = memberEpoch === 0 || !areTasksWithEpochsEqual(before.assigned, member.assigned);
+    const includesTasks = memberEpoch === 0 || !areTasksAndEpochsEqual(before.assigned, member.assigned);
     if (includesTasks && member.userEndpoint !== null) group.endpointEpoch++;
     const others = [...group.members.values()].filter(({ memberId }) => memberId !== member.memberId);
     const includesEndpoints = group.endpointEpoch !== knownEndpointEpoch;
@@ -263,8 +263,8 @@ function isSameProgress(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
     (a.memberEpoch === b.memberEpoch &&
       a.previousMemberEpoch === b.previousMemberEpoch &&
       a.state === b.state &&
-      areTasksWithEpochsEqual(a.assigned, b.assigned) &&
-      areTasksWithEpochsEqual(a.pendingRevocation, b.pendingRevocation))
+      areTasksAndEpochsEqual(a.assigned, b.assigned) &&
+      areTasksAndEpochsEqual(a.pendingRevocation, b.pendingRevocation))
   );
 }
 

@@ -11,7 +11,7 @@ import {
   hasAnyTaskInCommon,
   type TasksWithEpochs,
   hasNoTasks,
-  noTasksWithEpochs,
+  emptyTasksWithEpochs,
   type TaskEpochs,
   type TasksByRole,
   type TaskSet,
@@ -100,7 +100,7 @@ function advance({ member, targetEpoch, target, holders, reported }: StreamsReco
       standby: unionTasks(kept.standby, standby.added),
       warmup: unionTasks(kept.warmup, warmup.added),
     },
-    pendingRevocation: noTasksWithEpochs,
+    pendingRevocation: emptyTasksWithEpochs,
   } as const;
 }
 

@@ -17,7 +17,7 @@ export type TasksWithEpochs = { readonly active: TaskEpochs; readonly standby: T
 export type StoredTasks = readonly { readonly subtopologyId: string; readonly partitions: readonly number[] }[];
 
 export const noTasks: TasksByRole = { active: new Map(), standby: new Map(), warmup: new Map() };
-export const noTasksWithEpochs: TasksWithEpochs = { active: new Map(), standby: new Map(), warmup: new Map() };
+export const emptyTasksWithEpochs: TasksWithEpochs = { active: new Map(), standby: new Map(), warmup: new Map() };
 
 export function toTaskSet(stored: StoredTasks): TaskSet {
   return new Map(stored.map(({ subtopologyId, partitions }) => [subtopologyId, new Set(partitions)]));
@@ -53,7 +53,7 @@ export function areTasksEqual(a: TasksByRole, b: TasksByRole): boolean {
   );
 }
 
-export function areTasksWithEpochsEqual(a: TasksWithEpochs, b: TasksWithEpochs): boolean {
+export function areTasksAndEpochsEqual(a: TasksWithEpochs, b: TasksWithEpochs): boolean {
   return (
     areOwnedPartitionsEqual(a.active, b.active) &&
     isSameTargetAssignment(a.standby, b.standby) &&

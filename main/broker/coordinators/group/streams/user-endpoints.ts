@@ -2,12 +2,12 @@
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import type { StreamsGroupHeartbeatResponse } from '../../../../wire/protocol/messages/streams-group-heartbeat.ts';
-import type { Writable } from '../../../../wire/protocol/schema.ts';
+import type { Encodable } from '../../../../wire/protocol/schema.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import type { TaskEpochs, TaskSet } from './tasks.ts';
 import type { ConfiguredSubtopology, ConfiguredTopology } from './topology.ts';
 
-type Endpoints = NonNullable<Writable<StreamsGroupHeartbeatResponse>['partitionsByUserEndpoint']>;
+type Endpoints = NonNullable<Encodable<StreamsGroupHeartbeatResponse>['partitionsByUserEndpoint']>;
 
 export function listPartitionsByUserEndpoint(
   members: readonly StreamsGroupMember[],

@@ -4,7 +4,7 @@
   import { initialFormValue, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import type { NestedFieldSnippet } from './part-props.ts';
-  import { relativeProblemPath } from './problem-path.ts';
+  import { narrowErrorPathToField } from './problem-path.ts';
 
   type Props = {
     type: ChoiceForm;
@@ -36,7 +36,7 @@
    */
   const innerProblem = $derived.by(() => {
     if (problem === null || problem.length === 0 || chosen === null || chosen.value === value) return problem;
-    return relativeProblemPath(problem, problem[0]);
+    return narrowErrorPathToField(problem, problem[0]);
   });
 
   /** Remembers the input for each type, to restore it when the user switches back. */

@@ -6,7 +6,7 @@
   import type { Json } from '../../../../../main/serde/json/json-tree.ts';
   import {
     initialFormValue,
-    type ValueFormDescription,
+    type InputFormDescription,
     needsWideLayout,
   } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
@@ -14,10 +14,10 @@
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { NestedFieldSnippet } from './part-props.ts';
-  import { relativeProblemPath } from './problem-path.ts';
+  import { narrowErrorPathToField } from './problem-path.ts';
 
   type Props = {
-    items: () => ValueFormDescription;
+    items: () => InputFormDescription;
     value: readonly Json[];
     label: string;
     problem: ValuePath | null;
@@ -58,7 +58,7 @@
             value: item,
             label: `${label}[${index}]`,
             absent: null,
-            problem: relativeProblemPath(problem, index),
+            problem: narrowErrorPathToField(problem, index),
             onchange: (next) => onchange(value.with(index, next ?? null)),
           })}
         </div>

@@ -3,15 +3,15 @@
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
   import type { Json, JsonObject } from '../../../../../main/serde/json/json-tree.ts';
-  import { initialFormValue, type ValueFormDescription } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { initialFormValue, type InputFormDescription } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { NestedFieldSnippet } from './part-props.ts';
-  import { relativeProblemPath } from './problem-path.ts';
+  import { narrowErrorPathToField } from './problem-path.ts';
 
   type Props = {
-    items: () => ValueFormDescription;
+    items: () => InputFormDescription;
     value: JsonObject;
     label: string;
     problem: ValuePath | null;
@@ -58,7 +58,7 @@
           value: each,
           label: `${label}.${name}`,
           absent: null,
-          problem: relativeProblemPath(problem, name),
+          problem: narrowErrorPathToField(problem, name),
           onchange: (next) => onchange(new Map([...value, [name, next ?? null]])),
         })}
       </div>

@@ -15,7 +15,7 @@
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { NestedFieldSnippet } from './part-props.ts';
-  import { relativeProblemPath } from './problem-path.ts';
+  import { narrowErrorPathToField } from './problem-path.ts';
 
   type Props = {
     type: RecordForm;
@@ -68,7 +68,7 @@
         value: member,
         label: nameIn(field.name),
         absent: field.absent,
-        problem: relativeProblemPath(problem, field.name, field.alias),
+        problem: narrowErrorPathToField(problem, field.name, field.alias),
         onchange: (next) => set(field, next),
       })}
     </div>

@@ -7,14 +7,14 @@
   import { errorMessage } from '../../../../../main/core/error-message.ts';
   import { indentJson, isJson } from '../../../../../main/serde/json/exact-json.ts';
   import { parseJson, printJson, type Json } from '../../../../../main/serde/json/json-tree.ts';
-  import { initialFormValue, type ValueFormDescription } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { initialFormValue, type InputFormDescription } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import FormPart from './FormPart.svelte';
   import type { FormFieldProps } from './part-props.ts';
 
   type Props = {
     text: string;
-    type: ValueFormDescription;
+    type: InputFormDescription;
     label: string;
     height: number;
     /** Returns the path of the validation error, or null if the text is valid. */

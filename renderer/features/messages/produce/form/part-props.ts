@@ -3,11 +3,11 @@
 
 import type { Snippet } from 'svelte';
 import type { Json } from '../../../../../main/serde/json/json-tree.ts';
-import type { ValueFormDescription } from '../../../../../main/serde/schemas/forms/form-type.ts';
+import type { InputFormDescription } from '../../../../../main/serde/schemas/forms/form-type.ts';
 import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
 
 export type FormFieldProps = {
-  readonly type: ValueFormDescription;
+  readonly type: InputFormDescription;
   /** Undefined if the field is omitted. */
   readonly value: Json | undefined;
   /** The accessible name, which includes the field path. */

@@ -3,7 +3,7 @@
 import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
 
 /** Returns the rest of the path if it starts with one of `names`, and null otherwise. */
-export function relativeProblemPath(
+export function narrowErrorPathToField(
   problem: ValuePath | null,
   ...names: readonly (string | number | undefined)[]
 ): ValuePath | null {
