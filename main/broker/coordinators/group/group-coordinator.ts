@@ -391,6 +391,8 @@ export class GroupCoordinator {
     if (!this.#isActive) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, groups: [] };
     if (this.#runtime.isLoading()) return { errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, groups: [] };
     const states = new Set(statesFilter.map((state) => state.trim().toLowerCase()));
+    // Kafka's filter value for the streams group state NotReady has an underscore.
+    if (states.has('not_ready')) states.add('notready');
     const types = new Set(typesFilter.map((type) => type.trim().toLowerCase()));
     const groups: ListedGroup[] = [];
     for (const machine of this.#runtime.machines()) {

@@ -5,7 +5,7 @@ import type {
   StreamsGroupCurrentMemberAssignmentValue,
   StreamsGroupMemberMetadataValue,
 } from '../../../../wire/protocol/messages/streams-group-records.ts';
-import { type TasksWithEpochs, emptyTasksWithEpochs, toTaskSet, type TaskEpochs } from './tasks.ts';
+import { type TasksWithEpochs, emptyTasksWithEpochs, hasNoTasks, toTaskSet, type TaskEpochs } from './tasks.ts';
 
 /**
  * The reconciliation state of a member:
@@ -41,9 +41,9 @@ export type StreamsGroupMember = {
 };
 
 const stateCodes: Readonly<Record<Exclude<StreamsMemberState, 'unknown'>, number>> = {
-  stable: 0,
-  unrevoked: 1,
-  unreleased: 2,
+  stable: 1,
+  unrevoked: 2,
+  unreleased: 3,
 };
 const unknownStateCode = 127;
 const releasedEpoch = -1;
@@ -104,21 +104,22 @@ export function applyStreamsAssignmentRecord(
     return { ...member, ...released, assigned: emptyTasksWithEpochs, pendingRevocation: emptyTasksWithEpochs };
   }
   const { memberEpoch, previousMemberEpoch } = value;
+  const pendingRevocation = {
+    active: epochsOf(value.activeTasksPendingRevocation, memberEpoch),
+    standby: toTaskSet(value.standbyTasksPendingRevocation),
+    warmup: toTaskSet(value.warmupTasksPendingRevocation),
+  };
   return {
     ...member,
     memberEpoch,
     previousMemberEpoch,
-    state: stateOf(value.state),
+    state: stateOf(value.state, !hasNoTasks(pendingRevocation)),
     assigned: {
       active: epochsOf(value.activeTasks, memberEpoch),
       standby: toTaskSet(value.standbyTasks),
       warmup: toTaskSet(value.warmupTasks),
     },
-    pendingRevocation: {
-      active: epochsOf(value.activeTasksPendingRevocation, memberEpoch),
-      standby: toTaskSet(value.standbyTasksPendingRevocation),
-      warmup: toTaskSet(value.warmupTasksPendingRevocation),
-    },
+    pendingRevocation,
   };
 }
 
@@ -126,10 +127,14 @@ export function streamsMemberStateCode(state: StreamsMemberState): number {
   return state === 'unknown' ? unknownStateCode : stateCodes[state];
 }
 
-function stateOf(code: number): StreamsMemberState {
-  if (code === stateCodes.stable) return 'stable';
-  if (code === stateCodes.unrevoked) return 'unrevoked';
-  return code === stateCodes.unreleased ? 'unreleased' : 'unknown';
+/**
+ * Decodes a stored member state. Kafka stores stable, unrevoked and unreleased as 1, 2 and 3, but earlier Highwater
+ * versions stored them as 0, 1 and 2. Both can be read, because a member is unrevoked exactly if it has tasks to revoke.
+ */
+function stateOf(code: number, hasTasksToRevoke: boolean): StreamsMemberState {
+  if (code < 0 || code > stateCodes.unreleased) return 'unknown';
+  if (hasTasksToRevoke) return 'unrevoked';
+  return code <= stateCodes.stable ? 'stable' : 'unreleased';
 }
 
 /**

@@ -186,6 +186,9 @@ describe('topologies', () => {
     expect(missingTopics).toMatchObject([{ name: 'app-changelog', partitions: 2, replicationFactor: 1 }]);
     expect(response.status).toEqual([{ statusCode: 3, statusDetail: 'Internal topics are missing: app-changelog' }]);
     expect(await stateOf(harness)).toBe('NotReady');
+    for (const state of ['not_ready', 'NotReady']) {
+      expect(harness.coordinator.listGroups({ statesFilter: [state], typesFilter: [] }).groups).toHaveLength(1);
+    }
     a.epoch = response.memberEpoch ?? 0;
     harness.createTopics({ 'app-changelog': 2 });
     expect(await a.beat()).toMatchObject({ status: [] });
