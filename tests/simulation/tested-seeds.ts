@@ -1,5 +1,5 @@
 /** The seeds that `npm test` runs. Together they detect every deliberate bug of `npm run mutations`. */
-export const testedSeeds = [1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 18, 19, 27, 37, 45, 46, 50] as const;
+export const testedSeeds = [1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 18, 19, 21, 27, 37, 45, 46] as const;
 
 /** The seed that simulation.test.ts runs twice. */
 export const determinismCheckSeed = 2;
