@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../../../wire/protocol/messages/delete-topics.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
@@ -80,5 +81,21 @@ describe('topic guards on the controller listener', () => {
       ['hidden', topicDenied],
       ['nowhere', topicDenied],
     ]);
+  });
+
+  it('DeleteTopics authorizes a topic that a second, invalid entry also names', async () => {
+    const topicId = topicIdOf('hidden');
+    const invalid = { name: 'hidden', topicId };
+    const request = { topics: [{ name: 'hidden', topicId: zeroUuid }, { name: null, topicId }, invalid] };
+    const { served } = await sendAsAlice({ topics: ['hidden'] }, deleteTopicsApi, 6, request, undefined, 'controller');
+    expect(served?.topics).toEqual([invalid]);
+  });
+
+  it('DeleteTopics without DELETE cannot remove a topic whose creation is not committed yet', async () => {
+    const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC new'] };
+    const request = { topicNames: ['new'] };
+    const { served, answer } = await sendAsAlice(given, deleteTopicsApi, 5, request, undefined, 'controller');
+    expect(served?.topicNames).toEqual([]);
+    expect(answer.responses).toMatchObject([{ name: 'new', errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION }]);
   });
 });

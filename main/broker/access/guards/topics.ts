@@ -1,6 +1,7 @@
 // Guards for the topic and config APIs of the active controller: CreateTopics, DeleteTopics, CreatePartitions,
 // AlterConfigs and IncrementalAlterConfigs. They follow Kafka's ControllerApis.
 
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { alterConfigsApi } from '../../../wire/protocol/messages/alter-configs.ts';
 import { createPartitionsApi } from '../../../wire/protocol/messages/create-partitions.ts';
 import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.ts';
@@ -22,6 +23,10 @@ import { authorizeConfigs } from './metadata.ts';
 
 const metadataTopic = '__cluster_metadata';
 const { errorCode } = authorizationErrors.topic;
+const unknownTopic = {
+  errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+  errorMessage: 'This server does not host this topic-partition.',
+};
 
 /**
  * Returns a predicate that is true for names that occur only once. Duplicate names skip authorization, because the
@@ -55,10 +60,17 @@ export const topicGuards: readonly ApiGuardEntry[] = [
   defineGuard(deleteTopicsApi, (access, context, request, serve) => {
     if (access.cluster(context, AclOperation.DELETE)) return serve(request);
     const refusedByName = (name: string): boolean =>
-      !access.topic(context, AclOperation.DESCRIBE, name) ||
-      (access.hasTopic(name) && !access.topic(context, AclOperation.DELETE, name));
-    const isNamedOnce = namedOnce([...request.topicNames, ...request.topics.map(({ name }) => name)]);
-    const isIdOnce = namedOnce(request.topics.map(({ topicId }) => topicId));
+      !access.topic(context, AclOperation.DESCRIBE, name) || !access.topic(context, AclOperation.DELETE, name);
+    // As in Kafka, a client with DESCRIBE learns that a topic does not exist. The handler must not get such a name,
+    // because it also sees topics whose creation is not committed yet, and would delete them.
+    const refusalByName = (name: string) =>
+      access.topic(context, AclOperation.DESCRIBE, name) && !access.hasTopic(name)
+        ? { name, topicId: zeroUuid, ...unknownTopic }
+        : { name, topicId: zeroUuid, ...authorizationErrors.topic };
+    // An entry with both a name and an id is invalid, and the handler does not count it as a duplicate of another.
+    const valid = request.topics.filter(({ name, topicId }) => name === null || topicId === zeroUuid);
+    const isNamedOnce = namedOnce([...request.topicNames, ...valid.map(({ name }) => name)]);
+    const isIdOnce = namedOnce(valid.map(({ topicId }) => topicId));
     const names = splitByAuthorization(request.topicNames, (name) => !isNamedOnce(name) || !refusedByName(name));
     const topics = splitByAuthorization(request.topics, ({ name, topicId }) => {
       if (name !== null) return topicId !== zeroUuid || !isNamedOnce(name) || !refusedByName(name);
@@ -67,9 +79,9 @@ export const topicGuards: readonly ApiGuardEntry[] = [
     });
     if (names.refused.length + topics.refused.length === 0) return serve(request);
     const failed = [
-      ...names.refused.map((name) => ({ name, topicId: zeroUuid, ...authorizationErrors.topic })),
+      ...names.refused.map(refusalByName),
       ...topics.refused.map(({ name, topicId }) => {
-        if (name !== null) return { name, topicId: zeroUuid, ...authorizationErrors.topic };
+        if (name !== null) return refusalByName(name);
         const known = access.topicName(topicId) ?? '';
         const mayDescribe = access.topic(context, AclOperation.DESCRIBE, known);
         return { name: mayDescribe ? known : null, topicId, ...authorizationErrors.topic };
