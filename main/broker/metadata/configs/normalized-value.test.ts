@@ -20,7 +20,7 @@ it.each([
   ['LIST', ' a , b,c ', 'a,b,c'],
   ['LIST', '', ''],
   ['LIST', 'a,,b', 'a,,b'],
-  ['STRING', ' x ', ' x '],
+  ['STRING', ' x y ', 'x y'],
   ['CLASS', ' java.lang.String ', 'java.lang.String'],
 ] as const)('%s "%s" is normalized to "%s"', (type, text, normalized) => {
   expect(normalizeConfigValue(type, text)).toBe(normalized);

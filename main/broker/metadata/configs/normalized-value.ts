@@ -22,10 +22,9 @@ export function normalizeConfigValue(type: ConfigType, text: string): string {
         .split(/\s*,\s*/)
         .join(',');
     case 'CLASS':
-      return text.trim();
     case 'STRING':
     case 'PASSWORD':
-      return text;
+      return text.trim();
   }
 }
 
