@@ -55,6 +55,13 @@ describe('the retention check', () => {
       String.raw`kafka-consumer-groups.sh --bootstrap-server "$BOOTSTRAP" '--group=it'\''s $(x)' --reset-offsets --to-earliest --topic orders:0 --execute`,
     ]);
   });
+
+  test('resets only the affected partitions of a share group', () => {
+    const shape = committedAt([101, 100, 101], { group: { type: 'share' } });
+    expect(findingOf(shape, 'retention-overtakes-group:beyond-end').fix.commands).toEqual([
+      'kafka-share-groups.sh --bootstrap-server "$BOOTSTRAP" --group=billing --reset-offsets --to-earliest --topic orders:0,2 --execute',
+    ]);
+  });
 });
 
 describe('the stalled group check', () => {

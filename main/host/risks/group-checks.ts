@@ -170,13 +170,10 @@ function resetFix(advice: string, positions: readonly GroupPosition[]): Finding[
   const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, own]) => {
     const topics = [...groupBy(own, ({ topic }) => topic.name)].flatMap(([name, same]) => [
       '--topic',
-      // kafka-share-groups.sh resets only whole topics.
-      type === 'share'
-        ? name
-        : `${name}:${same
-            .map(({ partition }) => partition.partition)
-            .sort((a, b) => a - b)
-            .join(',')}`,
+      `${name}:${same
+        .map(({ partition }) => partition.partition)
+        .sort((a, b) => a - b)
+        .join(',')}`,
     ]);
     const tool = type === 'share' ? 'share-groups' : type === 'streams' ? 'streams-groups' : 'consumer-groups';
     const args = type === 'streams' ? topics.map((word) => (word === '--topic' ? '--input-topic' : word)) : topics;
