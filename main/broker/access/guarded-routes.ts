@@ -9,7 +9,7 @@ import type { AccessControl } from './access.ts';
 import { controllerGuards } from './guards/controller.ts';
 import { groupGuards } from './guards/groups.ts';
 import type { HandlerResult, GuardContext, AuthorizationGuard, ApiGuardEntry } from './guards/guard.ts';
-import { clientAndControllerDescribeGuards, metadataGuards } from './guards/metadata.ts';
+import { clientAndControllerDescribeGuards, controllerMetadataGuards, metadataGuards } from './guards/metadata.ts';
 import { offsetGuards } from './guards/offsets.ts';
 import { recordApiGuards } from './guards/records.ts';
 import { shareGroupGuards } from './guards/shares.ts';
@@ -36,7 +36,13 @@ const guards: Readonly<Record<ListenerKind, GuardTable>> = {
     streamsGuards,
     delegationTokenGuards,
   ),
-  controller: table(clientAndControllerDescribeGuards, topicGuards, controllerGuards, tokenCreationGuards),
+  controller: table(
+    clientAndControllerDescribeGuards,
+    controllerMetadataGuards,
+    topicGuards,
+    controllerGuards,
+    tokenCreationGuards,
+  ),
 };
 
 /** APIs that any principal may call without an ACL, as in Kafka. */

@@ -94,6 +94,8 @@ export function applyLoggerLevelChangesLocally(
 ): Route {
   if (served.api.key !== incrementalAlterConfigsApi.key) return served;
   const handler = async (context: RequestContext, body: unknown): Promise<Encodable<Response> | null> => {
+    // Logger changes bypass the wrapped route's guard, so they must wait for the ACLs here.
+    if (options.access?.canAuthorize(context) === false) await options.access.whenReady;
     const request = body as Request;
     const { localResults, rest } = splitLocalResults(request, (each) =>
       loggerOutcome(options, context, each, request.validateOnly),

@@ -1,7 +1,9 @@
 // Tests how the group handlers treat different request versions: topic names and ids, single and batched groups, and
 // legacy message layouts.
 
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { createTestAccessControl } from '../access/access.test-kit.ts';
+import type { AccessControl } from '../access/access.ts';
 import { GroupHarness } from '../coordinators/coordinators.test-kit.ts';
 import { bootstrapRecords } from '../metadata/features.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
@@ -69,6 +71,7 @@ function withBroker(image: MetadataImage): MetadataImage {
 class Handlers {
   readonly harness: GroupHarness;
   readonly wanted: string[] = [];
+  access: AccessControl | null = null;
   groupProtocols: readonly string[] = ['classic', 'consumer', 'streams'];
   image: MetadataImage = withTopic(withBroker(emptyMetadataImage), 'orders', ordersId, 1);
 
@@ -79,7 +82,7 @@ class Handlers {
   /** Calls a handler, passing the request and the response through the codecs of the given version. */
   async send<Q, P>(api: Api<Q, P>, apiVersion: number, request: Encodable<Q>): Promise<P> {
     const routes = createGroupApiRoutes({
-      access: null,
+      access: this.access,
       clock: this.harness.clock,
       groups: this.harness.coordinator,
       sharePartition: () => 0,
@@ -353,4 +356,13 @@ describe('consumer groups (KIP-848)', () => {
     });
     expect(refused).toMatchObject({ errorCode: ErrorCode.INCONSISTENT_GROUP_PROTOCOL, memberId: '' });
   });
+});
+
+it('JoinGroup passes the client’s DESCRIBE permissions to the coordinator, for regex subscriptions', async () => {
+  const handlers = await create();
+  handlers.access = await createTestAccessControl({ acls: ['ALLOW User:ANONYMOUS DESCRIBE on TOPIC orders'] });
+  const joinGroup = vi.spyOn(handlers.harness.coordinator, 'joinGroup');
+  await handlers.send(joinGroupApi, 9, { groupId: 'group' });
+  const mayDescribe = joinGroup.mock.calls[0]?.[0].mayDescribe;
+  expect(['orders', 'secret'].map((topic) => mayDescribe?.(topic))).toEqual([true, false]);
 });

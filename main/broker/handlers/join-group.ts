@@ -2,6 +2,7 @@
 // membership (KIP-345), required member ids (KIP-394), the protocol type in responses (KIP-559), join reasons (KIP-800)
 // and skipping assignment for static leaders (KIP-814).
 
+import type { AccessControl } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import type { JoinGroupRequest, JoinGroupResponse } from '../../wire/protocol/messages/join-group.ts';
@@ -12,13 +13,15 @@ const nullableProtocolNameFrom = 7;
 
 export function createJoinGroupHandler({
   groups,
+  access,
 }: {
   readonly groups: GroupCoordinator;
+  readonly access: AccessControl | null;
 }): Handler<JoinGroupRequest, Encodable<JoinGroupResponse>> {
   return (context, request) => {
     // Version 0 uses the session timeout as the rebalance timeout.
     const rebalanceTimeoutMs = context.apiVersion === 0 ? request.sessionTimeoutMs : request.rebalanceTimeoutMs;
-    const result = groups.joinGroup(getClientIdentity(context), { ...request, rebalanceTimeoutMs });
+    const result = groups.joinGroup(getClientIdentity(context, access), { ...request, rebalanceTimeoutMs });
     return result instanceof Promise
       ? result.then((response) => complete(response, context.apiVersion))
       : complete(result, context.apiVersion);

@@ -339,7 +339,8 @@ describe('a fetch session', () => {
 describe('a fetch with an unauthorized topic', () => {
   const secret = 'secret';
   const secretId = toTopicId('c2VjcmV0LXNlY3JldC1zZQ');
-  const isUnauthorized = (topicId: string): boolean => topicId === secretId;
+  const denySecret = (topicId: string): number =>
+    topicId === secretId ? ErrorCode.TOPIC_AUTHORIZATION_FAILED : ErrorCode.NONE;
   const both = [testTopicId, secretId].map((topicId) => ({ topicId, partitions: [at(0, 0)] }));
 
   async function twoTopics(): Promise<ReplicationTestCluster> {
@@ -353,10 +354,14 @@ describe('a fetch with an unauthorized topic', () => {
   }
 
   /** Fetches with an authorization filter, as the handler does, and round-trips both messages through the codec. */
-  async function guardedFetch(cluster: ReplicationTestCluster, body: Encodable<FetchRequest>): Promise<FetchResponse> {
+  async function guardedFetch(
+    cluster: ReplicationTestCluster,
+    body: Encodable<FetchRequest>,
+    checkAccess = denySecret,
+  ): Promise<FetchResponse> {
     const version = fetchApi.versions.max;
     const decoded = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(version, body), version);
-    const reply = await cluster.node(1).replicas.fetch(decoded, version, isUnauthorized);
+    const reply = await cluster.node(1).replicas.fetch(decoded, version, checkAccess);
     return fetchApi.response.decodeFrom(fetchApi.response.encodeToBuffer(version, reply), version);
   }
 
@@ -369,6 +374,14 @@ describe('a fetch with an unauthorized topic', () => {
     await cluster.world.settle(cluster.produce(1, ['a']));
     const reply = await cluster.world.settle(guardedFetch(cluster, { ...request([]), topics: both }));
     expect(codesOf(reply)).toEqual([[testTopicId, 0, ['a']], refusal]);
+  });
+
+  test('returns the error of the access check for a hosted partition that is already in the session', async () => {
+    const cluster = await twoTopics();
+    const opening = { ...request([], { sessionEpoch: 0 }), topics: both.slice(1) };
+    const { sessionId } = await cluster.world.settle(guardedFetch(cluster, opening, () => ErrorCode.NONE));
+    const next = guardedFetch(cluster, request([], { sessionId, sessionEpoch: 1 }), () => ErrorCode.UNKNOWN_TOPIC_ID);
+    expect(codesOf(await cluster.world.settle(next))).toEqual([[secretId, ErrorCode.UNKNOWN_TOPIC_ID, []]]);
   });
 
   test('fails immediately if the unauthorized topic is the only one requested', async () => {

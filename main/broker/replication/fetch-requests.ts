@@ -89,10 +89,10 @@ export class FetchRequestHandler {
   handle(
     request: FetchRequest,
     version: number,
-    isUnauthorized: FetchParameters['isUnauthorized'] = null,
+    checkAccess: FetchParameters['checkAccess'] = null,
   ): Encodable<FetchResponse> | Promise<Encodable<FetchResponse>> {
     const nowMs = this.clock.monotonicMs();
-    const fetch = this.parameters(request, version, isUnauthorized);
+    const fetch = this.parameters(request, version, checkAccess);
     const opened = this.openSession(request, version, fetch, nowMs);
     if (typeof opened === 'number') return { errorCode: opened, sessionId: noSessionId, responses: [] };
     const { session, mode } = opened;
@@ -136,7 +136,7 @@ export class FetchRequestHandler {
   private parameters(
     request: FetchRequest,
     version: number,
-    isUnauthorized: FetchParameters['isUnauthorized'],
+    checkAccess: FetchParameters['checkAccess'],
   ): FetchParameters {
     const replicaId = version >= 15 ? request.replicaState.replicaId : request.replicaId;
     const isFollower = replicaId >= 0;
@@ -152,7 +152,7 @@ export class FetchRequestHandler {
       maxBytes,
       requiresLeader: isFollower || version < 11,
       rackId: request.rackId,
-      isUnauthorized,
+      checkAccess,
     };
   }
 
@@ -257,7 +257,8 @@ export class FetchRequestHandler {
     isFirstRead: boolean,
     nowMs: number,
   ): FetchedPartition {
-    if (isRefused(entry, fetch)) return unavailablePartitionFetch(entry.index, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    const errorCode = accessError(entry, fetch);
+    if (errorCode !== ErrorCode.NONE) return unavailablePartitionFetch(entry.index, errorCode);
     let partition = entry.partition;
     if (partition === null || partition.isClosed) {
       const found = this.lookup(entry.topicId, entry.topic, entry.index);
@@ -449,8 +450,12 @@ class FetchWait implements FetchSessionWaiter {
   }
 }
 
-function isRefused({ topicId, topic }: FetchSessionEntry, { isUnauthorized }: FetchParameters): boolean {
-  return isUnauthorized !== null && isUnauthorized(topicId, topic);
+function accessError({ topicId, topic }: FetchSessionEntry, { checkAccess }: FetchParameters): number {
+  return checkAccess === null ? ErrorCode.NONE : checkAccess(topicId, topic);
+}
+
+function isRefused(entry: FetchSessionEntry, fetch: FetchParameters): boolean {
+  return accessError(entry, fetch) !== ErrorCode.NONE;
 }
 
 /**
@@ -458,7 +463,7 @@ function isRefused({ topicId, topic }: FetchSessionEntry, { isUnauthorized }: Fe
  * for records despite authorization errors on other partitions.
  */
 function hasReadable(session: FetchSession, fetch: FetchParameters): boolean {
-  if (fetch.isUnauthorized === null) return session.entryCount > 0;
+  if (fetch.checkAccess === null) return session.entryCount > 0;
   for (const entry of session.entries()) if (!isRefused(entry, fetch)) return true;
   return false;
 }

@@ -32,10 +32,10 @@ export type FetchParameters = {
   /** The consumer's rack, or '' if it sent none. */
   readonly rackId: string;
   /**
-   * The authorization check, which returns true for a topic that the client may not read. It receives the zero topic id
-   * if the request uses topic names. The field is null if there is no authorizer.
+   * The authorization check, which returns NONE for a topic that the client may read, and otherwise an error code. It
+   * receives the zero topic id if the request uses topic names. The field is null if there is no authorizer.
    */
-  readonly isUnauthorized: ((topicId: string, topic: string) => boolean) | null;
+  readonly checkAccess: ((topicId: string, topic: string) => number) | null;
 };
 
 /** One partition's entry in the Fetch response, plus the size of its records. */

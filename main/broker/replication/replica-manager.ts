@@ -407,9 +407,9 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
   fetch(
     request: FetchRequest,
     version: number,
-    isUnauthorized: FetchParameters['isUnauthorized'] = null,
+    checkAccess: FetchParameters['checkAccess'] = null,
   ): Encodable<FetchResponse> | Promise<Encodable<FetchResponse>> {
-    const response = this.fetches.handle(request, version, isUnauthorized);
+    const response = this.fetches.handle(request, version, checkAccess);
     this.endEvent();
     return response;
   }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { describeClusterApi } from '../../../wire/protocol/messages/describe-cluster.ts';
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { describeTopicPartitionsApi } from '../../../wire/protocol/messages/describe-topic-partitions.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
@@ -109,6 +110,19 @@ describe('DescribeTopicPartitions guard', () => {
       handler,
     );
     expect(response.topics).toMatchObject([{ name: 'other', errorCode: topicDenied, topicId: zeroUuid }]);
+  });
+});
+
+describe('DescribeCluster guard', () => {
+  it.each([
+    ['client', [], 0, 0],
+    ['controller', ['DESCRIBE'], clusterDenied, -(2 ** 31)],
+    ['controller', ['ALTER'], 0, operationBitsOf('ALTER', 'DESCRIBE')],
+  ] as const)('on the %s listener, cluster permissions %j give error code %i', async (listener, rights, code, bits) => {
+    const acls = rights.map((operation) => `ALLOW User:alice ${operation} on CLUSTER kafka-cluster`);
+    const request = { includeClusterAuthorizedOperations: true };
+    const { answer: response } = await sendAsAlice({ acls }, describeClusterApi, 2, request, undefined, listener);
+    expect(response).toMatchObject({ errorCode: code, clusterAuthorizedOperations: bits });
   });
 });
 

@@ -4,7 +4,11 @@
 
 import { describeAclsApi } from '../../../wire/protocol/messages/describe-acls.ts';
 import { describeClientQuotasApi } from '../../../wire/protocol/messages/describe-client-quotas.ts';
-import { describeClusterApi } from '../../../wire/protocol/messages/describe-cluster.ts';
+import {
+  describeClusterApi,
+  type DescribeClusterRequest,
+  type DescribeClusterResponse,
+} from '../../../wire/protocol/messages/describe-cluster.ts';
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { describeQuorumApi } from '../../../wire/protocol/messages/describe-quorum.ts';
 import { describeTopicPartitionsApi } from '../../../wire/protocol/messages/describe-topic-partitions.ts';
@@ -26,6 +30,7 @@ import {
   type GuardContext,
   type ApiGuardEntry,
   type AuthorizationError,
+  type AuthorizationGuard,
 } from './guard.ts';
 
 const { errorCode } = authorizationErrors.topic;
@@ -149,15 +154,29 @@ function configAuthorizationError(
   }
 }
 
+const describeClusterGuard: AuthorizationGuard<DescribeClusterRequest, DescribeClusterResponse> = (
+  access,
+  context,
+  request,
+  serve,
+) =>
+  mapResponse(serve(request), (response) =>
+    request.includeClusterAuthorizedOperations
+      ? { ...response, clusterAuthorizedOperations: clusterOperations(access, context) }
+      : response,
+  );
+
+/** As in Kafka, DescribeCluster requires the cluster's ALTER permission only on the controller listener. */
+export const controllerMetadataGuards: readonly ApiGuardEntry[] = [
+  defineGuard(describeClusterApi, (access, context, request, serve) =>
+    access.cluster(context, AclOperation.ALTER)
+      ? describeClusterGuard(access, context, request, serve)
+      : authorizationErrors.cluster,
+  ),
+];
+
 /** Guards that apply to both the client listener and the controller listener. */
 export const clientAndControllerDescribeGuards: readonly ApiGuardEntry[] = [
-  defineGuard(describeClusterApi, (access, context, request, serve) =>
-    mapResponse(serve(request), (response) =>
-      request.includeClusterAuthorizedOperations
-        ? { ...response, clusterAuthorizedOperations: clusterOperations(access, context) }
-        : response,
-    ),
-  ),
   defineGuard(describeConfigsApi, (access, context, request, serve) => {
     const { allowed, failed } = authorizeConfigs(access, context, AclOperation.DESCRIBE_CONFIGS, request.resources);
     if (failed.length === 0) return serve(request);
@@ -178,6 +197,7 @@ export const clientAndControllerDescribeGuards: readonly ApiGuardEntry[] = [
 
 export const metadataGuards: readonly ApiGuardEntry[] = [
   metadataGuard,
+  defineGuard(describeClusterApi, describeClusterGuard),
   defineGuard(describeTopicPartitionsApi, (access, context, request, serve) => {
     const wantsAllTopics = request.topics.length === 0;
     const requested = wantsAllTopics ? access.topicNames().map((name) => ({ name })) : request.topics;

@@ -72,6 +72,15 @@ describe('offset guards', () => {
     expect(answer.groups[0]?.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
+  it('OffsetFetch v10 for all topics authorizes the offsets of a deleted topic by its name', async () => {
+    const rows = topics.map((name) => ({ name, topicId: topicIdOf(name), partitions: [] }));
+    const request = { groups: [{ groupId: 'g', topics: null }] };
+    const { answer } = await sendAsAlice({ acls, topics: [] }, offsetFetchApi, 10, request, () => ({
+      groups: [{ groupId: 'g', topics: rows }],
+    }));
+    expect(answer.groups[0]?.topics.map(({ topicId }) => topicId)).toEqual([topicIdOf('mine')]);
+  });
+
   it('TxnOffsetCommit requires access to the transactional id, the group and each topic', async () => {
     const request = {
       transactionalId: 'tx',

@@ -157,9 +157,8 @@ function filterOf(access: AccessControl, context: GuardContext, group: Requested
   if (!access.group(context, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };
   if (topics === null) {
     // The client requested the offsets of all topics. Omit from the response the topics that the client may not
-    // describe.
-    const isShown = ({ name, topicId }: TopicResponse): boolean =>
-      mayUse(access, context, AclOperation.DESCRIBE, { name: name ?? '', topicId: topicId ?? '' });
+    // describe. Check the name, which the handler sets in every version, because a deleted topic's id is unknown.
+    const isShown = ({ name }: TopicResponse): boolean => access.topic(context, AclOperation.DESCRIBE, name ?? '');
     const merge = (groupResponse: GroupResponse): GroupResponse => ({
       ...groupResponse,
       topics: (groupResponse.topics ?? []).filter(isShown),

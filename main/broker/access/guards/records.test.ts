@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CloseConnectionSignal } from '../../../wire/net/router.ts';
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { offsetForLeaderEpochApi } from '../../../wire/protocol/messages/offset-for-leader-epoch.ts';
 import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
@@ -41,6 +42,21 @@ describe('Produce guard', () => {
       { errorCode: 0, baseOffset: 5 },
       { errorCode: topicDenied, baseOffset: -1 },
     ]);
+  });
+
+  it('rejects an unknown topic id without passing it to the handler', async () => {
+    const topicData = [topic('deleted', 13), topic('other', 13), topic('mine', 13)];
+    const { served, answer: response } = await sendAsAlice(given, produceApi, 13, { acks: -1, topicData });
+    expect(served?.topicData.map(({ topicId }) => topicId)).toEqual([topicIdOf('mine')]);
+    expect(response.responses).toMatchObject([
+      { topicId: topicIdOf('deleted'), partitionResponses: [{ errorCode: ErrorCode.UNKNOWN_TOPIC_ID }] },
+      { topicId: topicIdOf('other'), partitionResponses: [{ errorCode: topicDenied }] },
+    ]);
+  });
+
+  it('with acks=0, an unknown topic id closes the connection', async () => {
+    const pending = sendAsAlice(given, produceApi, 13, { acks: 0, topicData: [topic('deleted', 13)] });
+    await expect(pending).rejects.toBeInstanceOf(CloseConnectionSignal);
   });
 
   it('with acks=0, writes the authorized topics and closes the connection', async () => {
@@ -94,17 +110,16 @@ describe('Fetch authorization', () => {
 
   it('a consumer needs READ on the topic, whether it fetches by name or by id', async () => {
     const refuses = await refusal(['ALLOW User:alice READ on TOPIC mine']);
-    expect(refuses?.(zeroUuid, 'mine')).toBe(false);
-    expect(refuses?.(zeroUuid, 'other')).toBe(true);
-    expect(refuses?.(topicIdOf('mine'), '')).toBe(false);
-    expect(refuses?.(topicIdOf('other'), '')).toBe(true);
-    // An unknown topic id is left for the handler to report.
-    expect(refuses?.(topicIdOf('nowhere'), '')).toBe(false);
+    expect(refuses?.(zeroUuid, 'mine')).toBe(ErrorCode.NONE);
+    expect(refuses?.(zeroUuid, 'other')).toBe(topicDenied);
+    expect(refuses?.(topicIdOf('mine'), '')).toBe(ErrorCode.NONE);
+    expect(refuses?.(topicIdOf('other'), '')).toBe(topicDenied);
+    expect(refuses?.(topicIdOf('nowhere'), '')).toBe(ErrorCode.UNKNOWN_TOPIC_ID);
   });
 
   it('a follower needs CLUSTER_ACTION', async () => {
     const readsAll = ['ALLOW User:alice READ on TOPIC *'];
-    expect((await refusal(readsAll, { replicaId: 2 }))?.(zeroUuid, 'mine')).toBe(true);
+    expect((await refusal(readsAll, { replicaId: 2 }))?.(zeroUuid, 'mine')).toBe(topicDenied);
     expect(await refusal(['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'], { replicaId: 2 })).toBeNull();
   });
 });

@@ -2,6 +2,7 @@
 // directory APIs. The checks follow Kafka's KafkaApis.
 
 import { CloseConnectionSignal } from '../../../wire/net/router.ts';
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../../wire/protocol/messages/alter-replica-log-dirs.ts';
 import { deleteRecordsApi } from '../../../wire/protocol/messages/delete-records.ts';
 import { describeLogDirsApi } from '../../../wire/protocol/messages/describe-log-dirs.ts';
@@ -39,13 +40,18 @@ export const recordApiGuards: readonly ApiGuardEntry[] = [
     if (!mayBeTransactional) {
       return respondOrClose(request, failedTopics(topicData, authorizationErrors.transactionalId.errorCode));
     }
-    const { allowed, refused } = splitByAuthorization(topicData, ({ name, topicId }) => {
-      const topic = context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
-      // Allow an unknown topic id here, so that the Produce handler can report that error itself.
-      return topic === null || access.topic(context, AclOperation.WRITE, topic);
+    const nameOf = ({ name, topicId }: ProducedTopic): string | null =>
+      context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
+    const { allowed, refused } = splitByAuthorization(topicData, (topic) => {
+      // An unknown topic id must not reach the handler, which could still find a partition for it: the replicas of a
+      // deleted topic are removed later, and a topic can be created while the request is queued.
+      const name = nameOf(topic);
+      return name !== null && access.topic(context, AclOperation.WRITE, name);
     });
     if (refused.length === 0) return serve(request);
-    const failed = failedTopics(refused, errorCode);
+    const failed = refused.flatMap((topic) =>
+      failedTopics([topic], nameOf(topic) === null ? ErrorCode.UNKNOWN_TOPIC_ID : errorCode),
+    );
     if (allowed.length === 0) return respondOrClose(request, failed);
     const result = serve({ ...request, topicData: allowed });
     if (request.acks === 0) {
@@ -120,10 +126,10 @@ export const recordApiGuards: readonly ApiGuardEntry[] = [
 ];
 
 /**
- * Returns true if the Fetch request is denied access to the topic. `topicId` is the zero UUID when the topic is
- * requested by name.
+ * Returns NONE if the Fetch request may read the topic, and otherwise the error code for the topic's partitions.
+ * `topicId` is the zero UUID when the topic is requested by name.
  */
-export type FetchDenialCheck = (topicId: string, topic: string) => boolean;
+export type FetchDenialCheck = (topicId: string, topic: string) => number;
 
 /**
  * Builds the authorization check for a Fetch, or returns null if everything is allowed. Followers need CLUSTER_ACTION,
@@ -137,11 +143,13 @@ export function createFetchAccessCheck(
 ): FetchDenialCheck | null {
   if (access.isSuperUser(context)) return null;
   if (request.replicaId >= 0 || request.replicaState.replicaId >= 0) {
-    return access.cluster(context, AclOperation.CLUSTER_ACTION) ? null : () => true;
+    return access.cluster(context, AclOperation.CLUSTER_ACTION) ? null : () => errorCode;
   }
   return (topicId, topic) => {
     const name = topicId === zeroUuid ? topic : access.topicName(topicId);
-    return name !== null && !access.topic(context, AclOperation.READ, name);
+    // The replicas of a deleted topic stay readable until they are removed, so an unknown id must be rejected here.
+    if (name === null) return ErrorCode.UNKNOWN_TOPIC_ID;
+    return access.topic(context, AclOperation.READ, name) ? ErrorCode.NONE : errorCode;
   };
 }
 

@@ -57,13 +57,26 @@ describe('topic guards on the controller listener', () => {
       acls: ['ALLOW User:alice DESCRIBE on TOPIC seen', 'ALLOW User:alice DELETE on TOPIC mine'],
     };
     const byId = (name: string) => ({ name: null, topicId: topicIdOf(name) });
-    const request = { topics: ['hidden', 'seen', 'mine', 'nowhere'].map(byId) };
+    const request = { topics: ['hidden', 'seen', 'mine'].map(byId) };
     const { served, answer } = await sendAsAlice(given, deleteTopicsApi, 6, request, undefined, 'controller');
-    expect(served?.topics.map(({ topicId }) => topicId)).toEqual(['mine', 'nowhere'].map(topicIdOf));
+    expect(served?.topics.map(({ topicId }) => topicId)).toEqual([topicIdOf('mine')]);
     expect(answer.responses).toMatchObject([
       { name: null, topicId: topicIdOf('hidden'), errorCode: topicDenied },
       { name: 'seen', topicId: topicIdOf('seen'), errorCode: topicDenied },
     ]);
+  });
+
+  it('DeleteTopics by id cannot remove a topic whose creation is not committed yet', async () => {
+    const request = { topics: [{ name: null, topicId: topicIdOf('new') }] };
+    const { served, answer } = await sendAsAlice({}, deleteTopicsApi, 6, request, undefined, 'controller');
+    expect(served?.topics).toEqual([]);
+    expect(answer.responses).toMatchObject([{ ...request.topics[0], errorCode: ErrorCode.UNKNOWN_TOPIC_ID }]);
+  });
+
+  it('DeleteTopics leaves duplicate and missing topic ids for the handler to reject', async () => {
+    const topics = [topicIdOf('new'), topicIdOf('new'), zeroUuid].map((topicId) => ({ name: null, topicId }));
+    const { served } = await sendAsAlice({}, deleteTopicsApi, 6, { topics }, undefined, 'controller');
+    expect(served?.topics).toEqual(topics);
   });
 
   it('DeleteTopics by name does not reveal whether the topic exists', async () => {

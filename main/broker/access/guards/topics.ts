@@ -27,6 +27,10 @@ const unknownTopic = {
   errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
   errorMessage: 'This server does not host this topic-partition.',
 };
+const unknownTopicId = {
+  errorCode: ErrorCode.UNKNOWN_TOPIC_ID,
+  errorMessage: 'This server does not host this topic ID.',
+};
 
 /**
  * Returns a predicate that is true for names that occur only once. Duplicate names skip authorization, because the
@@ -74,15 +78,18 @@ export const topicGuards: readonly ApiGuardEntry[] = [
     const names = splitByAuthorization(request.topicNames, (name) => !isNamedOnce(name) || !refusedByName(name));
     const topics = splitByAuthorization(request.topics, ({ name, topicId }) => {
       if (name !== null) return topicId !== zeroUuid || !isNamedOnce(name) || !refusedByName(name);
+      if (topicId === zeroUuid || !isIdOnce(topicId)) return true;
+      // An unknown id must not reach the handler either, because it may belong to an uncommitted topic.
       const known = access.topicName(topicId);
-      return known === null || !isIdOnce(topicId) || access.topic(context, AclOperation.DELETE, known);
+      return known !== null && access.topic(context, AclOperation.DELETE, known);
     });
     if (names.refused.length + topics.refused.length === 0) return serve(request);
     const failed = [
       ...names.refused.map(refusalByName),
       ...topics.refused.map(({ name, topicId }) => {
         if (name !== null) return refusalByName(name);
-        const known = access.topicName(topicId) ?? '';
+        const known = access.topicName(topicId);
+        if (known === null) return { name: null, topicId, ...unknownTopicId };
         const mayDescribe = access.topic(context, AclOperation.DESCRIBE, known);
         return { name: mayDescribe ? known : null, topicId, ...authorizationErrors.topic };
       }),
