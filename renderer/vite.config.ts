@@ -7,8 +7,8 @@ import { defineConfig, type Plugin } from 'vite';
 import { localWebSocketOrigins, buildContentSecurityPolicy } from '../main/contract/page-policy.ts';
 
 /**
- * Adds the content security policy to production builds only, because the dev server injects inline styles. Electron
- * and the browser server also send it as a header.
+ * Adds the content security policy to production builds only, because the dev server injects inline styles. The policy
+ * is also sent as a header when the built files are served.
  */
 function contentSecurityPolicy(): Plugin {
   const content = buildContentSecurityPolicy(localWebSocketOrigins);

@@ -3,7 +3,10 @@
 
 import { randomBytes } from 'node:crypto';
 
-/** How long a code stays valid. This allows for a browser that has to start and restore many tabs. */
+/**
+ * How long a one-time login code stays valid. It is generous because the browser may be slow to start and load the
+ * page.
+ */
 const validMs = 5 * 60_000;
 /** The maximum number of one-time codes kept in memory. Issuing one more drops the oldest. */
 const codesMax = 64;

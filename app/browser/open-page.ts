@@ -12,8 +12,8 @@ import { pathToFileURL } from 'node:url';
 const redirectFileLifetimeMs = 60_000;
 
 /**
- * Opens the URL in the default browser through a redirect file, and returns a function that deletes the file. Failing
- * to open the browser is not an error, because the terminal also prints a URL.
+ * Opens the URL in the default browser by way of a temporary HTML file that redirects to it. Returns a function that
+ * deletes the file. Failing to open the browser is not an error, because the terminal also prints a URL.
  */
 export function openInBrowser(oneTimeUrl: string): () => void {
   const { path, remove } = writeRedirectFile(oneTimeUrl);
@@ -45,8 +45,8 @@ export function writeRedirectFile(oneTimeUrl: string): { path: string; remove():
 }
 
 /**
- * Chooses the directory for the redirect file. Browsers installed as a snap have a private `/tmp` and can read only
- * non-hidden files in the home directory.
+ * Chooses a directory for the temporary HTML file that redirects the browser to the UI. Browsers installed as a snap
+ * have a private `/tmp` and can read only non-hidden files in the home directory.
  */
 function redirectFileDirectory(): { directory: string; isOwn: boolean } {
   const home = homedir();

@@ -88,7 +88,7 @@ test('redirects a URL with the access token to a URL with a single-use code', as
   expect(await enter(server.oneTimeUrl())).toEqual({ status: 200, body: token });
 });
 
-test('does not issue a one-time code when redirecting a URL with an outdated access token', async () => {
+test('redirects a URL with a wrong access token to / without logging the browser in', async () => {
   const answer = await fetch(`${url.origin}/?token=${'x'.repeat(32)}`, { redirect: 'manual' });
   expect([answer.status, answer.headers.get('location')]).toEqual([303, '/']);
 });
@@ -162,7 +162,7 @@ const upgrade = (path: string, more = '') =>
   `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n${more}\r\n`;
 
 test.each(['//', 'http://[', '/api?token=%ff', '/api?token', '/other', `/${'a'.repeat(10_000)}`])(
-  'rejects an upgrade of %s and keeps serving',
+  'rejects a WebSocket upgrade request for the path %s and keeps serving',
   async (path) => {
     expect(await raw(upgrade(path))).toContain('403 Forbidden');
     expect((await get('/')).status).toBe(200);

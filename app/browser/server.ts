@@ -50,8 +50,9 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return void respond(405, 'Only GET is allowed.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {
-      // Issue a one-time code only for the correct token. With a wrong token, such as one from before a restart,
-      // redirect to the page without a code, because the browser may already have stored the current token.
+      // Only the correct access token gets a one-time login code. A wrong token, such as one from before a restart,
+      // gets the plain page instead of an error, because the page may find the current token in the browser's local
+      // storage.
       const location = hasToken(address, token) ? `/?code=${codes.issue()}` : '/';
       return void response.writeHead(303, { ...headers, location }).end();
     }

@@ -5,7 +5,9 @@
 import type { Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 
-/** The maximum number of unauthenticated connections. Loading the page takes only a few dozen requests. */
+/**
+ * The maximum number of unauthenticated connections. It is well above the number that a browser opens to load the page.
+ */
 const connectionsMax = 256;
 
 /** Installs the limit on `server`. Returns a function that exempts an authenticated socket from the limit. */

@@ -29,12 +29,15 @@ export type CommandDefinition = {
 };
 
 type Subcommand = {
-  /** The positional arguments, such as `TOPIC`, `[GROUP]` or `TOPIC…`. They determine how many are accepted. */
+  /**
+   * The usage text for the positional arguments, such as `TOPIC`, `[GROUP]` or `TOPIC…`. The parser also reads it:
+   * brackets mark an optional argument, and `…` allows several.
+   */
   readonly operands?: string;
   readonly description: string;
   /**
-   * Options that are valid only for this subcommand and for others that list them. The command's remaining options are
-   * valid for every subcommand.
+   * The names of the options that are specific to this subcommand. Several subcommands may list the same option. An
+   * option that no subcommand lists is valid for all of them.
    */
   readonly options?: readonly string[];
 };
@@ -43,7 +46,10 @@ type WithSubcommands<Name extends string> = Pick<CommandDefinition, 'task' | 'su
   readonly subcommands: Readonly<Record<Name, Subcommand>>;
 };
 
-/** Builds the table entry of a command such as `topic list | create`. Parse its arguments with `parseSubcommand`. */
+/**
+ * Builds the definition of a command that has subcommands, such as `topic` with `list` and `create`. Parse its
+ * arguments with `parseSubcommand`.
+ */
 export function defineCommandWithSubcommands<Name extends string>(
   command: WithSubcommands<Name>,
 ): Omit<CommandDefinition, 'subcommands'> & WithSubcommands<Name> {

@@ -48,8 +48,7 @@ export function createProcessConsole(): CommandConsole {
     write: (bytes) =>
       new Promise((resolve) => {
         if (stdout.isTTY) clearProgress();
-        // A failed write only needs to stop the caller. Reporting the error is left to the stream's error listener in
-        // main.ts.
+        // Do not report a write error here, because the `error` listener on stdout in main.ts handles it.
         stdout.write(bytes, (error) => resolve(!error));
       }),
     progress(text) {

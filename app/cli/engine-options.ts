@@ -1,4 +1,5 @@
-// Converts command-line options into engine options, for `up`, `app` and the desktop app.
+// Converts command-line options into the options for starting a local cluster. Used by `highwater up`, `highwater app`
+// and the Electron app.
 
 import { dirname, join } from 'node:path';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
@@ -25,11 +26,11 @@ import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
- * Builds the options for starting a local cluster from the command line and its project file. The data directory is the
- * first of these that applies:
+ * Builds the options for starting a local cluster from the command line and the project file given with --file. The
+ * data directory is the first of these that applies:
  * - the value of --data
- * - a new temporary directory, with --ephemeral
- * - $HIGHWATER_DATA or a directory named after the project, if the project file has a `name`
+ * - with --ephemeral, a new temporary directory
+ * - if the project file has a `name`, $HIGHWATER_DATA or else a directory with that name
  * - `persistentDir`
  */
 export function parseEngineOptions(

@@ -21,7 +21,7 @@ function desk() {
   return { terminal, onCall, printed, done };
 }
 
-test('records each diagnosis with its cause and target, and rejects an unknown target', async () => {
+test('the cause command records the suspected fault and its broker or client, and rejects an unknown client', async () => {
   const { terminal, onCall, printed } = desk();
   await terminal.handleLine('cause slow-disk broker 1');
   await terminal.handleLine('cause quota checkout');
@@ -34,7 +34,7 @@ test('records each diagnosis with its cause and target, and rejects an unknown t
   expect(printed.at(-1)).toBe('there is no client "broker": valid values: checkout');
 });
 
-test('prints and records the reason for a failed repair', async () => {
+test('when the repair command fails to restart a broker, the error is printed and recorded', async () => {
   const { terminal, onCall, printed, done } = desk();
   await terminal.handleLine('repair clock 1');
   await terminal.handleLine('repair restart-broker 2');

@@ -45,7 +45,7 @@ export class IncidentPrompt {
     this.#onCall = onCall;
   }
 
-  /** Prints the introduction and starts reading commands from standard input. */
+  /** Prints the cluster's details and the available commands, then starts reading commands from standard input. */
   open(onCall: OnCallSession, { bootstrap, dataDir, seed }: IncidentClusterInfo): void {
     this.serve(onCall);
     const { topic, client } = onCall.view().places;

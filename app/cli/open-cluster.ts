@@ -59,8 +59,9 @@ export async function connectToCluster(
   { readOnly, needsView }: OpenOptions,
 ): Promise<CliClusterConnection> {
   const { settings, secrets, privateSockets } = await resolveTargetConnection(target);
-  // A local cluster that was started with `--plaintext closed` allows no anonymous access, even to its schema registry.
-  // In that case, send schema requests to the process that runs the cluster, which needs no registry login.
+  // If a local cluster's plaintext port is closed to outside clients (`--plaintext closed`), its schema registry
+  // rejects anonymous requests too. In that case, send schema requests through the process that runs the cluster, which
+  // already has access.
   const isClosed = privateSockets !== undefined && settings.registry !== undefined && target.registryUrl === undefined;
   const cluster = await ExternalCluster.open({
     needsView,

@@ -25,11 +25,11 @@ it('merges users from --users-file and --user, with --user taking precedence', (
   expect(accessOf('--users-file', file, '--user', 'bob:secret')).toEqual({ users: { alice: 'a:b', bob: 'secret' } });
 });
 
-it('--secure-internal applies the client security settings between nodes', () => {
+it('--secure-internal also secures the connections between nodes', () => {
   expect(accessOf('--tls', '--secure-internal')).toEqual({ tls: {}, betweenNodes: {} });
 });
 
-it('reports a missing users file and the number of a malformed line', () => {
+it('--users-file reports a file that does not exist, and gives the line number of a malformed entry', () => {
   const file = join(folder, 'broken');
   writeFileSync(file, 'alice:secret\nbob\n');
   expect(() => accessOf('--users-file', file)).toThrow(`line 2 of ${file} needs name:password`);

@@ -22,14 +22,15 @@ export type RehearsalRunOptions = {
   readonly io: CommandConsole;
   readonly isJson: boolean;
   /**
-   * The path of the HTML report. The second run of --with-fix writes to a sibling file, such as `report-fixed.html`.
+   * The path of the HTML report. With --with-fix, the report for the fixed clone goes to a second file, such as
+   * `report-fixed.html`.
    */
   readonly reportPath: string | undefined;
 };
 
 /**
- * Plans the rehearsal and, if `withFix` is set, its repetition with the suggested fix. Both are planned up front, so
- * that a planning error is thrown before any broker starts.
+ * Plans how to reproduce the outage on a temporary clone and, if `withFix` is set, on a second clone with the suggested
+ * fix applied. Both are planned up front, so that a planning error is thrown before any broker starts.
  */
 export function planOutageRehearsals(
   report: HealthCheckReport,
@@ -43,9 +44,9 @@ export function planOutageRehearsals(
 }
 
 /**
- * Runs the rehearsals, and prints their results unless `isJson` is set. Returns whether every run matched its
- * prediction, and the fields for the command's JSON output. If a signal cancels a run, removes its clone and throws
- * ClusterError.
+ * Reproduces each planned outage on a temporary clone of the cluster, and prints the results unless `isJson` is set.
+ * Returns whether every outage had the predicted effect, and the fields for the command's JSON output. On Ctrl-C,
+ * removes the clone and throws ClusterError.
  */
 export async function runRehearsals({ original, fixed }: RehearsalPlans, options: RehearsalRunOptions) {
   const { reportPath } = options;

@@ -8,7 +8,7 @@ import type { DesktopSettings } from './shell-settings.ts';
 export type AppWindowsOptions = {
   readonly settings: DesktopSettings;
   readonly preload: string;
-  /** The ID of the app's default cluster. A window shows this cluster when its URL names no workspace. */
+  /** The ID of the app's default cluster. A window shows this cluster when its URL contains no cluster ID. */
   readonly homeId: string;
   /** Returns the route that was open last, or null if there is none or its cluster no longer exists. */
   lastRoute(): Route | null;
@@ -46,8 +46,8 @@ export class AppWindows {
   }
 
   /**
-   * Brings the window of `currentId` to the front, and navigates to `hash` unless it is null. If no window is open and
-   * `hash` is null, tries to reopen the screen that the user last viewed.
+   * Brings the focused window, or else the first one, to the front, and navigates to `hash` if given. If no window is
+   * open, opens one at `hash` or, failing that, at the screen that the user last viewed.
    */
   showCurrent(hash: string | null = null): void {
     const last = hash === null && this.#windows.size === 0 ? this.#options.lastRoute() : null;
@@ -85,7 +85,10 @@ export class AppWindows {
     return parseRouteHash(hash).workspace ?? this.#options.homeId;
   }
 
-  /** Returns `hash` with its workspace replaced by `workspaceId`. */
+  /**
+   * Returns the URL hash for the same screen in the given workspace. For example, `#/topics` becomes
+   * `#/@orders-dev/topics`.
+   */
   #addressOf(workspaceId: string, hash: string): string {
     const workspace = workspaceId === this.#options.homeId ? null : workspaceId;
     return formatRouteHash({ ...parseRouteHash(hash), workspace });

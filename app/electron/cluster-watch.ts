@@ -1,5 +1,5 @@
-// Derives the status text for the tray and the window title, and the desktop alerts, from a cluster's snapshot and
-// updates. Does no I/O.
+// Derives a cluster's status text and desktop alerts from its snapshot and updates. The status is shown in the tray and
+// the window title. Does no I/O.
 
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { ClusterDelta, ClusterView, JournalEvent } from '../../main/contract/views.ts';

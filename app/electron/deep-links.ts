@@ -24,8 +24,8 @@ export function parseDeepLink(link: string): DeepLink | null {
   if (link.length > linkCharactersMax || !URL.canParse(link)) return null;
   const url = new URL(link);
   if (url.protocol !== `${deepLinkScheme}:` || url.hostname !== 'cluster') return null;
-  // Reject links that embed a project file. The app offers to create a cluster without showing the file's text, so the
-  // file must be one that the user chose.
+  // Reject links that embed a project file (a cluster definition). The app does not show the file's text before
+  // creating the cluster, so a web page could trick the user into applying settings that they never saw.
   if (url.searchParams.has('projectFile')) return null;
   const segments = decodedSegments(url.pathname);
   if (segments === null || !segments.every((segment) => segmentPattern.test(segment))) return null;
@@ -54,7 +54,7 @@ export function drillFileRoute(name: string, source: string): string {
   return `#/drills?${new URLSearchParams({ file: name, source }).toString()}`;
 }
 
-/** Returns the route that offers to create a cluster from a project file. */
+/** Returns the route of the screen on which the user can create a cluster from the given project file. */
 export function buildProjectFileRoute(name: string, source: string): string {
   return `#/workspaces?${new URLSearchParams({ projectFile: name, source }).toString()}`;
 }

@@ -28,8 +28,8 @@ export function findDownloadPageUrl(updateConfig: string): string | null {
 
 export async function canInstallUpdates(): Promise<boolean> {
   if (process.platform === 'darwin') return isSignedWithCertificate(process.execPath);
-  // Do not install updates if the app came from a Debian package. That needs root, so the app would prompt for a
-  // password on quitting.
+  // Skip automatic updates if the app came from a Debian package. Installing a .deb needs root, so the app would prompt
+  // for a password on quitting.
   const packageType = join(process.resourcesPath, 'package-type');
   return !existsSync(packageType) || readFileSync(packageType, 'utf8').trim() !== 'deb';
 }
@@ -45,7 +45,8 @@ async function isSignedWithCertificate(executable: string): Promise<boolean> {
     // codesign lists the certificate chain as Authority lines. An ad-hoc signature has none.
     return /^Authority=/m.test(stderr);
   } catch (error) {
-    // codesign also fails for an unsigned executable, so treat any failure as "not signed with a certificate".
+    // codesign exits with an error if the executable is unsigned, so treat any error as "not signed with a
+    // certificate".
     console.error('updates will not be installed, because the signature could not be read:', errorMessage(error));
     return false;
   }

@@ -14,9 +14,10 @@ const defaultTimeoutMs = 10_000;
 const outputCharactersMax = 4_000_000;
 
 /**
- * The command that prints the environment by running this executable as plain Node. It is wrapped in /bin/sh and takes
- * its arguments from variables, so that its quoting is valid in any login shell. ELECTRON_RUN_AS_NODE is set only
- * inside /bin/sh, so that it does not affect programs in the user's startup files.
+ * The command that prints the environment by running this executable as plain Node. It goes through /bin/sh and takes
+ * its arguments from variables, so that its quoting is valid in any login shell.
+ *
+ * ELECTRON_RUN_AS_NODE is set only here, so that it does not affect programs that files such as .zshrc start.
  */
 const printCommand = `/bin/sh -c 'ELECTRON_RUN_AS_NODE=1 exec "$HIGHWATER_ENV_EXECUTABLE" -p "$HIGHWATER_ENV_SCRIPT"'`;
 
@@ -60,11 +61,12 @@ function printEnvironment(shell: string, env: NodeJS.ProcessEnv, timeoutMs: numb
     env: {
       ...env,
       HIGHWATER_ENV_EXECUTABLE: process.execPath,
-      // The script deletes its own variable first. Otherwise the JSON would contain the script, and with it the
-      // delimiter.
+      // This script prints the environment between two copies of `marker`. It first removes itself from the
+      // environment, because its text contains `marker` and would break the parsing of the output.
       HIGHWATER_ENV_SCRIPT: `delete process.env.HIGHWATER_ENV_SCRIPT; '${marker}' + JSON.stringify(process.env) + '${marker}'`,
     },
-    // With no input and no controlling terminal, a prompt in a startup file fails instead of waiting.
+    // Give the shell no input and no controlling terminal, so that a prompt in a file such as .zshrc fails instead of
+    // hanging.
     stdio: ['ignore', 'pipe', 'ignore'],
     detached: true,
   });

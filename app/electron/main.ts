@@ -69,8 +69,9 @@ async function start(): Promise<void> {
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
   serveRendererFiles(join(distDir, 'renderer'));
-  // The login shell's variables load in the background. Start loading them only after the data directories are chosen,
-  // so that the choice never depends on whether $HIGHWATER_HOME has loaded in time.
+  // `loadUserEnvironment` loads the login shell's environment variables in the background. They may include
+  // $HIGHWATER_HOME, so call it only after the data directories are chosen. Otherwise the choice would depend on
+  // timing.
   const api = withUserEnvironment(workspaces, loadUserEnvironment());
   serveApiOverIpc(api, isAppUrl);
   shell = new DesktopShell({ engine, workspaces, distDir });

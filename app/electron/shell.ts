@@ -1,4 +1,5 @@
-// Connects the running app's workspaces to the desktop: windows, menu, tray, notifications, deep links and quitting.
+// Integrates the running app with the desktop. It manages the windows, menu, tray, notifications and deep links, and
+// handles quitting.
 
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -194,7 +195,10 @@ export class DesktopShell {
     if (path !== undefined) this.openFile(path);
   }
 
-  /** Opens a drill file in the editor, or a project file in the dialog that creates its cluster. */
+  /**
+   * Opens a YAML file. A drill (a scripted failure scenario) opens in the drill editor. A project file (a cluster
+   * definition) opens a dialog for creating that cluster.
+   */
   openFile(path: string): void {
     if (!isDrillFile(path))
       return dialog.showErrorBox('Not a drill or project file', `${path} does not end in .yaml or .yml`);
@@ -211,8 +215,8 @@ export class DesktopShell {
   }
 
   /**
-   * Shows the alert if notifications are enabled, unless the cluster's window is focused and the user already sees the
-   * event there.
+   * Shows the alert as a desktop notification, if notifications are enabled. Skips it while the cluster's window is
+   * focused, because the user sees the event there.
    */
   #notifyIfUnfocused(alert: WorkspaceAlert): void {
     if (this.#settings.notifies && this.#windows.focusedId !== alert.workspaceId)

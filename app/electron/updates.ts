@@ -18,7 +18,10 @@ export class AppUpdates {
   readonly #notify: (notice: UpdateNotice) => void;
   readonly #configPath = join(process.resourcesPath, 'app-update.yml');
   #isChecking = false;
-  /** Whether the user requested a check, possibly while an automatic one was already in progress. */
+  /**
+   * True while the user is waiting for the result of "Check for Updates". It is set even if an automatic check was
+   * already in progress.
+   */
   #isUserWaiting = false;
 
   constructor(notify: (notice: UpdateNotice) => void) {

@@ -51,7 +51,8 @@ export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promi
       return {
         handlers: {
           ...cluster.handlers,
-          // Look the cluster up again, because it may have stopped during the wait.
+          // Call `api.cluster` again, because the cluster may have stopped while `delayed` was waiting for the
+          // environment.
           'drill.run': delayed((input) => api.cluster(workspace).handlers['drill.run'](input)),
           'probe.start': delayed((input) => api.cluster(workspace).handlers['probe.start'](input)),
         },

@@ -24,7 +24,7 @@ test('ignores saved window bounds that are no longer on any screen', () => {
   expect(restoreWindowBounds(null, [laptop])).toBeNull();
 });
 
-test('shrinks a window that is larger than the remaining screens', () => {
+test('shrinks a window that is larger than all connected screens together', () => {
   expect(restoreWindowBounds(at(0, 0, 2560, 1400), [laptop])).toEqual(laptop);
   expect(restoreWindowBounds(at(20, 0, 2560, 850), [laptop])).toEqual({ x: 0, y: 0, width: 1440, height: 850 });
   expect(restoreWindowBounds(at(1600, 0, 2560, 1400), [laptop])).toBeNull();

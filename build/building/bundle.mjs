@@ -42,8 +42,10 @@ const common = {
 
 /**
  * Builds the Node entry points and resolves with the paths of all bundled modules. `isPackage` builds for npm, without
- * source maps and without the desktop app. The desktop bundle must not exist then, because npm always packs the `main`
- * file of package.json.
+ * source maps and without the desktop app.
+ *
+ * The desktop bundle is the `main` file of package.json, which npm always packs if it exists, so a package build must
+ * delete it.
  */
 export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   for (const name of ['cli', 'broker', 'electron', 'embed.js', 'embed.js.map', 'embed.cjs', 'embed.cjs.map'])

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** A Vite plugin that adds the path of every module and asset, such as a font, in the renderer's build to `modules`. */
+/** Creates a Vite plugin that fills `modules` with the paths of all bundled modules and assets, such as fonts. */
 export function createModuleCollectorPlugin(/** @type {Set<string>} */ modules) {
   let viteRoot = '';
   return {

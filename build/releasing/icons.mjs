@@ -11,7 +11,10 @@ mkdirSync(join(resources, 'tray'), { recursive: true });
 const bar = (x, height, rest = '') =>
   `<rect x="${x}" y="${14 - height}" width="3" height="${height}" rx=".6" ${rest}/>`;
 const hollow = 'fill="none" stroke="currentColor" stroke-width="1"';
-/** The bars represent three brokers. Each icon has its own shape, so that it is recognizable without color. */
+/**
+ * The tray icon for each cluster state, mostly drawn as three bars that represent brokers. The icons differ in shape,
+ * so that they are recognizable without color.
+ */
 const pictures = {
   ready: bar(2, 12) + bar(6.5, 9) + bar(11, 12),
   degraded: bar(2, 12) + bar(6.5, 9) + `<rect x="11.500" y="5.500" width="2" height="8" rx=".4" ${hollow}/>`,

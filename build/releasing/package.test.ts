@@ -14,7 +14,7 @@ test("sets the app's homepage and update source to the repository only when buil
   expect(buildElectronBuilderOptions({}, 'win32', { homepage: 'https://highwater.example' })).toEqual([]);
 });
 
-test('macOS builds are signed ad hoc without a certificate, and empty signing variables are dropped', () => {
+test('macOS builds fall back to an ad-hoc signature, and empty signing variables are removed from the environment', () => {
   const adHoc = '-c.mac.identity=-';
   expect(buildElectronBuilderOptions({ CSC_LINK: '' }, 'darwin', {})).toContain(adHoc);
   expect(buildElectronBuilderOptions({ CSC_LINK: 'a key' }, 'darwin', {})).not.toContain(adHoc);

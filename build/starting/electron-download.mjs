@@ -1,6 +1,6 @@
-// Downloads the Electron binary with the installer in Electron's package, because `npm install` does not download it.
-// If the download cannot start or fails its checksum, it is not retried for a day, so that later starts are not
-// delayed.
+// Downloads the Electron binary, which `npm install` does not fetch, by running the installer in Electron's package. If
+// no data arrives or the checksum is wrong, the attempt is not repeated for a day, so that it does not delay every `npm
+// start`.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

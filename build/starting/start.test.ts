@@ -141,10 +141,11 @@ test('opens the app in a browser if the Electron download server is unresponsive
   expect(await start([], closed)).toMatch(/\(connect ECONNREFUSED [^)]+\)[^]*browser: /);
 });
 
-test("the download uses the proxy from npm's configuration", async () => {
+test("downloads Electron through the proxy in npm's configuration", async () => {
   const tunnelTargets: string[] = [];
   const { port } = server.address() as AddressInfo;
-  // The server also acts as the proxy, and tunnels every connection to itself.
+  // The test's download server also acts as the proxy. It forwards every CONNECT request to its own port, whatever host
+  // was requested.
   server.on('connect', (request, socket) => {
     tunnelTargets.push(request.url ?? '');
     const there = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 OK\r\n\r\n'));

@@ -21,7 +21,7 @@ for (const [path, text] of Object.entries(files)) {
   writeFileSync(join(root, path), text);
 }
 
-test('a changed source file selects the unit tests that import the file, but no tests under tests/', () => {
+test('a change to a source file runs the unit tests that import it, but none under tests/', () => {
   expect(selectTestsForChangedFiles(root, ['main/log/segment.ts'])).toEqual([
     'app/cli/dump.test.ts',
     'main/log/segment.test.ts',
@@ -36,7 +36,7 @@ test("selects the tests in a changed file's folder if no test imports the file",
   ]);
 });
 
-test('a changed test of any kind selects itself, and documentation selects nothing', () => {
+test('a change to any test file runs that test, and a change to documentation runs none', () => {
   const changed = ['tests/e2e/topics.spec.ts', 'tests/processes/restart.test.ts'];
   expect(selectTestsForChangedFiles(root, [...changed, 'main/log/README.md', 'docs/examples/orders.test.ts'])).toEqual(
     changed,

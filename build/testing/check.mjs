@@ -1,5 +1,6 @@
-// `npm run check [-- --since REV]`: the quick check before a commit. It type-checks the whole tree, but focuses the
-// formatting check, lint and tests on the files changed since REV. Without --since, it covers all unpushed changes.
+// `npm run check [-- --since REV]`: the quick check before a commit. It type-checks the whole tree, but limits the
+// formatting check, lint and tests to the files changed since REV. REV defaults to the commit at which the branch
+// diverged from the remote, or to HEAD if there is no remote branch.
 import { parseArgs } from 'node:util';
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from '../starting/install.mjs';

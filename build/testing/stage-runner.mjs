@@ -23,8 +23,8 @@ process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
 
 /**
- * Whether the tests can keep their temporary files in Linux's /dev/shm. They run faster there, because clusters sync
- * often and create hundreds of directories.
+ * Whether the tests can keep their temporary files in Linux's /dev/shm. This speeds up the tests, because brokers call
+ * fsync often and create hundreds of directories.
  */
 function canUseSharedMemory() {
   const requiredBytes = 8 * 2 ** 30;
@@ -101,9 +101,8 @@ export function runPlaywright(title, reportName, args) {
 }
 
 /**
- * Runs the stages, prints the summary and exits. The steps run one after another. Each step holds several lists of
- * stage names: the lists run in parallel, and the stages within a list run in order. For example, the step `[['a',
- * 'b'], ['c']]` runs a and then b, in parallel with c.
+ * Runs the stages in the order given by `steps`, prints the summary and exits. For example, with `[[['a', 'b'], ['c']],
+ * [['d']]]`, stage a and then b run in parallel with c, and d starts once all three have finished.
  * @param {Record<string, () => Promise<unknown>>} stages
  * @param {string[][][]} steps
  */

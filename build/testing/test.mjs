@@ -9,9 +9,11 @@ const isExtended = process.argv.includes('--extended');
 if (!isExtended) process.env['HIGHWATER_QUICK_TESTS'] = '1';
 const requested = process.argv.slice(2).filter((argument) => argument !== '--extended');
 /**
- * The two groups of Playwright UI tests. `npm test -- pages` runs both, and each can be run alone by its name:
+ * The Playwright arguments for each group of UI tests:
  * - `page`: tests that use sample data
  * - `browser`: tests that use real clusters, including the Electron tests
+ *
+ * `npm test -- NAME` runs one group. The stage named `pages` runs both.
  */
 const pageProjects = { page: ['--project=page'], browser: ['--project=browser', '--project=electron*'] };
 const isRequested = (name) =>
@@ -42,8 +44,7 @@ const stages = {
     ]),
   renderer: () => runVitest('renderer tests', 'renderer', ['--project', 'renderer', allCores]),
   package: () => runVitest('the installed npm package', 'package', ['--project', 'package']),
-  // The process tests spend most of their time waiting, so three test files, each with its own cluster, can run at
-  // once.
+  // Run three test files at once, each with its own cluster, because tests with real broker processes mostly wait.
   processes: () =>
     runVitest('real processes', 'processes', ['--project', 'processes', '--fileParallelism', '--maxWorkers=3']),
   simulation: () =>

@@ -131,8 +131,8 @@ class BrokerNode implements RunningBroker {
     this.#listeners = resolveListeners(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
-    // The journal notifies the TelemetryReporter of new events, but log recovery adds events before the reporter
-    // exists. This holder stays empty until the reporter has been created.
+    // Recording an event triggers a telemetry report, but log recovery records events before the TelemetryReporter
+    // exists. `reporting.telemetry` is null until then.
     const reporting: { telemetry: TelemetryReporter | null } = { telemetry: null };
     this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {
       this.#loggers.note(entry);
@@ -208,9 +208,9 @@ class BrokerNode implements RunningBroker {
     });
     this.#telemetry = this.#createTelemetry();
     reporting.telemetry = this.#telemetry;
-    // Send telemetry soon after any replica changes. Otherwise the first append to an idle broker would be reported up
-    // to two seconds late. Skip this if the interval is 0, as in the simulation, because every append would then send a
-    // report.
+    // Send telemetry soon after a change to any replica. Otherwise the first append to an idle broker would be reported
+    // up to two seconds late. Skip this if `telemetryIntervalMs` is 0, as in tests/simulation, because every append
+    // would then send a report.
     if (config.telemetryIntervalMs > 0) this.#services.watchReplicaReports(() => this.#telemetry.reportSoon());
   }
 

@@ -25,8 +25,8 @@ export type BrokerProcessConfig = {
   /** Loopback port for `/metrics`, or 0 to pick a free port. If absent, metrics are not served. */
   readonly metricsPort?: number;
   /**
-   * The ports that are served on Unix domain sockets, so that only the current OS account can reach them, and the
-   * directory of those sockets. If absent, all ports are open to every local account.
+   * Listeners configured with one of these `ports` use a Unix domain socket in `directory` instead of TCP, so that only
+   * the current OS account can reach them. If absent, every listener uses TCP.
    */
   readonly privateSockets?: { readonly directory: string; readonly ports: readonly number[] };
   /** The ports of the other brokers, which network faults use to identify the peer of a connection. */
@@ -165,13 +165,16 @@ export type BrokerCounters = {
   readonly cpuMs: number;
   readonly residentBytes: number;
   /**
-   * The longest event-loop iteration in the last 30 to 60 seconds. The broker serves no other requests during an
-   * iteration.
+   * The longest event-loop iteration in the current 30-second measurement period and the previous one. The broker
+   * serves no other requests during an iteration.
    */
   readonly longestTurnMs: number;
 };
 
-/** One connection to a broker, with its traffic totals since request watching began. */
+/**
+ * One connection to a broker, with its traffic totals since the broker was told to report its requests (the
+ * `watch-requests` command).
+ */
 export type ConnectionReport = {
   /** The connection id, unique within the broker process. */
   readonly connection: string;
@@ -202,7 +205,7 @@ export type CapturedBytes = {
   readonly size: number;
   /** The frame in base64, without the byte ranges that are listed in `gaps`. */
   readonly bytes: string;
-  /** The omitted ranges, as `[from, length, from, length, …]`. */
+  /** The byte ranges of the frame that were not captured, as `[offset, length, offset, length, …]`. */
   readonly gaps: readonly number[];
 };
 
@@ -287,7 +290,10 @@ export type BrokerReport =
   | { readonly type: 'message-given-up'; readonly faultId: string }
   /** The total number of requests that an `error` fault has failed. */
   | { readonly type: 'requests-failed'; readonly faultId: string; readonly failedRequests: number }
-  /** Sent while requests are being watched: the connections with recent activity, and their requests. */
+  /**
+   * The connections with recent activity, and their requests. The broker sends this report while a `watch-requests`
+   * command from its supervisor is in effect.
+   */
   | {
       readonly type: 'requests';
       readonly connections: readonly ConnectionReport[];
@@ -316,8 +322,8 @@ export type BrokerReport =
       readonly groups: readonly GroupReport[];
       readonly removedGroups: readonly string[];
       /**
-       * The topics that changed in the committed metadata. Only the active controller reports topics and
-       * `controllerBrokers`.
+       * The topics whose metadata changed since they were last reported. Only the active controller fills in `topics`
+       * and `controllerBrokers`. A newly elected one reports all topics again.
        */
       readonly topics: readonly TopicReport[];
       readonly removedTopics: readonly string[];

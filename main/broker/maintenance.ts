@@ -8,7 +8,8 @@ import { DiskError, type Clock, type Timer } from '../runtime/runtime.ts';
 /** The minimum pause between maintenance runs, which leaves time to serve requests. */
 const maintenancePauseMsMin = 5;
 /**
- * The maximum pause between maintenance runs. It limits the delay for work that becomes due unexpectedly between runs.
+ * The maximum pause between maintenance runs. It bounds the delay for work that the previous run could not foresee,
+ * such as a log that has since become due for compaction.
  */
 const maintenancePauseMsMax = 10_000;
 
@@ -65,7 +66,6 @@ export function startMaintenance(
       armMaintenance(Math.min(Math.max(nextMs - nowMs, maintenancePauseMsMin), maintenancePauseMsMax));
     });
   };
-  // Schedule the first maintenance run after `maintenancePauseMsMax` or `log.cleaner.backoff.ms`, whichever is shorter.
   armMaintenance(Math.min(maintenancePauseMsMax, settings.number('log.cleaner.backoff.ms')));
   return {
     checkRetention: (topic) => guarded(() => logs.checkRetention(topic, clock.wallMs())),

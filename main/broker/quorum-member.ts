@@ -113,9 +113,9 @@ export class QuorumMember {
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
       responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
-      // How long to keep waiting for a response from a controller that has lost leadership. That controller learns
-      // whether the request was committed only once it follows the new leader, which can be slow on a busy machine.
-      // Giving up sooner would leave the client with an unknown outcome.
+      // How long to keep waiting for a response from a controller that has lost leadership. The former leader must
+      // follow the new one before it can tell whether the request was committed, and that can be slow. Giving up sooner
+      // would leave the client with an unknown outcome.
       formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }
@@ -126,9 +126,10 @@ export class QuorumMember {
   }
 
   /**
-   * Starts reading the metadata log. Call this once the controller's network listener is open. Raft delivers each batch
-   * in registration order, so the metadata loader is registered first: later subscribers read the image that the loader
-   * builds.
+   * Starts reading the metadata log. Call this once the controller's network listener is open.
+   *
+   * Raft calls its subscribers in the order in which they registered. The metadata loader goes first, because the
+   * others read the image that it builds.
    */
   start(): void {
     const { loader, log } = this.#options;

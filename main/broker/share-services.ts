@@ -31,7 +31,7 @@ export type ShareGroupServicesOptions = {
   readonly onLoadFailed: (partition: number, error: unknown) => void;
 };
 
-/** How long a deletion from the share state topic waits for unavailable replicas. */
+/** Timeout for all live replicas to confirm a deletion of records from the share state topic. */
 const deleteTimeoutMs = 30_000;
 
 export class ShareGroupServices {

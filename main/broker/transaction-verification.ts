@@ -205,8 +205,8 @@ export function toProduceVerificationError(
     default:
       return { errorCode, errorMessage: null };
   }
-  // Report these transient errors as NOT_ENOUGH_REPLICAS, which makes every client retry the batch without refreshing
-  // its metadata.
+  // Report these transient errors as NOT_ENOUGH_REPLICAS, as Kafka does, so that clients retry the batch without
+  // refreshing their metadata.
   return {
     errorCode: ErrorCode.NOT_ENOUGH_REPLICAS,
     errorMessage:

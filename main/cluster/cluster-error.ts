@@ -53,8 +53,9 @@ export function isTransientCoordinatorError(errorCode: number): boolean {
 }
 
 /**
- * Builds a ClusterError from a Kafka error code. It uses the broker's message unless that is empty or a dump of the
- * request. `advice` is dropped for authorization errors.
+ * Builds a ClusterError from a Kafka error code and the broker's message. An empty message gets a default text, and
+ * Kafka's verbose message for a denied cluster operation is shortened. `advice` is dropped for authorization errors,
+ * because only a permission can fix them.
  */
 export function clusterErrorFromCode(
   errorCode: number,

@@ -29,15 +29,12 @@ test.each([
     'Accept:text/plain|Authorization: Bearer [hidden]',
   ],
   ['options', '{"user":"ann","password":"s3cr3t-value"}', '{"user":"ann","password":"[hidden]"}'],
-])(
-  'the secret in %s=%s is masked in a config, restored from its mask, and redacted from other text',
-  (key, value, masked) => {
-    const config = { [key]: value };
-    expect(maskConfigSecrets(config, hasSecretName)).toEqual({ [key]: masked });
-    expect(restoreMaskedValues({ [key]: masked }, config)).toEqual(config);
-    expect(createSecretRedactor(config, hasSecretName)(`cannot use ${value}`)).not.toContain('s3cr3t');
-  },
-);
+])('the secret in %s=%s is masked for display, kept on save, and redacted from messages', (key, value, masked) => {
+  const config = { [key]: value };
+  expect(maskConfigSecrets(config, hasSecretName)).toEqual({ [key]: masked });
+  expect(restoreMaskedValues({ [key]: masked }, config)).toEqual(config);
+  expect(createSecretRedactor(config, hasSecretName)(`cannot use ${value}`)).not.toContain('s3cr3t');
+});
 
 test('config provider placeholders and ordinary values are not masked', () => {
   const config = {
@@ -52,7 +49,7 @@ test('config provider placeholders and ordinary values are not masked', () => {
   expect(maskConfigSecrets(config, hasSecretName)).toEqual(config);
 });
 
-test('a value is rejected if its text was edited but still contains a mask', () => {
+test('an edited config value that still contains “[hidden]” in place of its secret is rejected', () => {
   const stored = { url: 'mongodb://ann:hush@db/shop' };
   expect(() => restoreMaskedValues({ url: 'mongodb://ann:[hidden]@other/shop' }, stored)).toThrow(
     'url contains a mask',

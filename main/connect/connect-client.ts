@@ -106,7 +106,10 @@ export class ConnectClient {
     return parseResponse(schema, await this.request({ method: 'GET', path, isChange: false, deadlineMs }));
   }
 
-  /** Returns the body of a successful response. Throws ClusterError, whose message can quote the request's body. */
+  /**
+   * Returns the body of a successful response, or throws ClusterError if the request fails. The error message may quote
+   * the request body, including any secrets in it.
+   */
   async request(request: ConnectRequest): Promise<string> {
     for (let delayMs = retryDelayMs.first; ; delayMs = Math.min(2 * delayMs, retryDelayMs.max)) {
       const result = await this.#tryWorkers(request);

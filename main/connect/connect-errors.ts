@@ -8,6 +8,7 @@ import { responseSchemas, tryParseResponse } from './responses.ts';
 
 export type ConnectRequestFailure = {
   /**
+   * The outcome of the failed request:
    * - `final`: Connect rejected the request.
    * - `transient`: the request was not applied, and may succeed shortly.
    * - `unavailable`: the request was not applied, and another worker may accept it.

@@ -144,7 +144,7 @@ describe('errors', () => {
     ['create: invalid', /Value must be at least 1/],
     ['create: unknown class', /^Failed to find any class .* Nope$/],
     ['validate: no class in the body', /contains no connector type/],
-  ])('the recorded error "%s" is reported without a retry', async (note, message) => {
+  ])('the Connect error response "%s" is reported without a retry', async (note, message) => {
     worker.override('POST /connectors', findRecordedExchange(note));
     await expect(create()).rejects.toThrow(message);
     expect([...worker.changes, ...other.changes]).toHaveLength(1);
@@ -284,7 +284,7 @@ describe('passwords', () => {
     ]);
   });
 
-  test('validation reports a value of the wrong type with exactly one error, and lists unknown keys', async () => {
+  test('validation reports exactly one error for a wrongly typed value, and lists unknown keys', async () => {
     const recording = findRecordedExchange('validate: wrong types, a password, an unknown key');
     worker.override(validateRoute, recording);
     const config = { ...recording.request.body, 'tasks.maxx': '1', 'value.converter.schemas.enable': 'false' };
@@ -317,7 +317,7 @@ describe('offsets', () => {
     expect(await open()['connect.offsets']({ name: 'snk' })).toEqual([]);
   });
 
-  test('deleting a connector with its offsets stops it first, and keeps the connector if removing the offsets fails', async () => {
+  test('a connector is stopped but not deleted if the requested removal of its offsets fails', async () => {
     worker.override('DELETE /connectors/db/offsets', findRecordedExchange('alter: the plugin refuses'), 1);
     const remove = () => open()['connect.delete']({ name: 'db', withOffsets: true });
     await expect(remove()).rejects.toThrow('db was stopped, but the next step failed');

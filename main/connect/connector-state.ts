@@ -17,7 +17,7 @@ const rootCauseLengthMax = 500;
  * first exception often says only that the connector's error tolerance was exceeded.
  */
 export function extractRootCause(trace: string): string {
-  // Causes of suppressed exceptions are indented, and are therefore skipped.
+  // Match `Caused by:` only at the start of a line. This skips the causes of suppressed exceptions, which are indented.
   const cause = trace.split(/^Caused by: /m).at(-1) ?? '';
   const [message = ''] = cause.split(/\n\s+(?:at [\w$./<>]+\(|\.\.\. \d+ more|Suppressed: )/);
   const text = message.replaceAll(/\s+/g, ' ').trim();
@@ -70,8 +70,8 @@ export function buildConnectorView(
 }
 
 /**
- * Whether a status from this worker may be out of date. A status is trusted if the worker is responsive. If the
- * worker's address is not configured, any responsive worker is enough.
+ * Whether a status from this worker may be out of date, because the worker is not responding. A worker whose address is
+ * not configured cannot be checked, so its status counts as stale only if none of the configured workers responds.
  */
 function isStale(workerId: string | null, workers: readonly ConnectWorkerView[]): boolean {
   const own = workers.find(({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId));

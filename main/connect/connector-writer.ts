@@ -22,9 +22,10 @@ import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts
 
 const stopPollIntervalMs = 250;
 /**
- * The codes of connection and login errors. Their messages never quote a connector's config, so they are not redacted.
- * Redacting could garble them: without a connection, most config values are treated as secrets, so a value such as `1`
- * could be masked in the worker's address.
+ * The codes of connection and login errors, which never quote a connector's config and are not redacted.
+ *
+ * Redaction could garble these messages. When the worker cannot be asked which settings are passwords, most values are
+ * treated as secrets, so a value of `1` would turn `127.0.0.1` into `127.0.0.[hidden]`.
  */
 const connectionErrorCodes = new Set(['CONNECT_UNREACHABLE', 'NOT_CONNECT', 'CONNECT_LOGIN', 'CONNECT_401']);
 
@@ -152,9 +153,9 @@ export class ConnectorAdmin {
   }
 
   /**
-   * Throws ClusterError if changing a connector's plugin would reveal a stored password. Highwater hides the values of
-   * keys that the plugin defines as PASSWORD, so a leftover key that the new plugin does not define that way could be
-   * shown in clear text.
+   * Throws ClusterError if changing a connector's plugin would reveal a stored password. For example, the old plugin
+   * defines a key as PASSWORD and the new one does not. If that key stayed in the config, Highwater would show its
+   * value in clear text.
    */
   async #rejectExposedPasswords(stored: ConnectorConfig, config: ConnectorConfig, deadlineMs: number): Promise<void> {
     const [before, after] = await Promise.all([
@@ -224,14 +225,15 @@ export class ConnectorAdmin {
     config: ConnectorConfig,
     wasMasked: SecretKeyPredicate = () => false,
   ): Promise<string> {
-    // Read the plugin's config definitions before sending the request. They are needed to redact an error, and after a
-    // timeout there would be no time left to read them.
+    // Find out which config keys are secret, so that their values can be redacted from an error. Do this first: the
+    // lookup shares the request's deadline, so there would be no time for it after a timeout.
     const { isSecret } = await this.#definitions.secretKeysOf(config, request.deadlineMs);
     try {
       return await this.#client.request(request);
     } catch (error) {
       if (!(error instanceof ClusterError) || connectionErrorCodes.has(error.code)) throw error;
-      // Replace errors that quote the resolved value of a placeholder, because that value may be a secret.
+      // Rewrite each "Invalid value" line about a setting that uses a placeholder such as `${env:X}`. The line quotes
+      // the resolved value, which may be a secret.
       const message = error.message.replaceAll(
         /^Invalid value .* for configuration (\S+):.*$/gm,
         (line, key: string) =>

@@ -41,12 +41,11 @@ export class PluginDefinitions {
     const plugins = Object.entries(config).flatMap(([key, className]) => {
       if (key === 'connector.class') return [{ prefix: '', className }];
       const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
-      // Decide whether the key selects a plugin. `transforms.a.target.type` may select the plugin of the alias
-      // `a.target`, or be a setting of the alias `a`, so a dotted alias counts only if it is listed in `transforms` or
-      // `predicates`.
+      // A key such as `transforms.a.type` always names a plugin class, even if `a` is no longer listed in `transforms`:
+      // the config may still hold passwords for `a` that must be masked.
       //
-      // An alias without dots always counts. Even if it is no longer listed, its passwords may still be in the config
-      // and must be masked.
+      // A key such as `transforms.a.target.type` may just be a setting of `a`. Treat its value as a plugin class only
+      // if `a.target` is listed in `transforms`. The same rules apply to `predicates`.
       const [list = '', ...alias] = transform?.split('.') ?? [];
       const isListed = config[list]?.split(',').some((each) => each.trim() === alias.join('.')) === true;
       const prefix = isListed || alias.length === 1 ? transform : converter;

@@ -40,13 +40,13 @@ test("applies the prefix option to a consumer's topic, but not to its group", ()
   ]);
 });
 
-test('always uses the pattern type literal for the wildcard name *, even if a prefix is requested', () => {
+test('the wildcard name * always gets a LITERAL pattern, even if a prefix is requested', () => {
   expect(lines({ purpose: 'own', topic: '*', isPrefix: true })).toEqual([
     'User:alice from *: All on topic * (literal)',
   ]);
 });
 
-test('allows or denies a single operation on any resource type', () => {
+test('builds a custom ACL entry from the chosen operation, resource type and permission', () => {
   const single = { operation: 'Alter', resourceType: 'cluster', permission: 'allow' } as const;
   expect(buildAclEntries({ ...baseRequest, purpose: 'single', isPrefix: true })).toMatchObject([
     { operation: 'Delete', resourceName: 'orders', patternType: 'prefixed', permission: 'deny' },

@@ -30,8 +30,8 @@ export type AclEntrySpec = {
   /** Empty if the producer does not use transactions. */
   readonly transactionalId: string;
   /**
-   * The entry to create when `purpose` is `single`. In that case the `topic` field holds the name of the resource,
-   * whatever its type. The cluster resource ignores it and is always named `kafka-cluster`.
+   * The custom ACL entry to create when `purpose` is `single`. The resource name is taken from the `topic` field, even
+   * for a group or another resource type. Only the cluster resource has a fixed name, `kafka-cluster`.
    */
   readonly single: Pick<AclView, 'operation' | 'resourceType' | 'permission'>;
 };

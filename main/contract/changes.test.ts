@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { classifyRequestImpact } from './changes.ts';
 
-test('endpointEffect() returns "none" for a validateOnly request and "loss" for an unclean election', () => {
+test('a validateOnly request is classified as read-only, and an unclean election as potentially destructive', () => {
   expect(classifyRequestImpact('topic.alterConfigs', { validateOnly: true })).toBe('none');
   expect(classifyRequestImpact('topic.alterConfigs', { validateOnly: false })).toBe('loss');
   expect(classifyRequestImpact('topic.electLeaders', { unclean: false })).toBe('change');

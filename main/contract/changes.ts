@@ -14,8 +14,8 @@ import type { ClusterEndpoint } from './contract.ts';
 export type RequestImpact = 'none' | 'change' | 'loss';
 
 /**
- * The effect of each cluster endpoint. The type requires an entry for every endpoint, so that a new one cannot be
- * forgotten.
+ * How each endpoint affects the cluster. The type requires an entry for every cluster endpoint, so that a new one
+ * cannot be forgotten.
  */
 const effects: Readonly<Record<ClusterEndpoint, RequestImpact>> = {
   'cluster.snapshot': 'none',
@@ -179,8 +179,8 @@ const effects: Readonly<Record<ClusterEndpoint, RequestImpact>> = {
 
 /**
  * Returns whether a request is read-only (`none`), modifies the cluster (`change`) or is potentially destructive
- * (`loss`), or null for an unknown endpoint. A request with `validateOnly: true` is always `none`. Otherwise, one with
- * `unclean: true` is always `loss`.
+ * (`loss`). An input with `validateOnly: true` gives `none`, and one with `unclean: true` gives `loss`. Otherwise the
+ * endpoint decides, and an unknown endpoint gives null.
  */
 export function classifyRequestImpact(endpoint: string, input: unknown): RequestImpact | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };

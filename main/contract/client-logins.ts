@@ -138,7 +138,7 @@ export function kafkajsSaslOptions({ mechanism, user, token, awsRegion }: Client
   };
 }
 
-/** Returns the SASL client option for franz-go. */
+/** Returns the SASL client option for franz-go, as Go source code. */
 export function franzGoSaslCode({ mechanism, user, token }: ClientLogin): string {
   const [name, secret] = [JSON.stringify(user), JSON.stringify(passwordPlaceholder)];
   switch (mechanism) {

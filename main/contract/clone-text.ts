@@ -1,4 +1,4 @@
-// Formats the summaries of cluster clones and cluster comparisons for both the page and the command line. Pure.
+// Formats the summaries that the UI and the command line show after cloning a cluster or comparing two clusters. Pure.
 
 import type { CloneDeviation, CloneSummary } from './clone-views.ts';
 import type { ClusterComparison } from './comparison-views.ts';
@@ -22,7 +22,10 @@ export function describeCloneContents({ brokers, topics, partitions, groups, sub
   ].join(', ');
 }
 
-/** Formats a note about how a clone differs from its source, followed by up to `subjectsMax` of the affected names. */
+/**
+ * Formats one difference between a clone and its source, followed by the names of up to `subjectsMax` affected topics,
+ * groups, brokers or schema subjects.
+ */
 export function describeCloneNote(
   { text, subjects }: Pick<CloneDeviation, 'text' | 'subjects'>,
   subjectsMax = 8,

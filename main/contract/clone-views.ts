@@ -40,7 +40,10 @@ export type PlannedCloneGroup = {
 export type CloneDeviation = {
   readonly kind: 'left-out' | 'changed' | 'not-read';
   readonly text: string;
-  /** The affected topics, groups, brokers or schema subjects. Empty if the note applies to the whole cluster. */
+  /**
+   * The names of the affected resources, such as topics, groups or brokers. Empty if the difference applies to the
+   * whole cluster.
+   */
   readonly subjects: readonly string[];
 };
 

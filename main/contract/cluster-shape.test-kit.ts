@@ -90,8 +90,8 @@ export function buildTestTopic(
 }
 
 /**
- * Builds a group with one member that has consumed all records of `topics`. Its coordinator is chosen as if
- * `__consumer_offsets` had three partitions.
+ * Builds a one-member group with no lag on `topics`. Its coordinator matches the three-partition `__consumer_offsets`
+ * that `clusterShape` adds by default.
  */
 export function buildTestGroup(
   groupId: string,

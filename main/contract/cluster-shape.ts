@@ -150,7 +150,7 @@ export type ClusterShapeGroupOffset = { readonly topic: string; readonly partiti
  * others are present.
  */
 export type ClusterDataKind =
-  /** The list of topics. If this kind of data is reported as missing, the list may be incomplete. */
+  /** The list of topics. If a ClusterShape's `gaps` has an entry of this kind, its `topics` may be incomplete. */
   | 'topics'
   | 'topic-settings'
   | 'broker-settings'
@@ -160,7 +160,7 @@ export type ClusterDataKind =
   | 'moves'
   | 'log-dirs'
   | 'offsets'
-  /** The list of groups. If this kind of data is reported as missing, the list may be incomplete. */
+  /** The list of groups. If a ClusterShape's `gaps` has an entry of this kind, its `groups` may be incomplete. */
   | 'groups'
   | 'group-members'
   | 'group-offsets';
@@ -173,8 +173,8 @@ export type MissingClusterData<Part extends string = ClusterDataKind> = {
   readonly part: Part;
   readonly reason: string;
   /**
-   * The affected topics, groups or brokers, such as `orders` or `broker 2`. Empty if the missing data is not tied to
-   * specific resources.
+   * The topics, groups or brokers whose data could not be read, such as `orders` or `broker 2`. Empty if the failure is
+   * not tied to specific resources.
    */
   readonly subjects: readonly string[];
 };

@@ -21,6 +21,8 @@ export type ClusterComparison = {
   readonly notCompared: readonly SkippedComparison[];
   /** The number of distinct topic names that were compared. */
   readonly topics: number;
-  /** The number of distinct subject names that were compared, or null unless both schema registries could be read. */
+  /**
+   * The number of distinct subject names that were compared. Null if either cluster has no readable schema registry.
+   */
   readonly subjects: number | null;
 };

@@ -56,7 +56,7 @@ export type ConnectorState =
  * UNASSIGNED.
  */
 export type ConnectorOrTaskView = {
-  /** Null for the connector instance. */
+  /** The task id, or null if this is the status of the connector instance rather than of a task. */
   readonly task: number | null;
   readonly state: string;
   readonly worker: string | null;

@@ -46,7 +46,7 @@ export type ExternalSettings = {
   readonly mechanism: (typeof saslMechanisms)[number];
   /** The user name, OAuth client id or AWS access key id. */
   readonly user: string;
-  /** If absent, the secret is the one entered in the connection form. */
+  /** Where to read the SASL password, token or key from. Defaults to the value entered in the connection form. */
   readonly loginFrom?: LoginSource | undefined;
   readonly token?: TokenSettings | undefined;
   /** If absent or empty, the region is derived from the broker address. */

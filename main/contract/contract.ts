@@ -1,12 +1,11 @@
-// The contract between the engine and its clients: every endpoint and push channel. The page, the command line and MCP
-// all use it. Each feature declares its endpoints in endpoints/.
+// The API between the engine (Highwater's backend) and its clients: the UI, the command line and the MCP server. This
+// file collects every endpoint and push channel; each feature declares its endpoints in endpoints/.
 //
-// The types of both sides are derived from these lists, so a mismatch is a compile error. Types do not protect against
-// what arrives at run time, so the host (the serving side) also validates every input against its schema before calling
-// a handler.
+// The types of both sides are derived from these lists, so a mismatch is a compile error. Every input is also validated
+// against its schema at run time, before its handler is called.
 //
-// A workspace is one cluster in the app. The endpoints in `AppEndpoint` address the app as a whole. All others address
-// the workspace named in the message, which defaults to the workspace that the app was started with.
+// The endpoints in `AppEndpoint` address the app as a whole. All others address one cluster, which the message names in
+// `workspace`. The default is the cluster that the app was started with.
 
 import * as v from 'valibot';
 import { accessEndpointInputs, type AccessEndpointOutputs } from './endpoints/access.ts';
@@ -170,8 +169,8 @@ export type HostMessage =
   | { readonly type: 'push'; readonly channel: string; readonly payload: unknown; readonly workspace?: string };
 
 /**
- * The interface through which a client calls the engine, over any transport. To add a feature, add an endpoint or a
- * channel rather than a method here.
+ * The interface through which a client calls the engine (Highwater's backend), over any transport. To add a feature,
+ * add an endpoint or a channel rather than a method here.
  */
 export type EngineTransport = {
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>, workspace?: string): Promise<OutputOf<Name>>;

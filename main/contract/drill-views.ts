@@ -12,8 +12,8 @@ export type DrillSummary = {
   readonly title: string;
   readonly teaches: string;
   /**
-   * A description of the failure scenario that does not reveal the answers to the quiz in `questions`. Null if the
-   * drill file has none.
+   * Describes the failure scenario without giving away the answers to `questions`. Null if the drill file has no such
+   * description.
    */
   readonly situation: string | null;
   readonly story: string;
@@ -69,7 +69,10 @@ export type DrillSample = {
    * versions.
    */
   readonly topics?: Readonly<Record<string, TopicSample>>;
-  /** Traffic of the brokers whose bandwidth to clients is limited, by broker id. Absent if there are none. */
+  /**
+   * The bytes fetched and the bandwidth limit, by broker id, for each broker whose bandwidth to clients is limited.
+   * Absent if no broker is limited.
+   */
   readonly links?: Readonly<Record<string, BrokerLinkSample>>;
 };
 
@@ -111,18 +114,18 @@ export type GroupSample = {
   readonly members: number;
 };
 
-/** An event of one drill client, shown in that client's row of the timeline. */
+/** An event of one of the producers or consumers that a drill runs, shown in that client's row of the timeline. */
 export type ClientTimelineEvent = {
   readonly atMs: number;
   readonly client: string;
   /**
-   * The less obvious kinds are:
-   * - error: a request failed and the client will retry
-   * - failed: the client gave up
-   * - refresh: a metadata response did not name a new leader yet
-   * - leader: a metadata response named a new leader
-   * - recovered: writes are acknowledged again
-   * - frozen: the client's process was paused or resumed, which the client itself cannot observe
+   * The type of event, including:
+   * - `error`: a request failed and the client will retry
+   * - `failed`: the client gave up
+   * - `refresh`: a metadata response did not name a new leader yet
+   * - `leader`: a metadata response named a new leader
+   * - `recovered`: writes are acknowledged again
+   * - `frozen`: the start or the end of a pause of the client's process, which the client itself cannot observe
    */
   readonly kind:
     | 'error'
@@ -145,7 +148,9 @@ export type ClientTimelineEvent = {
   readonly untilMs: number;
 };
 
-/** An interval in which a drill client could not write or read, as observed by that client. */
+/**
+ * An interval in which one of the drill's producers or consumers could not write or read, as observed by that client.
+ */
 export type ClientOutage = {
   readonly client: string;
   readonly kind: 'writes' | 'reads';
@@ -155,17 +160,18 @@ export type ClientOutage = {
 };
 
 export type ElectionRecord = {
-  /** A partition such as `orders-0`, or `quorum` for an election of the active controller. */
+  /** What the election was for: a partition such as `orders-0`, or `quorum` for the active controller. */
   readonly of: string;
   readonly epoch: number;
   readonly leader: number;
   readonly previousLeader: number | null;
   readonly isUnclean: boolean;
   /**
-   * Time of the last fault or repair before the election, which is assumed to have caused it. Null if there was none.
+   * Time of the event that is assumed to have caused the election: the last fault or repair before it. Null if there
+   * was none.
    */
   readonly faultAtMs: number | null;
-  /** When the controller chose the partition's leader. For a quorum election, when the candidate won. */
+  /** Time at which the controller chose the partition's leader or, in a quorum election, the candidate won. */
   readonly decidedAtMs: number;
   /**
    * Time from the fault until it was detected, for example when the broker was fenced or a voter requested pre-votes.
@@ -178,13 +184,14 @@ export type ElectionRecord = {
   /** Time from the new leader taking over until it first acknowledged or rejected a write. */
   readonly discoveryMs: number | null;
   /**
-   * Time from the first write that was rejected for too few in-sync replicas until the first acknowledgement. Null
-   * unless both occurred. Absent for a quorum election, and in runs saved by earlier Highwater versions.
+   * How long the partition's new leader rejected writes for too few in-sync replicas, from the first rejection to the
+   * first acknowledgement. Null unless both occurred. Recorded only for partition elections, and not by earlier
+   * Highwater versions.
    */
   readonly refusedMs?: number | null;
   /**
-   * Time from the fault until the first acknowledged write. For a quorum election, or if no write was acknowledged, it
-   * ends when the new leader took over.
+   * Time from the fault until the first write that the new leader acknowledged. If there is no such write, as in a
+   * quorum election, this is the time until the new leader took over.
    */
   readonly totalMs: number | null;
 };
@@ -209,7 +216,10 @@ export type ProducerVerdict = {
 
 export type GroupVerdict = {
   readonly group: string;
-  /** The group's actual id in the cluster. Absent in runs saved by earlier Highwater versions. */
+  /**
+   * The group's id in the cluster: `group`, its name in the drill file, with the run's prefix. Absent in runs saved by
+   * earlier Highwater versions.
+   */
   readonly groupId?: string;
   readonly assignor: string;
   readonly consumed: number;
@@ -242,9 +252,9 @@ export type LostRecord = {
 /**
  * A record's final state:
  * - `once`: it is in the log exactly once
- * - `twice`: it is in the log two or more times
- * - `lost`: it is not in the log, and the outcome of the write is known. Rejected writes count here too, so only
- *   `lostAcknowledged` measures real data loss.
+ * - `twice`: it is in the log more than once
+ * - `lost`: it is not in the log, and the write was acknowledged or rejected. Only an acknowledged write is real data
+ *   loss.
  * - `unknown`: it is not in the log, and the producer never learned the outcome of the write
  */
 export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
@@ -257,7 +267,10 @@ export type LedgerRecord = {
    */
   readonly number: number;
   readonly partition: string;
-  /** How the drill's producer sent the record. Null for a read-process-write program. */
+  /**
+   * The producer's attempts to send the record, and the response. Null for a client that copies one topic to another,
+   * because its writes are not tracked individually.
+   */
   readonly sending: {
     readonly sentMs: number;
     readonly endMs: number | null;
@@ -273,8 +286,8 @@ export type LedgerRecord = {
 };
 
 /**
- * The number of sent records with each outcome. Each record has exactly one outcome, so sent = once + twice + lost +
- * unknown.
+ * Counts how many of the records that a client sent ended up in the log once, more than once (`twice`) or not at all
+ * (`lost` or `unknown`). The four counts add up to `sent`.
  */
 export type LedgerCounts = {
   readonly client: string;
@@ -283,14 +296,17 @@ export type LedgerCounts = {
   readonly twice: number;
   readonly lost: number;
   /**
-   * The number of lost records that the client believed to be safe: their write was acknowledged, or their offset was
-   * committed.
+   * The number of lost records that had been acknowledged. For a client that copies one topic to another, this is every
+   * lost record, because the client has committed its input and will not copy it again.
    */
   readonly lostAcknowledged: number;
   readonly unknown: number;
 };
 
-/** The accounting of one client's records: a count for each outcome, and the full history of a few example records. */
+/**
+ * Counts of one client's records that were written once, duplicated or lost, with the full history of a few example
+ * records.
+ */
 export type Ledger = LedgerCounts & { readonly records: readonly LedgerRecord[] };
 
 export type ExpectationResult = {
@@ -301,7 +317,7 @@ export type ExpectationResult = {
 };
 
 export type AnsweredQuestion = DrillQuestion & {
-  /** The answer that the run showed to be correct. */
+  /** The correct answer to the question, according to what the drill measured. */
   readonly actual: string;
   readonly because: string;
   /** The user's prediction, or null if none was made. */
@@ -345,16 +361,19 @@ export type DrillVerdict = {
   /** Kafka guarantees that were violated during the run. */
   readonly violations: readonly string[];
   readonly questions: readonly AnsweredQuestion[];
-  /** Absent in runs saved by earlier Highwater versions. */
+  /**
+   * The timeouts that affected the run and were shorter than Kafka's defaults. Absent in runs saved by earlier
+   * Highwater versions.
+   */
   readonly shortTimeouts?: readonly ShortenedTimeout[];
   /**
-   * The result of the user's diagnosis if the drill is an incident exercise, and otherwise null. Absent in runs saved
-   * by earlier Highwater versions.
+   * The result of the user's diagnosis, in a drill where the user has to find a hidden fault (an incident). Null for
+   * other drills, and absent in runs saved by earlier Highwater versions.
    */
   readonly incident?: IncidentReport | null;
   /**
-   * How the run compared with the prediction. Present only if the run tested a predicted outage on a clone of a
-   * cluster.
+   * How the observed outage compared with Highwater's prediction. Present only for a rehearsal, which stops brokers in
+   * a clone of a cluster to test the prediction.
    */
   readonly rehearsal?: OutageRehearsalResult;
 };
@@ -398,8 +417,8 @@ export type DrillProgress = {
   readonly samples: readonly DrillSample[];
   readonly marks: readonly ClientTimelineEvent[];
   /**
-   * Set while a user is diagnosing an incident exercise, a drill with a hidden cause. During that time, `steps`,
-   * `drill` and `title` reveal nothing about the cause.
+   * Set while the user is trying to diagnose a hidden fault (an incident). During that time, `steps`, `drill` and
+   * `title` reveal nothing about the fault.
    */
   readonly onCall: OnCallView | null;
   /** True if the drill runs on a dedicated temporary cluster instead of the cluster that the page shows. */

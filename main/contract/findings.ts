@@ -68,21 +68,21 @@ export type HealthFindingFix = {
   /** Shell commands that apply the fix, in order. They read the cluster's address from `$BOOTSTRAP`. */
   readonly commands: readonly string[];
   /**
-   * The fix as a list of actions that a program applies in order. A reassignment must finish before the next action
-   * starts. Empty if the fix cannot be applied automatically.
+   * The steps that Highwater performs, in order, to apply the fix itself. A reassignment must finish before the next
+   * step starts. Empty if the fix cannot be applied automatically.
    */
   readonly actions: readonly HealthFixAction[];
 };
 
 export type ReplicaMove = { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] };
 
-/** One step of a finding's fix, in a form that a program can apply. */
+/** One step that Highwater can perform to fix a problem that the health check found. */
 export type HealthFixAction =
-  /** Applied with the `partitions.move` endpoint. */
+  /** Reassigns partitions, through the `partitions.move` endpoint. */
   | { readonly kind: 'move-replicas'; readonly moves: readonly ReplicaMove[] }
-  /** Applied with the `topic.alterConfigs` endpoint. */
+  /** Changes a topic's configs, through the `topic.alterConfigs` endpoint. */
   | { readonly kind: 'set-topic-settings'; readonly topic: string; readonly settings: ConfigValues }
-  /** A fix that aborts a hanging transaction, through the `transactions.abortHanging` endpoint. */
+  /** Aborts a hanging transaction, through the `transactions.abortHanging` endpoint. */
   | {
       readonly kind: 'abort-transaction';
       readonly topic: string;
@@ -95,16 +95,17 @@ export type HealthFixAction =
 /** Data that could not be read, and the checks that are incomplete as a result. */
 export type HealthCheckDataGap = {
   /**
-   * The kind of missing data, such as `topic-settings`. Several entries can have the same id if their reasons differ.
+   * Identifies the data that could not be read, such as `topic-settings`. It is not unique: there is one entry for each
+   * distinct `reason`.
    */
   readonly id: string;
   readonly checks: readonly HealthCheckId[];
   /** The display name of the missing data, such as "Topic settings". */
   readonly what: string;
   readonly reason: string;
-  /** The topics, groups or brokers concerned. Empty if the whole cluster is concerned. */
+  /** The topics, groups or brokers whose data could not be read. Empty if the failure applies to the whole cluster. */
   readonly subjects: readonly string[];
-  /** The highest severity of any finding that the incomplete checks may have missed. */
+  /** The severity of the worst problem that could go undetected without this data. */
   readonly level: FindingLevel;
 };
 

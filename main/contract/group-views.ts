@@ -1,4 +1,4 @@
-// Types for the Groups screen: group details that are not part of the pushed cluster view, and offset resets.
+// Types for the Groups screen: offset resets, and the group details that are fetched on demand.
 
 export type GroupMemberDetail = {
   readonly memberId: string;

@@ -63,8 +63,8 @@ export type AppApi = {
 };
 
 /**
- * Adapts one cluster to the `AppApi` interface that a session needs. Only that cluster's endpoints work: a request that
- * manages workspaces or preferences, or that names a workspace, is rejected.
+ * Wraps one cluster as an `AppApi`, so that it can be served without the rest of the app. Requests to app-wide
+ * endpoints, and requests that select a cluster by its workspace id, are rejected.
  */
 export function wrapClusterAsAppApi(api: ClusterEndpointApi): AppApi {
   const refuse = (): never => {
@@ -97,7 +97,7 @@ const tooManyRequests: ErrorResponse = {
   advice: 'wait for responses before sending more requests',
 };
 
-/** Maximum number of subscriptions per session. A page needs few, because it follows one cluster. */
+/** The maximum number of subscriptions per client. The UI needs only a few, because it shows one cluster at a time. */
 const subscriptionsMax = 64;
 
 /** Opens a session for one client. The session calls `send` for each response and each push message. */

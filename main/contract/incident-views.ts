@@ -8,11 +8,11 @@
 export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 
 type Choice = {
-  /** The label in a list of choices. */
+  /** The text that the user sees for this cause or repair in a selection list. */
   readonly say: string;
   /**
-   * A template that describes this choice for a specific broker, topic or client, such as "The disk of {target} is
-   * slow".
+   * A sentence template for the cause or repair, such as "The disk of {target} is slow". `{target}` is replaced with a
+   * broker, topic or client.
    */
   readonly sentence: string;
   readonly at: IncidentTargetKind;
@@ -116,7 +116,10 @@ export const incidentRepairs = {
 export type RepairKind = keyof typeof incidentRepairs;
 export const repairKinds = Object.keys(incidentRepairs) as readonly RepairKind[];
 
-/** The selectable targets of each kind: broker ids (such as `2`), topic names and client names. */
+/**
+ * The components that the user can diagnose as faulty or repair: broker ids (such as `2`), topic names and client
+ * names.
+ */
 export type IncidentTargets = Readonly<Record<IncidentTargetKind, readonly string[]>>;
 
 export type Diagnosis = { readonly atMs: number; readonly cause: IncidentCauseKind; readonly place: string };
@@ -136,7 +139,9 @@ export type OnCallView = {
   readonly level: 'first' | 'basic' | 'advanced';
   readonly places: IncidentTargets;
   readonly noticedAtMs: number | null;
-  /** Only the last diagnosis is graded. */
+  /**
+   * The user's guesses at the cause of the incident, in order. The last one decides whether the cause counts as found.
+   */
   readonly diagnoses: readonly Diagnosis[];
   readonly repairs: readonly RepairAttempt[];
   readonly isClosed: boolean;
@@ -152,11 +157,14 @@ export type IncidentSymptom = {
   readonly command: string | null;
 };
 
-/** The final report of an incident. All times are measured from the start of the run. */
+/**
+ * The final report of a drill with a hidden fault (an incident). All times are measured from the start of the drill.
+ */
 export type IncidentReport = {
   readonly cause: IncidentCauseKind;
   /**
-   * The targets that a correct diagnosis may name. There can be several: a broken link, for example, has two brokers.
+   * The faulty brokers, topics or clients. The user's diagnosis needs to name only one of them, such as either broker
+   * of a broken link.
    */
   readonly at: readonly string[];
   readonly why: string;
@@ -180,13 +188,19 @@ export type IncidentReport = {
 
 const targetPrefixes: Readonly<Record<IncidentTargetKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
 
-/** Formats a cause or repair with its targets, for example `The disk of broker 2 is slow`. */
+/**
+ * Describes an incident's cause or repair for specific brokers, topics or clients, for example `The disk of broker 2 is
+ * slow`.
+ */
 export function formatIncidentChoice({ sentence, at }: Choice, targets: readonly string[]): string {
   const text = sentence.replace('{target}', () => targets.map((target) => targetPrefixes[at] + target).join(' or '));
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Whether the fault occurred and the clients either recovered or were never affected. */
+/**
+ * Whether the clients recovered from the injected fault or were never affected by it. False if the fault was never
+ * injected, so that such a run does not count as fixed.
+ */
 export function areClientsHealthy({ brokeAtMs, feltAtMs, wellAtMs }: IncidentReport): boolean {
   return brokeAtMs !== null && (wellAtMs !== null || feltAtMs === null);
 }

@@ -9,7 +9,10 @@ export type KeyDistribution =
    * ids.
    */
   | { readonly kind: 'zipf'; readonly keys: number; readonly exponent: number }
-  /** Each key in `hot` gets its given share of the traffic. The rest is spread evenly over `keys` other keys. */
+  /**
+   * Each key in `hot` gets its given share of the traffic. The rest is spread evenly over other keys, whose number is
+   * `keys`.
+   */
   | { readonly kind: 'hot'; readonly keys: number; readonly hot: readonly KeyTrafficShare[] }
   /** User-defined keys with arbitrary weights. */
   | { readonly kind: 'list'; readonly list: readonly { readonly key: string; readonly weight: number }[] };
@@ -35,11 +38,14 @@ export type KeySkewLabSetup = {
   /** A member's processing time per record. */
   readonly workMs: number;
   /**
-   * The initial partition count, consumer count and key strategy. A key counts as hot if its traffic exceeds half the
-   * average per partition at this partition count.
+   * The initial partition count, consumer count and key strategy. This partition count also defines which keys are hot:
+   * those with more than half of an average partition's traffic, such as over 5% with 10 partitions.
    */
   readonly layout: KeySkewLabTuning;
-  /** If absent, the controller places the replicas and the brokers have no bandwidth limit. */
+  /**
+   * Places the topic on specific brokers and limits their bandwidth to clients. If absent, the controller places the
+   * replicas and there is no limit.
+   */
   readonly brokers?: KeySkewLabBrokers | undefined;
 };
 
@@ -95,8 +101,8 @@ export type KeySkewLabTuningChange = {
   readonly layout: KeySkewLabTuning;
   readonly lag: number;
   /**
-   * The time from `atMs` until the consumer lag fell to one second's worth of records. Null if the lag was already that
-   * low, or has not fallen that far with these settings.
+   * How long after this change the consumer lag fell to one second's worth of records. Stays null if the lag was
+   * already that low, or if it does not fall that far before the next change.
    */
   readonly drainedMs: number | null;
 };
@@ -114,7 +120,10 @@ export type KeySkewLabRunView = {
   readonly brokers: readonly KeySkewLabBrokerMetrics[];
   readonly maxLag: number;
   readonly changes: readonly KeySkewLabTuningChange[];
-  /** The lab's samples. A push contains only the new ones, whereas the `labs.keys` endpoint returns all of them. */
+  /**
+   * The lag and traffic measurements. The `labs.keys` endpoint returns all of them, whereas an update sent to
+   * subscribers has only the new ones.
+   */
   readonly samples: readonly KeySkewLabSample[];
   /** Why the run could not continue. */
   readonly problem: string | null;

@@ -1,5 +1,5 @@
-// Types for consumer lag in time and for lag history, and helpers that interpret a group's lag. The page, the CLI and
-// the MCP server share them.
+// Types for consumer lag measured as a duration and for lag history, and helpers that interpret a group's lag. The UI,
+// the CLI and the MCP server share them.
 
 import type { GroupPartitionView, GroupStatus, GroupView } from './views.ts';
 
@@ -22,15 +22,18 @@ export type PartitionLagTimes = {
 };
 
 export type GroupLagTimes = {
-  /** The view of the group that these figures were computed from. */
+  /** The group's state and offsets at the time when its lag was measured. */
   readonly group: GroupView;
-  /** The largest known `timeBehindMs` among the group's partitions, or null if none is known. */
+  /**
+   * The age of the oldest unread record across the group's partitions. Partitions for which that age is unknown are
+   * ignored. Null if it is unknown for all of them.
+   */
   readonly timeBehindMs: number | null;
   /** True if `timeBehindMs` is unknown for some partition, which makes the group's value a lower bound. */
   readonly isPartial: boolean;
   /**
-   * The shortest known `expiresInMs` among the group's partitions. It is `never` only if every partition has that
-   * value. Null means unknown.
+   * The time until the first of the group's unread records exceeds `retention.ms`, among the partitions for which that
+   * time is known. `never` means that no partition has an unread record that can expire. Null means unknown.
    */
   readonly expiresInMs: number | 'never' | null;
   readonly partitions: readonly PartitionLagTimes[];
@@ -50,8 +53,8 @@ export type LagHistoryView = {
 };
 
 /**
- * An alert about a consumer group that the user watches: its members make no progress (`stalled`), or it is no longer
- * consuming at all (`stopped`).
+ * An alert about a lagging consumer group that the user watches. `stalled` means that the group has consumers but an
+ * offset no longer advances. `stopped` means that it has no consumers.
  */
 export type GroupAlert = {
   readonly groupId: string;

@@ -48,8 +48,8 @@ export class LatestPerKeyScan {
     for (const bounds of step.bounds) this.#bounds.set(bounds.partition, bounds);
     for (const keyId of step.superseded) this.#values.delete(keyId);
     for (const { keyId, message } of step.values) this.#values.set(keyId, message);
-    // Drop values that retention has deleted in the meantime. They may be stale, because a newer record with the same
-    // key could have been deleted before the scan reached it.
+    // Drop collected values whose offset is now below the log start offset. Such a value may not be the key's latest:
+    // retention may also have deleted a newer record that the scan had not reached yet.
     for (const [keyId, { partition, offset }] of this.#values) {
       if (offset < (this.#bounds.get(partition)?.logStartOffset ?? 0)) this.#values.delete(keyId);
     }

@@ -1,5 +1,5 @@
-// Packs a partition's frequently changing numbers into an array. With 10,000 partitions under load, sending full views
-// would be too expensive. The engine and the page both use this file, so they agree on the order of the numbers. Pure.
+// Packs a partition's offsets, sizes and message rate into an array of numbers for the UI. With 10,000 partitions under
+// load, sending a whole `PartitionView` for every change would be too expensive. Pure.
 
 import type { PackedPartitionMetrics, PartitionView } from './views.ts';
 
@@ -19,7 +19,7 @@ export function packPartitionMetrics(view: PartitionView): PackedPartitionMetric
 /** Returns a copy of the view with updated offsets, sizes and rates. The leader and ISR are unchanged. */
 export function applyPartitionMetrics(view: PartitionView, metrics: PackedPartitionMetrics): PartitionView {
   const at = (index: number): number | null => metrics[index] ?? null;
-  // Drill runs saved by earlier Highwater versions can show a follower ahead of its leader, so cap the follower offsets
+  // Recordings from earlier Highwater versions can show a follower ahead of its leader, so cap the follower offsets
   // here. Live data is already capped.
   return capInSyncFollowerOffsets({
     ...view,

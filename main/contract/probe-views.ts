@@ -23,8 +23,8 @@ export const probeFaultKinds = [
 export type Disturbance = (typeof probeFaultKinds)[number];
 
 /**
- * One trial of a probe: a fault injected at one kind of request. With `before`, the fault is injected before the broker
- * receives the request. With `after`, it is injected before the program receives the response.
+ * Specifies a fault and the request of the program under test that triggers it. `when` is `before` if the broker has
+ * not yet received the request, or `after` if it has, but the program has not yet received the response.
  */
 export type ProbeMoment = {
   readonly disturbance: Disturbance;
@@ -36,10 +36,10 @@ export type ProbeMoment = {
 /** Summarizes the requests that the program sent to one Kafka API before any fault was injected. */
 export type ApiUsageSummary = {
   readonly api: string;
-  /** The partitions, group or topics named in the program's first request to this API. */
+  /** The partitions, group or topics named in the first `api` request that the program under test sent. */
   readonly subject: string;
   readonly count: number;
-  /** `start` if the request is sent only at startup, `work` if it recurs while records are processed. */
+  /** `work` if the program under test sent this request at least once after startup, otherwise `start`. */
   readonly phase: 'start' | 'work';
 };
 
@@ -71,8 +71,8 @@ export type LostRecordHistory = {
   readonly partition: number;
   readonly offset: number | null;
   /**
-   * The number of outputs that the program under test produced for this lost record. It can be above 0, because a
-   * record with only some of its outputs counts as lost.
+   * The number of outputs found for this input record. If the record should produce several outputs, it counts as lost
+   * even when only some are missing.
    */
   readonly copies: number;
   /**
@@ -95,11 +95,11 @@ export type ProbeMomentResult = {
   readonly outcome: 'sound' | 'broken' | 'not reached' | 'undecided';
   /** A remark on the result. If `outcome` is `undecided`, it gives the reason. */
   readonly note?: string;
-  /** The number of times that the fault was tried. Absent in older reports. */
+  /** The number of attempts to inject this result's fault into the program under test. Absent in older reports. */
   readonly attempts?: number;
   readonly failedAttempts?: number;
   readonly elapsedMs: number;
-  /** Number of records written during this trial. */
+  /** The number of input records sent to the program under test, summed over all attempts to inject this fault. */
   readonly records: number;
   readonly lost: number;
   readonly twice: number;
@@ -117,7 +117,10 @@ export type ProbeMomentResult = {
    * The history of one lost record, chosen as an example. Absent if no record was lost. Older reports never have it.
    */
   readonly story?: LostRecordHistory;
-  /** The `cause` of the ProbeFinding that explains this result, or null if there is none. */
+  /**
+   * The id of the diagnosed cause of the failure, such as `not-idempotent`, or null if `outcome` is not `broken`.
+   * Matches `ProbeFinding.cause`.
+   */
   readonly cause: string | null;
 };
 
@@ -128,7 +131,7 @@ export type ProbeFinding = {
   readonly why: string;
   readonly advice: string;
   /**
-   * Indexes into `ProbeReport.moments` of the results that demonstrate this finding. The clearest example comes first.
+   * The results that demonstrate this finding, as indexes into `ProbeReport.moments`. The clearest example comes first.
    */
   readonly moments: readonly number[];
 };
@@ -141,7 +144,10 @@ export type ProbeReport = {
   readonly from: string;
   readonly to: string | null;
   readonly promise: DeliveryGuarantee;
-  /** All input and output topics. `from` and `to` hold only the first of each. Absent in older reports. */
+  /**
+   * `inputs` and `outputs` list all topics that the program under test reads and writes, whereas `from` and `to` name
+   * only the first of each. Absent in older reports.
+   */
   readonly inputs?: readonly string[];
   readonly outputs?: readonly string[];
   /** The client software that the program reported, for example `kafkajs 2.2.4`. */
@@ -149,19 +155,21 @@ export type ProbeReport = {
   readonly passed: boolean;
   /** Absent in older reports. Use `probeOutcome()`, which handles those too. */
   readonly outcome?: ProbeOutcome;
-  /** Why a probe that ran without an error could not reach a verdict. */
+  /**
+   * Why the program under test could be neither passed nor failed. Absent if an error was the reason (see `failure`).
+   */
   readonly undecided?: string;
   /**
    * The value of the `--only` option, which selects by name the faults to inject. Absent if the option was not given.
    */
   readonly only?: string;
-  /** Why the probe could not start or finish, or null if it finished. */
+  /** The error that ended the run, or the reason why no fault could be injected. Null otherwise. */
   readonly failure: string | null;
   readonly startedWallMs: number;
   readonly elapsedMs: number;
   readonly conversation: readonly ApiUsageSummary[];
   readonly moments: readonly ProbeMomentResult[];
-  /** The trials that were not run because the probe ended first, for example at its time limit. */
+  /** The planned fault injections that were skipped because the run ended first, for example at its time limit. */
   readonly notTried: readonly ProbeMoment[];
   readonly findings: readonly ProbeFinding[];
 };
@@ -182,7 +190,7 @@ export type ProbeView = {
   /** The program's most recent output lines. */
   readonly output: readonly string[];
   readonly isOver: boolean;
-  /** Why the probe ended without a report. Null if it has a report or is still running. */
+  /** Why the `highwater probe` run ended without a report. Null if it has a report or is still running. */
   readonly failure: string | null;
 };
 

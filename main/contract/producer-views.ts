@@ -42,7 +42,7 @@ export type PresetBenchmarkResult = {
   };
   /** The result of each round. The spread between rounds indicates how reliable the measurements are. */
   readonly rounds: readonly ProducerBenchmarkRound[];
-  /** The median throughput of the rounds. */
+  /** The median throughput over the benchmark's rounds. */
   readonly recordsPerSecond: number;
   readonly bytesPerSecond: number;
   readonly uncompressedBytes: number;
@@ -55,8 +55,8 @@ export type PresetBenchmarkResult = {
   readonly latencyP99Ms: number | null;
   readonly latencyMaxMs: number | null;
   /**
-   * The results of killing the busiest leader while producing 10,000 records per second. Null if that phase was not
-   * run.
+   * The results of killing a broker that leads partitions while producing 10,000 records per second. Null if that phase
+   * was not run.
    */
   readonly kill: {
     readonly brokerId: number;
@@ -69,7 +69,7 @@ export type PresetBenchmarkResult = {
     readonly reordered: number;
     readonly failedButInLog: number;
     readonly lostExamples: readonly number[];
-    /** Longest time after the kill during which a partition acknowledged nothing. */
+    /** The longest gap between acknowledgements on any partition after the broker was killed. */
     readonly longestSilenceMs: number;
   } | null;
 };

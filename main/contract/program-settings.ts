@@ -1,4 +1,5 @@
-// Schemas and types for some of the options with which a probe runs a user's program.
+// The port schema and the record id formats for the options of `highwater probe`, which tests a user's program under
+// faults.
 
 import * as v from 'valibot';
 

@@ -9,8 +9,8 @@ export type QuorumReplica = {
   readonly endpoints: readonly string[];
   readonly logEndOffset: number;
   /**
-   * The times of the replica's last fetch and of when it was last caught up, on the leader's wall clock. Null if the
-   * leader has not recorded one.
+   * `lastFetchMs` and `lastCaughtUpMs` are timestamps on the quorum leader's wall clock. Each is null if the leader
+   * does not report it.
    */
   readonly lastFetchMs: number | null;
   readonly lastCaughtUpMs: number | null;

@@ -9,9 +9,9 @@ export type TopicReadWarnings = {
    * truncated.
    */
   readonly gaps: readonly MissedOffsetRange[];
-  /** The total numbers of offsets that were deleted, and that were truncated, before they could be read. */
+  /** The number of offsets that disappeared from the log before they could be read, by cause. */
   readonly offsets: Readonly<Record<MissedOffsetRange['cause'], number>>;
-  /** The longest throttle. */
+  /** The longest throttle time that a broker reported during the read. */
   readonly throttledMs: number;
 };
 
@@ -20,8 +20,8 @@ export const noReadWarnings: TopicReadWarnings = { gaps: [], offsets: { deleted:
 const examplesPerCause = 3;
 
 /**
- * Adds the missing offset ranges and the throttle time of a `messages.read` response to `known`. Returns the same
- * object if there is nothing new.
+ * Merges the offset gaps and the throttle time of a `messages.read` response into the warnings collected so far
+ * (`known`). Returns `known` itself if nothing changes.
  */
 export function accumulateTopicReadWarnings(
   known: TopicReadWarnings,

@@ -18,7 +18,7 @@ export type OutageImpactKind = Exclude<keyof OutageOutcome, 'quorumLost'>;
 
 export type OutagePredictionMismatch = {
   readonly field: keyof OutageOutcome;
-  /** The name of the partition or group that differs, or `quorum`. */
+  /** The partition or group for which the prediction was wrong, or `quorum`. */
   readonly subject: string;
   /** `predicted` if the failure was predicted but not observed, and `observed` if it was observed but not predicted. */
   readonly only: 'predicted' | 'observed';
@@ -27,13 +27,15 @@ export type OutagePredictionMismatch = {
 export type OutageRehearsalResult = {
   /** The brokers and racks that the outage takes down, such as `broker:2` or `rack:a`. */
   readonly without: readonly string[];
-  /** The outcome predicted for the source cluster, limited to the partitions and groups that the rehearsal tests. */
+  /**
+   * The outcome predicted for the original cluster, limited to the partitions and groups that are tested on its clone.
+   */
   readonly predicted: OutageOutcome;
   /** The outcome that was measured on a local copy of the cluster, or null if the test ended before the measurement. */
   readonly observed: OutageOutcome | null;
   /**
-   * The error behind each failure that was observed during the outage, such as NOT_ENOUGH_REPLICAS, by partition or
-   * group.
+   * The errors observed during the outage, such as NOT_ENOUGH_REPLICAS. Keyed first by the kind of impact, such as
+   * `writesRefused`, and then by partition or group.
    */
   readonly responses: Readonly<Record<OutageImpactKind, Readonly<Record<string, string>>>>;
   /**
@@ -53,10 +55,7 @@ export type OutageRehearsalResult = {
    * tested. Empty if none were applied.
    */
   readonly appliedFixes: readonly string[];
-  /**
-   * Descriptions of the suggested fixes that another test of this outage could apply first. Empty if this test already
-   * applied them.
-   */
+  /** Descriptions of the suggested fixes that were not applied. The user can repeat the outage test with them. */
   readonly availableFixes: readonly string[];
   /** The ways in which the clone differs from the source. */
   readonly notes: readonly CloneDeviation[];

@@ -1,5 +1,5 @@
-// Types for an outage rehearsal, which stops brokers on a temporary clone of a cluster. The engine and the page share
-// them.
+// Types for an outage rehearsal, which stops brokers on a temporary clone of a cluster. Shared by the backend and the
+// UI.
 
 import type { DrillProgress, DrillRunRecord } from './drill-views.ts';
 import type { Finding } from './findings.ts';
@@ -25,8 +25,9 @@ export type RehearsalProgress = {
 };
 
 /**
- * The most recent test of an outage on a temporary clone of a cluster. `original` ran on the clone as it was, and
- * `fixed` ran after applying the health check's suggested fix. Each run's result is in `verdict.rehearsal`.
+ * The most recent outage rehearsal, which stops brokers on a temporary clone of a cluster. It has up to two runs: one
+ * without the health check's suggested fix (`original`) and one with it (`fixed`). Each run's result is in its
+ * `verdict.rehearsal`.
  */
 export type OutageRehearsalView = {
   readonly progress: RehearsalProgress;

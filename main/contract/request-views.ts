@@ -1,5 +1,5 @@
-// Types for the Requests screen. Brokers report requests only while there is a subscriber, such as that screen or a
-// probe.
+// Types for the Requests screen. Brokers report requests only while there is a subscriber, such as that screen or the
+// `highwater probe` command.
 
 import type { BinaryFieldView } from './endpoints/segments.ts';
 
@@ -41,7 +41,7 @@ export type RequestError = {
 export type RequestView = {
   /** An increasing id. A request reported while in flight is reported again with the same id when it completes. */
   readonly id: number;
-  /** When the broker had received the complete request. */
+  /** The time at which the broker finished receiving the request. */
   readonly wallMs: number;
   readonly brokerId: number;
   /** The `key` of the sender's ClientView. */
@@ -85,7 +85,7 @@ export type RequestView = {
  */
 export type RequestMonitorUpdate = {
   readonly requests: readonly RequestView[];
-  /** The clients, sorted by request count, highest first. Null if this push does not update the list. */
+  /** The clients, sorted by request count, highest first. Null if this update does not include the client list. */
   readonly clients: readonly ClientView[] | null;
   readonly clientCount: number;
 };
@@ -106,7 +106,10 @@ export type DecodedProtocolMessage = {
    * fields to show.
    */
   readonly endsEarly: boolean;
-  /** The number of records in the message. Only batches whose headers are among the captured bytes are counted. */
+  /**
+   * The number of records in this request or response. If only part of its bytes was captured, batches whose headers
+   * are missing are not counted.
+   */
   readonly recordCount: number;
   readonly frame: CapturedFrame;
 };

@@ -29,8 +29,8 @@ export function parseRetentionConfigs(configs: readonly Config[]): RetentionConf
 }
 
 /**
- * Returns the topic's `retention.ms` if a record written with this timestamp would already be past it, and null
- * otherwise.
+ * Returns the topic's `retention.ms` if a record with this timestamp would be eligible for deletion as soon as it is
+ * written. Returns null otherwise.
  */
 export function getRetentionMsIfExpired(configs: readonly Config[], timestamp: number, nowMs: number): number | null {
   const { deletes, retentionMs } = parseRetentionConfigs(configs);

@@ -24,8 +24,8 @@ export type GroupMetricsSample = {
    */
   readonly producedPerSecond: number | null;
   /**
-   * The estimated time until the group catches up at the current rates, or 0 if it already has. Null if the lag is not
-   * shrinking, or if the lag or a rate is unknown.
+   * The estimated time until the group catches up at the current rates, or 0 if it has practically caught up. Null if
+   * the lag is not shrinking, or if the lag or a rate is unknown.
    */
   readonly timeToDrainMs: number | null;
   /** The lag of a limited number of the group's partitions, keyed by `topic-partition`. */

@@ -43,9 +43,9 @@ export class SchemaIdCheck {
   }
 
   /**
-   * Returns the reason why a key or value cannot be written unchanged, or null if no problem is found. `decoded` is the
-   * JSON that the export file recorded for these bytes, if any. It is compared with the result of decoding them with
-   * this registry.
+   * Checks the schema id of a record's key or value against the destination's registry. Returns the problem, or null if
+   * none is found. If the record was exported with its decoded JSON (`decoded`), decoding the bytes again must give the
+   * same value.
    */
   async problemOf(record: PackedRecord, part: RecordPart, decoded: string | null): Promise<string | null> {
     const [bytes, header] = [record[part], findSchemaHeader(part, record.headers)];

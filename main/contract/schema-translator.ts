@@ -53,7 +53,10 @@ export class SchemaIdTranslator {
     this.#options = options;
   }
 
-  /** Returns the record for the target, or the reason why it cannot be copied. Throws if a registry is unavailable. */
+  /**
+   * Returns the record with its schema ids replaced by those of the destination cluster's registry, or the reason why
+   * it cannot be copied. Throws if a registry is unavailable.
+   */
   async translate(record: PackedRecord): Promise<PackedRecord | string> {
     let result = record;
     for (const part of ['key', 'value'] as const) {
@@ -62,8 +65,8 @@ export class SchemaIdTranslator {
       if (bytes === null || reference === null) continue;
       const { source } = this.#options;
       const key = `${part} ${reference}`;
-      // Query the target's registry first. If the target has none, records are copied unchanged, even while the
-      // source's registry is down.
+      // Check whether the target cluster has a registry before querying the source's. Without a target registry,
+      // records are copied unchanged, so the copy works even while the source's registry is down.
       if (this.#hasTargetRegistry && this.#sourceSchemas.size === 0) {
         this.#hasTargetRegistry = (await resolve(this.#options.target, part, reference)) !== noRegistry;
       }
@@ -127,8 +130,8 @@ export class SchemaIdTranslator {
     const listedVersion = listed?.versions.find(
       (each) => each.version === version && (schema.id ?? each.id) === each.id,
     );
-    // A soft-deleted version is not listed under its subject. Use the text from the lookup by id, which already
-    // includes the referenced schemas.
+    // A soft-deleted version is not listed under its subject. Fall back to `text`, which was fetched by schema id and
+    // needs no references because it already includes the referenced schemas.
     if (listedVersion === undefined) return kind && text !== undefined ? { subject, kind, text, references: [] } : null;
     const references: SchemaReferenceView[] = [];
     for (const reference of listedVersion.references) {
@@ -157,8 +160,8 @@ export class SchemaIdTranslator {
 const codeOf = (error: unknown): unknown => (error instanceof Error && 'code' in error ? error.code : null);
 
 /**
- * Returns the error's message if the registry rejected the request. Rethrows any other error, because records must not
- * be skipped just because a registry is unavailable.
+ * Converts a registry's rejection into a reason for skipping the record. Any other error is rethrown, so that an
+ * unavailable registry does not cause records to be skipped.
  */
 function asReason(error: unknown): string {
   if (!/^(?:INVALID_SCHEMA|READ_ONLY|REGISTRY_(?:403|404|409|422))/.test(String(codeOf(error)))) throw error;

@@ -25,7 +25,7 @@ export type { JournalEvent, JournalEntry, JournalKind } from '../core/journal.ts
  */
 export type PackedPartitionMetrics = readonly (number | null)[];
 
-/** The packed metrics of one topic's partitions, paired with their partition numbers. */
+/** The offsets, sizes and message rates of one topic's partitions, as one array of numbers per partition. */
 export type PackedTopicMetrics = {
   readonly topic: string;
   readonly partitions: readonly (readonly [partition: number, figures: PackedPartitionMetrics])[];
@@ -62,9 +62,7 @@ export type BrokerView = {
   readonly brokerEpoch: number | null;
   /** Memory, CPU and byte rates are null for external brokers, because Kafka does not report them to clients. */
   readonly residentBytes: number | null;
-  /**
-   * The longest time in about the last 30 s during which the broker was too busy to respond. Null or absent if unknown.
-   */
+  /** The broker's longest event-loop stall in the last 30 to 60 seconds. Null or absent if unknown. */
   readonly longestPauseMs?: number | null;
   /** CPU usage over the last interval, where 1 is one full core. It can exceed 1. */
   readonly cpuShare: number | null;
@@ -196,8 +194,8 @@ export type GroupView = {
    */
   readonly totalLag: number | null;
   /**
-   * The number of non-empty partitions in the group's topics that have no committed offset. As in Kafka's tools,
-   * `partitions` and `totalLag` leave these partitions out. Absent if there are none, or if the group has members.
+   * For a group without members, the number of non-empty partitions of its topics for which it has no committed offset.
+   * As in Kafka's tools, `partitions` and `totalLag` omit them. Absent instead of 0.
    */
   readonly uncommittedPartitions?: number;
   /** Null or absent if the status is unknown, for example because too few commits have been observed. */
@@ -206,7 +204,7 @@ export type GroupView = {
   readonly isWatched?: boolean;
 };
 
-/** The built-in demo workload: kafkajs producers with the "durable" preset and a consumer group. */
+/** The built-in demo workload, which consists of an idempotent kafkajs producer (acks=all) and a consumer group. */
 export type WorkloadView = {
   readonly running: boolean;
   readonly topic: string;
@@ -219,7 +217,10 @@ export type WorkloadView = {
   readonly consumedPerSecond: number;
   readonly latencyP50Ms: number | null;
   readonly latencyP99Ms: number | null;
-  /** How long the producers have been waiting for an acknowledgement, or null while writes are succeeding. */
+  /**
+   * How long the producer has been waiting for an acknowledgement. Null if the wait is under 250 ms or the workload is
+   * stopped.
+   */
   readonly unavailableForMs: number | null;
   /** The latest error since the last acknowledged write. */
   readonly lastError: string | null;
@@ -292,13 +293,16 @@ export type ClusterView = {
   readonly quorum: QuorumView;
   readonly groups: readonly GroupView[];
   readonly workload: WorkloadView;
-  /** The supervisor's active faults, oldest first. */
+  /** The injected faults that are currently active, oldest first. */
   readonly faults: readonly ActiveFault[];
   /** The broker addition or removal in progress. Null or absent if there is none. */
   readonly fleet?: BrokerChangeProgress | null;
   /** The most recent `maxRetainedJournalEvents` events, oldest first. */
   readonly events: readonly JournalEvent[];
-  /** Monotonic and wall-clock time of the latest change, used to display ages. */
+  /**
+   * `monotonicMs` and `wallMs` are the time of the newest broker report or event in this view. The UI uses them to
+   * display ages.
+   */
   readonly monotonicMs: number;
   readonly wallMs: number;
 };

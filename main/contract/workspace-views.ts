@@ -68,7 +68,7 @@ export type WorkspaceView = {
   readonly clone?: 'building' | 'incomplete' | undefined;
 };
 
-/** Summary of a running workspace, taken from its cluster view once per second. */
+/** The key metrics of a running local cluster or connected external cluster, refreshed once per second. */
 export type WorkspaceMetrics = {
   readonly clusterId: string;
   readonly bootstrap: string;

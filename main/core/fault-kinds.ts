@@ -1,5 +1,5 @@
-// The table of fault kinds. Validation schemas, command-line options, help, drill steps, limits, descriptions and the
-// table in docs/FAULTS.md are all derived from it. Pure.
+// Defines each kind of fault and its parameters. Validation schemas, command-line options, help, drill steps, limits,
+// descriptions and the list in docs/FAULTS.md are all derived from these definitions. Pure.
 
 import type {
   ErrorResponseFault,
@@ -48,11 +48,14 @@ type ParameterFor<T> = [T] extends [number | null]
 export type FaultParameter =
   NumericFaultParameter | TextParameter<string | null> | ChoiceParameter<string> | ChoiceListParameter<string>;
 
-/** The phrases that describe the target of a drill step. */
+/**
+ * The phrases that name the affected broker, its peers and the traffic between them. They are inserted into sentences
+ * such as "Cut broker 1 off from the other brokers".
+ */
 type StepPhrases = {
   readonly broker: string;
   readonly others: string;
-  /** The affected traffic, as a phrase such as "what broker 1 sends to its clients". */
+  /** The affected traffic, as a phrase such as "traffic from broker 1 to broker 2". */
   readonly traffic: string;
   readonly isBothWays: boolean;
 };
@@ -79,7 +82,7 @@ type FaultKindRow<F extends Fault> = {
    * cut`.
    */
   state(amounts: FaultParameters<F>): string;
-  /** Describes injecting the fault as an instruction, such as "Fill the disk of broker 2". */
+  /** Returns an imperative sentence for the fault, such as "Fill the disk of broker 2". */
   step(amounts: FaultParameters<F>, words: StepPhrases): string;
 } & (F extends { direction: FaultDirection }
   ? {
@@ -283,7 +286,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
 
 export const faultKindNames = Object.keys(faultKinds) as readonly FaultKind[];
 
-/** A row of the fault table without its kind-specific types, for code that handles every fault kind in the same way. */
+/** An entry of `faultKinds` with loosely typed parameters, for code that handles every fault kind in the same way. */
 export type FaultKindDefinition = {
   readonly on: 'link' | 'message' | 'requests' | 'disk' | 'clock';
   readonly does: string;

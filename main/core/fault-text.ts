@@ -1,10 +1,13 @@
-// Describes a fault in one line, for the command line, the screens and the journal. Pure.
+// Describes a fault in one line, for the command line, the screens and the cluster's event log. Pure.
 
 import { faultKinds, faultKindDefinition } from './fault-kinds.ts';
 import type { ActiveFault, Fault, FaultPeer, HeldMessage, MessageHold } from './faults.ts';
 import type { LinkFaultParameters } from './link-conditions.ts';
 
-/** Describes an active fault, including the message that it holds or the number of requests that it has failed. */
+/**
+ * Describes an active fault, including the message that it is delaying or how many requests have received its injected
+ * error.
+ */
 export function describeActiveFault({ fault, held, failedRequests }: ActiveFault): string {
   if (failedRequests !== undefined) return `${describeFault(fault)} (${failedRequests} so far)`;
   return fault.kind === 'hold' && held !== undefined
@@ -22,7 +25,7 @@ export function networkMatrixLabel(fault: LinkFaultParameters): string {
   return cell(fault);
 }
 
-/** Describes the message that a `hold` fault is waiting for. */
+/** Describes which request or response the fault will delay, such as "next Fetch from broker 2 to broker 1". */
 export function describeMessageToHold(fault: MessageHold): string {
   return `next ${messageText(fault, fault.clientId ?? peerText(fault.peer))}`;
 }

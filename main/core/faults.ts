@@ -14,7 +14,7 @@ export type FaultTarget = {
   readonly direction: FaultDirection;
 };
 
-/** Selects a request or its response ('answer'). */
+/** Whether a fault applies to a request or to its response. The value 'answer' means the response. */
 export type MessagePart = 'request' | 'answer';
 
 /**
@@ -35,7 +35,7 @@ export type MessageHold = {
   readonly forMs: number;
 };
 
-/** A fault that makes the broker respond to its clients' matching requests with an error code. */
+/** A fault that makes a broker return an error code for client requests to one Kafka API. */
 export type ErrorResponseFault = {
   readonly kind: 'error';
   readonly brokerId: number;
@@ -64,7 +64,7 @@ export type Fault =
    * fault is cleared.
    */
   | ({ readonly kind: 'cut' } & FaultTarget)
-  /** Alternates between cut and connected every `everyMs`, starting with cut. */
+  /** Repeatedly cuts and restores the link, switching every `everyMs`. The link is cut first. */
   | ({ readonly kind: 'flap'; readonly everyMs: number } & FaultTarget)
   /** Delays all traffic without reordering it. The delay varies uniformly by ±`jitterMs`. */
   | ({ readonly kind: 'delay'; readonly delayMs: number; readonly jitterMs: number } & FaultTarget)
@@ -92,7 +92,7 @@ export type Fault =
 
 export type FaultKind = Fault['kind'];
 
-/** The message that a `hold` fault has caught. */
+/** The request or response that an injected `hold` fault is delaying. */
 export type HeldMessage = {
   readonly sinceWallMs: number;
   readonly sinceMonotonicMs: number;
@@ -114,9 +114,9 @@ export type ActiveFault = {
   readonly sinceWallMs: number;
   /** The time at which the fault was added, on the machine's monotonic clock, which all brokers share. */
   readonly sinceMonotonicMs: number;
-  /** Set once a `hold` fault has caught a message. */
+  /** For a `hold` fault, the request or response that it is delaying. Absent until a matching message arrives. */
   readonly held?: HeldMessage;
-  /** The number of requests that an `error` fault has failed. Set after the first one. */
+  /** For an `error` fault, the number of requests that have received the injected error. Absent instead of 0. */
   readonly failedRequests?: number;
 };
 

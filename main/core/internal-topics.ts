@@ -21,8 +21,8 @@ export function isInternalTopic(topic: string): boolean {
 }
 
 /**
- * Whether Highwater's screens and commands treat the topic as internal. This includes `_schemas`, to protect it from
- * accidental writes, which brokers would accept.
+ * Whether Highwater's screens and commands treat the topic as internal. Brokers accept client writes to `_schemas`, so
+ * it is included here to guard against accidental writes.
  */
 export function isInternalOrSchemasTopic(topic: string): boolean {
   return isInternalTopic(topic) || topic === schemasTopic;

@@ -39,7 +39,10 @@ export type JournalEntry =
   | {
       readonly kind: 'quorum.timeoutsFitted';
       readonly syncMs: number;
-      /** The observed delay of messages and timers, or 0 if it is normal. */
+      /**
+       * How late this node has recently been handling messages and timers, or 0 if it has seen no repeated delays of 50
+       * ms or more.
+       */
       readonly waitMs: number;
       readonly fetchTimeoutMs: number;
     }
@@ -252,7 +255,10 @@ export type JournalEntry =
   | { readonly kind: 'cluster.ready'; readonly readyMs: number }
   // Injected faults (core/faults.ts).
   | { readonly kind: 'fault.added' | 'fault.cleared'; readonly faultId: string; readonly fault: Fault }
-  /** A `hold` fault caught a message, released it, or dropped it and closed its connection. */
+  /**
+   * Events of an injected `hold` fault, which delays one request or response. Dropping the message also closes its
+   * connection.
+   */
   | {
       readonly kind: 'message.held' | 'message.released' | 'message.dropped';
       readonly faultId: string;
@@ -265,7 +271,7 @@ export type JournalEntry =
   /** An AI assistant called a tool of `highwater mcp`. */
   | { readonly kind: 'assistant.called'; readonly tool: string; readonly subject: string }
   | { readonly kind: 'drill.step'; readonly drill: string; readonly step: number; readonly text: string }
-  // Events of the demo workload's producers and consumers.
+  // Events of the demo workload's producer and consumers.
   | { readonly kind: 'client.error'; readonly client: string; readonly error: string; readonly detail: string }
   | { readonly kind: 'client.recovered'; readonly client: string; readonly unavailableMs: number };
 

@@ -49,7 +49,8 @@ export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: L
 }
 
 /**
- * Returns the condition of the traffic from `from` to `to`, or the `faultFreeLink` object itself if no fault applies.
+ * Combines the network faults that affect traffic from `from` to `to`. If there are none, it returns `faultFreeLink`,
+ * which callers compare by identity.
  */
 export function computeLinkCondition(faults: readonly ActiveFault[], from: LinkEnd, to: LinkEnd): LinkCondition {
   return faults.reduce(
@@ -83,8 +84,8 @@ type Effect<K extends LinkKind> = {
 };
 
 /**
- * For each kind of network fault, `apply` adds the fault to a `LinkCondition` (the combined effect of a link's faults),
- * and `read` recovers the fault's parameters from one.
+ * For each kind of network fault, `apply` adds the fault's effect to a `LinkCondition`, and `read` converts that part
+ * of a `LinkCondition` back into fault parameters.
  */
 const effects: { readonly [K in LinkKind]: Effect<K> } = {
   cut: {

@@ -9,7 +9,10 @@ export function isHighwaterClientId(clientId: string | null): boolean {
 
 const drillOrLabNamePattern = /^(drill-|highwater-(trial|lab)-|lab-(compaction|retention)$)/;
 
-/** Whether a topic or group was created by a drill, a lab or a producer benchmark, judging by its name. */
+/**
+ * Whether the name of a topic or group shows that Highwater created it for a drill (failure scenario), a lab or a
+ * producer benchmark.
+ */
 export function isDrillOrLabResource(name: string): boolean {
   return drillOrLabNamePattern.test(name);
 }

@@ -32,7 +32,7 @@ export function planBalancedReplicas(
 
 /**
  * Moves one replica from a more loaded broker to a less loaded one, trying the least loaded target first. Returns false
- * if no move would improve the balance.
+ * if no move improves the balance without reducing a partition's rack spread.
  */
 function moveOne(
   placed: PartitionPlacement[],

@@ -89,8 +89,9 @@ export function planBrokerRemoval(
 }
 
 /**
- * Swaps a partition's preferred leader with another of its replicas if that evens out the brokers' leader counts. No
- * data is copied. Does nothing unless `replicaIndex`, the position that the caller is filling, is 0.
+ * Swaps a partition's preferred leader with another of its replicas if that evens out the brokers' leader counts.
+ * `replicaIndex` is the position in `replicas` to rebalance. Nothing changes unless it is 0, the preferred leader's
+ * position.
  */
 export function balancePreferredLeader(
   replicas: readonly number[],
@@ -117,8 +118,8 @@ export function planBrokerAddition(
   const loads = new BrokerReplicaCounts(partitions);
   const brokers = [...others, joining];
   const moves: PartitionPlacement[] = [];
-  // Compute the new broker's share from running totals, so that the fraction lost to rounding in one topic is carried
-  // over to the next.
+  // Compute how many replicas and leaderships the new broker gets from running totals, so that the fraction lost to
+  // rounding in one topic carries over to the next.
   const total = { replicas: 0, preferredLeaderships: 0 };
   const given = { replicas: 0, preferredLeaderships: 0 };
   for (const ofTopic of groupBy(partitions, ({ topic }) => topic).values()) {

@@ -1,5 +1,5 @@
-// Creates the app from its initial cluster and the user's other workspaces. The web server and the Electron app both
-// use it.
+// Creates Highwater's backend, which manages the cluster that it is launched with and the user's other clusters. Used
+// by both the web server and the Electron app.
 
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { LocalClusterSettings } from '../contract/workspace-views.ts';

@@ -1,4 +1,4 @@
-// Validates broker configs as Kafka would, before a broker starts. Used by the cluster form and the command line.
+// Validates broker configs as Kafka would, before a broker starts.
 
 import { findConfigValueError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';

@@ -41,8 +41,8 @@ export type LocalClusterHandlersOptions = {
   onGroupAlert(alert: GroupAlert): void;
   onMeasurement(view: ProducerBenchmarkView): void;
   /**
-   * Connects the request monitor to its subscribers. `audience` reports whether there are subscribers for client
-   * requests and for inter-broker requests. `push` sends them updates.
+   * Callbacks for the live feed of the Kafka requests that the brokers receive. `audience` returns whether anything is
+   * subscribed to client requests and to inter-broker requests. `push` delivers updates to those subscribers.
    */
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
 };
@@ -172,7 +172,10 @@ export class LocalClusterHandlers {
     return this.#requests.details(id);
   }
 
-  /** Starts or stops the brokers' request reporting as needed. Call it whenever a page subscribes or unsubscribes. */
+  /**
+   * Call this whenever a subscription to the live feed of Kafka requests starts or ends. The brokers report their
+   * requests only while the feed has a subscriber.
+   */
   audienceChanged(): void {
     this.#requests.audienceChanged();
   }

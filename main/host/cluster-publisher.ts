@@ -1,7 +1,7 @@
-// Publishes the changes to a local cluster's view as deltas, batched over 100 ms.
+// Publishes changes in a local cluster's state as deltas, batched over 100 ms.
 //
-// In an incident exercise the user must diagnose an injected fault, so a filter hides that fault from pages and
-// commands. The recording of a drill gets the unfiltered view.
+// During an incident exercise the user must diagnose an injected fault, so the fault is filtered out of the published
+// state. Code that records a drill (a scripted failure scenario) still receives the unfiltered state.
 
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';
@@ -60,7 +60,10 @@ export class ClusterViewPublisher {
     };
   }
 
-  /** Returns the faults that are visible to the user. */
+  /**
+   * Returns the active faults, except those that are hidden because the user must diagnose them in an incident
+   * exercise.
+   */
   faults(): readonly ActiveFault[] {
     return this.#incidentFilter.faults(this.#supervisor.listFaults());
   }
@@ -82,8 +85,8 @@ export class ClusterViewPublisher {
       },
       incidentFilter: {
         over: (control) => this.#incidentFilter.over(control),
-        // Stops hiding injected faults from the user. Open pages still hold the filtered view, so this deliberately
-        // skips a delta number, which makes them fetch a new snapshot.
+        // Stops hiding injected faults from the user. The UI's copy of the cluster state still lacks them, so this
+        // leaves a gap in the sequence numbers of the updates. The UI reacts to a gap by fetching a full snapshot.
         lift: () => {
           const wasFiltering = this.#incidentFilter.lift();
           if (wasFiltering) view.skipNumber();
@@ -93,7 +96,10 @@ export class ClusterViewPublisher {
     };
   }
 
-  /** Schedules the publication of the pending changes to the cluster view, if there is any subscriber. */
+  /**
+   * Call this when the cluster's state changes. If there are subscribers, it schedules a delta with all pending
+   * changes.
+   */
   changed(): void {
     const hasSubscribers = this.#recorders.size > 0 || this.#pushes.hasReceivers('cluster.delta');
     if (!hasSubscribers || this.#timer !== null) return;

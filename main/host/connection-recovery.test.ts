@@ -125,7 +125,7 @@ test.each([503, 429])(
   },
 );
 
-test('a token endpoint outage that outlasts the retries fails with LOGIN_UNAVAILABLE, and does not block later logins', async () => {
+test('a login fails with LOGIN_UNAVAILABLE while the token endpoint stays down, and succeeds once it recovers', async () => {
   const { clientsOf } = createClients();
   let status: number | null = 502;
   const { token } = await startTokenEndpoint(() => status);
@@ -209,7 +209,7 @@ test('renews a token that expired while the machine slept, and replaces a token 
   expect(presented).toEqual(['token-1', 'token-2', 'token-2', 'token-3']);
 });
 
-test('form-encodes the client secret on the first attempt', async () => {
+test('form-encodes the OAuth client secret, so that the first token request succeeds', async () => {
   const { token, seen } = await startTokenEndpoint();
   await createClients()
     .clientsOf({ bootstrap: await startBroker(), token })()

@@ -53,8 +53,8 @@ export type StartClusterOptions = {
   /** Adds a secured listener with TLS. `clientAuth` controls whether clients must present certificates. */
   readonly tls?: { readonly clientAuth?: ClientAuth };
   /**
-   * Also secures the traffic between brokers and controllers, with the same `users` and `tls` settings. Requires
-   * `users`, `tls` or both.
+   * Applies the `users` and `tls` settings to traffic between brokers and controllers, not just to client traffic.
+   * Requires `users`, `tls` or both.
    */
   readonly secureInternal?: boolean;
   /**
@@ -111,7 +111,8 @@ export type RunningCluster = {
   resume(brokerId: number): Promise<void>;
   /**
    * Injects a fault, such as a network cut, slow link, error response, bad disk or clock skew. Most faults last until
-   * they are cleared. An `error` fault also ends after `count` requests, and a held message is released after `forMs`.
+   * they are cleared. An `error` fault also ends after `count` requests. A `hold` fault delays one request or response
+   * for at most `forMs`.
    */
   addFault(fault: Fault): Promise<ActiveFault>;
   clearFault(faultId: string): Promise<void>;
@@ -134,8 +135,9 @@ export type RunningCluster = {
    */
   runDrill(nameOrFile: string, options?: RunDrillOptions): Promise<DrillRunRecord>;
   /**
-   * Like the `probe` function, but runs on this cluster. The program's topics must be empty. The probe kills brokers
-   * and holds or drops any client's requests, so do not use the cluster for anything else meanwhile.
+   * Tests a user's Kafka program under faults, like the `probe` function, but on this cluster. The topics that the
+   * program reads and writes must be empty. The test kills brokers and delays or drops any client's requests, so do not
+   * use the cluster for anything else meanwhile.
    */
   probe(options: ProbeOptions): Promise<ProbeReport>;
   /** The cluster as the screens show it: leaders, epochs, ISR, offsets, groups, events. */
@@ -154,7 +156,10 @@ export type RunDrillOptions = {
   readonly seed?: number;
 };
 
-/** Runs a library drill or a drill file on a temporary cluster. */
+/**
+ * Runs a drill (a scripted failure scenario) on a temporary cluster. Pass the name of a built-in drill or the path of a
+ * drill file.
+ */
 export function runDrill(nameOrFile: string, options: RunDrillOptions = {}): Promise<DrillRunRecord> {
   const plan = new DrillLibrary(nodeRuntime().disk, join(distDirectory(), 'drills')).find(nameOrFile);
   const dataDir = makeTemporaryDirectory('highwater-drill-');
@@ -163,14 +168,14 @@ export function runDrill(nameOrFile: string, options: RunDrillOptions = {}): Pro
 
 export type ProbeOptions = {
   /**
-   * The program and its arguments. The placeholders `{bootstrap}`, `{registry}`, `{port}` (a free port) and
-   * `{instance}` are replaced in this command, in `env` and in the other commands. Their values are also passed as
-   * environment variables, such as HIGHWATER_BOOTSTRAP.
+   * The program under test and its arguments. The placeholders `{bootstrap}`, `{registry}`, `{port}` (a free port) and
+   * `{instance}` are replaced here and in the `env`, `check`, `reset` and `send` options. Their values are also passed
+   * as environment variables, such as HIGHWATER_BOOTSTRAP.
    */
   readonly command: readonly string[];
   /**
-   * The topic or topics that the program reads. For a program that only produces, omit this and set `send`, a command
-   * that passes it each input record.
+   * The topic or topics that the program under test reads. If the program only produces, omit this option and set
+   * `send` instead.
    */
   readonly in?: string | readonly string[];
   /** The topic or topics that the program writes. Use `check` for results outside Kafka. */
@@ -179,7 +184,10 @@ export type ProbeOptions = {
   readonly expect?: DeliveryGuarantee;
   readonly env?: Readonly<Record<string, string>>;
   readonly directory?: string;
-  /** An expression that extracts the input record's id from a result, such as `value.orderId`. Defaults to the key. */
+  /**
+   * An expression that extracts the input record's id from each record that the program under test writes, such as
+   * `value.orderId`. Defaults to the key.
+   */
   readonly match?: string;
   /** A command that prints a record id for every result that the program has stored outside Kafka. */
   readonly check?: readonly string[];
@@ -187,7 +195,10 @@ export type ProbeOptions = {
   readonly record?: string;
   /** A template for the input records' key. Defaults to `{id}`. */
   readonly key?: string;
-  /** Templates for the input records' headers, by header name. */
+  /**
+   * The headers of the records that are sent to the program under test, by header name. The values can use the
+   * placeholders `{id}` and `{number}`.
+   */
   readonly headers?: Readonly<Record<string, string>>;
   /** The form of the record ids. Defaults to `text`, which is `record-` followed by digits. */
   readonly ids?: 'text' | 'uuid' | 'integer' | 'sequential';
@@ -203,26 +214,31 @@ export type ProbeOptions = {
   /** A command that runs once before the program starts, for example to clear a database. */
   readonly reset?: readonly string[];
   /**
-   * For a program without an input topic: a command that passes one record, given by the placeholder `{record}`, to the
-   * program. Exit code 0 means that the program has acknowledged the record.
+   * A command, such as `curl`, that delivers input to a program under test that has no input topic. It runs once per
+   * record, with the record in the `{record}` placeholder. Exit code 0 means that the program has acknowledged the
+   * record.
    */
   readonly send?: readonly string[];
   /**
-   * The first broker's port, for a program with a hard-coded bootstrap address. `RunningCluster.probe` rejects this
-   * option, because its cluster already has ports.
+   * The first broker's port, for a program with a hard-coded bootstrap address. Not allowed when testing on a cluster
+   * that is already running.
    */
   readonly port?: number;
-  /** The schema registry's port. It cannot be set when probing on a running cluster. */
+  /** The schema registry's port. Not allowed when testing on a cluster that is already running. */
   readonly registryPort?: number;
   /** The program counts as ready once its output contains this text. */
   readonly ready?: string;
   /**
-   * The partition count of the input and output topics. Defaults to 2, or fewer if the project file specifies fewer.
+   * The partition count of the input and output topics. Defaults to 2, or to 1 if the project file (`file`) gives any
+   * of these topics only one partition.
    */
   readonly partitions?: number;
-  /** The probe's time limit, after which no new fault is injected. Defaults to five minutes. */
+  /** The time limit for testing the program, after which no new fault is injected. Defaults to five minutes. */
   readonly forMs?: number;
-  /** Injects only the faults whose description in the report contains this text. */
+  /**
+   * Injects only the faults whose description contains this text. To repeat one fault, copy its description from the
+   * report of an earlier run.
+   */
   readonly only?: string;
 };
 

@@ -54,11 +54,11 @@ import { socketAddressResolver } from '../rehearsal/clients/kafkajs.ts';
 import type { WorkspaceCluster } from './workspaces/hosted-cluster.ts';
 
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
-  /** Topics to create before the start completes. */
+  /** Topics to create before `Engine.start` resolves. */
   readonly firstTopics?: StartupTopicOptions;
   /**
-   * A project file (highwater.yaml) that `Engine.start` applies before it resolves. Seed records that have a rate limit
-   * are then still written in the background.
+   * A project file (highwater.yaml) that `Engine.start` applies before it resolves. If the file produces records at a
+   * limited rate, that continues in the background.
    */
   readonly project?: ProjectStartOptions;
 };
@@ -206,7 +206,10 @@ export class Engine implements WorkspaceCluster {
     });
   }
 
-  /** Locks the directory and prepares the cluster. Throws ClusterError on failure. */
+  /**
+   * Locks the cluster's data directory and creates the engine, without starting the brokers. Throws ClusterError on
+   * failure.
+   */
   static async prepare(options: EngineOptions): Promise<Engine> {
     // The socket directory has a short path, because socket paths are limited to about 100 characters. Its name is
     // random, and only its owner can access it.
@@ -224,7 +227,10 @@ export class Engine implements WorkspaceCluster {
     return holder.engine;
   }
 
-  /** Starts an ephemeral cluster for one drill or probe. Throws ClusterError if it cannot start. */
+  /**
+   * Starts a temporary cluster for one fault-injection run (a drill or `highwater probe`). Throws ClusterError if it
+   * cannot start.
+   */
   static openFresh(
     { brokers, profile, configs, schemaRegistry, port }: ClusterRequirements,
     location: Pick<EngineOptions, 'dataDir' | 'brokerScript'>,
@@ -252,8 +258,8 @@ export class Engine implements WorkspaceCluster {
   }
 
   /**
-   * Starts the brokers and the schema registry, if there is one, and then applies the project and creates the initial
-   * topics.
+   * Starts the brokers and the schema registry, if there is one. Then applies the project file (highwater.yaml), if one
+   * was given, and creates the initial topics.
    */
   async start(): Promise<{ readyMs: number }> {
     this.#control = await startControlServer(this.#runtime, this.#token, this.api());
@@ -384,8 +390,8 @@ export class Engine implements WorkspaceCluster {
   }
 
   /**
-   * Exposes this cluster to a drill. `prefix` is prepended to the drill's topic and group names, to keep them apart
-   * from the user's.
+   * Returns the interface through which a drill (a scripted failure scenario) controls and observes this cluster.
+   * `prefix` is prepended to the drill's topic and group names, to keep them apart from the user's.
    */
   drillEnvironment(prefix: string): DrillEnvironment {
     const { supervisor } = this;
@@ -468,8 +474,8 @@ export class Engine implements WorkspaceCluster {
   }
 
   /**
-   * Clears only the faults that the user can see. A fault that is hidden for the user to diagnose, as in an incident
-   * exercise, stays active.
+   * Clears only the faults that the user can see. In a troubleshooting exercise, the fault that the user must diagnose
+   * is hidden, so it stays active.
    */
   async #clearVisibleFaults(): Promise<{ readonly cleared: number }> {
     const known = this.#publisher.faults().map(({ id }) => id);

@@ -1,5 +1,5 @@
-// A connection to an external cluster, which serves the same endpoints as a local one. Requests that need a local
-// broker's process, disk or network are rejected with the reason.
+// Serves the app's API for an external cluster, with the same endpoints as for a local cluster. Requests that need a
+// local broker's process, disk or network are rejected with the reason.
 
 import { errorMessage } from '../core/error-message.ts';
 import { classifyRequestImpact } from '../contract/changes.ts';
@@ -54,8 +54,8 @@ export type ExternalClusterOptions = {
   /** If given, these handlers serve the `schemas.*` endpoints, and the registry in `settings` is not used. */
   readonly schemas?: SchemaHandlers | undefined;
   /**
-   * The services needed to rehearse outages on a clone. Only the app provides them. Without them, the `rehearsal.*`
-   * endpoints reject every request.
+   * The services that test an outage on a temporary clone of this cluster. The app passes them, but one-off CLI
+   * commands do not. Without them, the `rehearsal.*` endpoints reject every request.
    */
   readonly rehearsals?: RehearsalServices;
 };
@@ -126,8 +126,8 @@ export class ExternalCluster implements WorkspaceCluster {
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
       onPoll: () => this.#publish(),
     });
-    // The state directory records the throttles and offset changes of earlier sessions. A read-only connection must not
-    // see them, or it could modify the cluster by removing those throttles or undoing those changes.
+    // Highwater saves the reassignment throttles and offset changes that it makes, so that a later session can remove
+    // or undo them. A read-only connection must not modify the cluster, so it does not load these files.
     const directory = path === null || settings.readOnly ? null : new ClusterDirectory(path, runtime.disk);
     this.#topics = new TopicAdmin({
       client: this.#client,
@@ -170,7 +170,10 @@ export class ExternalCluster implements WorkspaceCluster {
     this.#handlers = guardHandlers({ ...this.#ownHandlers(), ...connect }, settings, () => this.#watcher.pollNow());
   }
 
-  /** Connects and, unless `needsView` is false, runs the first poll. Throws ClusterError on failure. */
+  /**
+   * Connects to the cluster and, unless `options.needsView` is false, reads its current state. Throws ClusterError on
+   * failure.
+   */
   static async open(options: ExternalClusterOptions): Promise<ExternalCluster> {
     const cluster = new ExternalCluster(options, options.schemas ?? (await schemasOf(options)));
     const { clock } = options.runtime;
@@ -280,7 +283,8 @@ export class ExternalCluster implements WorkspaceCluster {
         view.rareEvents('group').filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId),
       'samples.broker': ({ brokerId }) => this.#samples.brokerHistory(brokerId),
       'samples.group': ({ groupId }) => this.#samples.groupHistory(groupId),
-      // The segment files are on other machines, so only the leader's active producers can be shown.
+      // An external cluster's segment files cannot be inspected, so `replicas` is empty. The partition's active
+      // producers are still available from the leader.
       'partition.replicas': ({ topic, partition }) =>
         fetchActiveProducers(client, topic, partition).then(
           (producers) => ({ replicas: [], producers, producersProblem: null }),
@@ -328,8 +332,8 @@ async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions)
 /** The connect timeout is longer than the default, because external clusters may be far away. */
 const connectTimeoutMs = 5000;
 /**
- * The time limit for refreshing the view. It allows for large clusters, and for trying unresponsive brokers one after
- * another.
+ * The time limit for an on-demand poll of the cluster's state. It is long because the cluster may be large, and
+ * unresponsive brokers are tried one at a time.
  */
 const refreshTimeoutMs = 20_000;
 
@@ -344,13 +348,16 @@ function explainUnreachable(error: unknown): unknown {
   );
 }
 
-/** Matches the endpoints for topics, partitions and groups. The view is refreshed after one of them makes a change. */
+/**
+ * Matches the endpoints for topics, partitions and groups. When such an endpoint makes a change, the cluster's state is
+ * polled again at once.
+ */
 const viewChangingEndpoint = /^(topics?|partitions?|groups)\./;
 
 /**
- * Returns a handler for every endpoint. Endpoints that need a local cluster are rejected, and so are all changes on a
- * read-only connection. After a change to topics or groups, `refreshView` is called, because the next poll may be a
- * minute away.
+ * Wraps the given handlers with the checks for an external cluster. Endpoints without a handler are rejected because
+ * they need a local cluster, and changes are rejected on a read-only connection. After a change to topics or groups,
+ * `refreshView` is called so that the UI shows it at once.
  */
 function guardHandlers(
   own: Partial<EndpointHandlers>,

@@ -113,7 +113,7 @@ test('for a committed offset beyond the log end, the view shows the real log end
   expect(listLagWarnings(group)).toEqual([expect.stringContaining('orders-0 is beyond the log end')]);
 });
 
-test('an assigned partition without a commit makes the lag incomplete', async () => {
+test('the total lag is unknown if an assigned partition has no committed offset', async () => {
   const { commit, join, connect } = await startCluster(10, 500);
   await commit('g-two', 10);
   expect(await (await connect()).group('g-two')).toMatchObject({ status: null, uncommittedPartitions: 1 });
@@ -165,7 +165,7 @@ test('a share group’s lag is reported both in records and in time', async () =
   expect(times?.partitions).toMatchObject([{ oldestUnread: { offset: 3 } }]);
 });
 
-test('a group stays watched across a restart, and a stall raises exactly one alert', async () => {
+test('lag alerts for a group stay enabled after reconnecting, and a stall raises exactly one alert', async () => {
   const { commit, join, connect } = await startCluster(10);
   await commit('billing', 4);
   const first = await connect();

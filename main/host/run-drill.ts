@@ -12,7 +12,9 @@ export type TemporaryClusterDrillOptions = {
   readonly dataDir: string;
   readonly brokerScript: string;
   readonly onProgress?: (progress: DrillProgress) => void;
-  /** Whether a user diagnoses and fixes the incident interactively. See DrillRunOptions. */
+  /**
+   * Applies to on-call exercises. If true, the user must find and fix the injected fault. If false, the run fixes it.
+   */
   readonly isOnCall?: boolean;
   /**
    * Called when the drill starts, with the run and the cluster's bootstrap servers. The caller can use the run to abort

@@ -16,8 +16,8 @@ const partitionsDefault = 2;
 
 /**
  * Returns the partition count for the input and output topics of the program under test: `given` if set, and otherwise
- * the default. The default is lowered if highwater.yaml gives one of these topics fewer partitions, because partitions
- * cannot be removed later.
+ * the default. The default never exceeds a count that highwater.yaml declares for these topics, because Kafka cannot
+ * shrink a topic to match that file.
  *
  * Throws ClusterError or ProjectFileError if highwater.yaml or a schema file is invalid.
  */
@@ -36,14 +36,14 @@ type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {
 };
 
 export type TemporaryClusterProbeOptions = ProbeSettings & {
-  /** The cluster's data directory, which is deleted afterwards. */
+  /** The cluster's data directory. It is deleted when the run ends. */
   readonly dataDir: string;
   readonly brokerScript: string;
 };
 
 /**
- * Runs a probe on a temporary cluster. Throws ClusterError if the cluster cannot start or the topics cannot be set up.
- * Later failures are included in the report.
+ * Runs a probe (a fault-injection test of a user's program) on a temporary cluster. Throws ClusterError if the cluster
+ * cannot start or the topics cannot be set up. Later failures are included in the report.
  */
 export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptions): Promise<ProbeReport> {
   const { dataDir, brokerScript } = options;
@@ -77,7 +77,10 @@ export async function runProbeOnExistingCluster(
   }
 }
 
-/** Creates the probe's topics and runs the probe. Throws ClusterError if the topics cannot be used. */
+/**
+ * Creates the input and output topics of the program under test, and then tests the program under injected faults.
+ * Throws ClusterError if the topics cannot be used.
+ */
 async function runProbe(world: DrillEnvironment, options: ProbeSettings): Promise<ProbeReport> {
   await createProbeTopics(world, options.plan, options.partitions);
   const run = new ProbeRun({ ...options, world });

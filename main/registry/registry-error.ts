@@ -50,8 +50,8 @@ export class RegistryError extends Error {
 }
 
 /**
- * Converts a known error to RegistryError, or returns null for an unexpected one. InvalidSchema counts as known,
- * because a schema that was parsed successfully can still throw it when it is compared or printed.
+ * Converts a RegistryError or an InvalidSchema error to a RegistryError that can be sent to the client. Returns null
+ * for any other error.
  */
 export function toRegistryError(error: unknown): RegistryError | null {
   if (error instanceof RegistryError) return error;

@@ -62,6 +62,6 @@ export type DrillEnvironment = {
   readonly incidentFilter: Pick<IncidentFilter, 'over' | 'lift'>;
   /** Returns a snapshot of the cluster view, and passes its later changes to `receive` until `end` is called. */
   follow(receive: (delta: ClusterDelta) => void): { readonly snapshot: ClusterView; end(): void };
-  /** Adds a drill step to the cluster's journal. */
+  /** Adds an entry, such as an action that the drill performed, to the cluster's event log. */
   record(entry: JournalEntry): EventId;
 };

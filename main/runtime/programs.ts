@@ -20,8 +20,9 @@ export type Program = {
   /** `receive` is called for each line of standard output and standard error. */
   onLine(receive: (line: string) => void): void;
   /**
-   * `receive` is called exactly once, even if the command could not be started. It is called after the program's
-   * leftover processes have been killed, and after its output has ended or a short timeout has passed.
+   * `receive` is called exactly once, even if the command could not be started. It is called after the program's output
+   * has ended or a short timeout has passed. Except on Windows, the program's leftover processes have been killed by
+   * then.
    */
   onExit(receive: (exit: ProgramExit) => void): void;
   /**

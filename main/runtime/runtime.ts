@@ -1,6 +1,5 @@
-// The engine's interface to the machine. A broker gets its time, randomness, disk and network from a Runtime, so the
-// same broker code runs as a real process (runtime/node) or as one of many nodes under a virtual clock
-// (runtime/simulated).
+// A broker's interface to the machine. A broker gets its time, randomness, disk and network from a Runtime, so the same
+// code runs as a real process (runtime/node) or as one of many nodes under a virtual clock (runtime/simulated).
 //
 // Disk reads and writes are synchronous. A write to the page cache takes only 16 µs, whereas asynchronous writes cost
 // twice the CPU and can be reordered.
@@ -128,8 +127,8 @@ export type Disk = {
    */
   markPower(path: string): void;
   /**
-   * Whether the machine has certainly kept running since `markPower(path)`. If so, every completed write to that disk
-   * is intact, even if it was never synced.
+   * Whether the machine has certainly not rebooted or lost power since `markPower` wrote the marker file at `path`. If
+   * true, all completed writes to the disk that holds the file are intact, even unsynced ones.
    */
   hasKeptPower(path: string): boolean;
   /** Total and usable bytes of the volume that holds `path`. */
@@ -230,8 +229,8 @@ export class NetworkError extends Error {
 
 export type Network = {
   /**
-   * Opens a port, or a free port if the port is 0. If the port is taken, rejects with an 'address-in-use' NetworkError
-   * that names the host and port.
+   * Starts listening for connections. Port 0 selects any free port. If the address is taken, rejects with an
+   * 'address-in-use' NetworkError that names it.
    */
   listen(options: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener>;
   connect(options: ConnectOptions): Promise<Connection>;

@@ -19,8 +19,10 @@ const queueByClock = new WeakMap<Clock, Work[]>();
 
 /**
  * Runs an iterator's steps in time slices. Other code runs between slices, and may change any state that the steps
- * read. Returns undefined instead of a promise if the task finished in its first slice. `stepsPerTurn` limits the steps
- * per slice, which is needed in a simulation, where the clock does not advance during a slice.
+ * read. Returns undefined instead of a promise if the first slice finishes the work.
+ *
+ * `stepsPerTurn` also ends a slice after that many steps. Simulated tests need this limit, because their clock does not
+ * advance while code runs.
  */
 export function runInTimeSlices(
   clock: Clock,

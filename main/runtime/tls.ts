@@ -1,5 +1,5 @@
-// The engine's TLS types: identities, trust settings and errors. Only the Node runtime implements TLS. The simulation
-// does not, because handshakes are not deterministic.
+// Types for TLS keys, certificates, trust settings and errors. Only the real runtime (runtime/node) implements TLS. The
+// simulated runtime does not, because handshakes are not deterministic.
 
 /** A node's private key and certificate chain, as PEM. */
 export type TlsIdentity = {
@@ -46,8 +46,8 @@ export type TlsContext = {
   /** The certificate's subject alternative names with their types, such as `DNS:localhost`. */
   readonly certificateHosts: readonly string[];
   /**
-   * Whether a peer that uses `other` would trust this context's certificate. Always true if `other` uses the default
-   * authorities, which are not checked.
+   * Whether a peer that uses `other` would trust this context's certificate. Returns true without verifying anything if
+   * `other` has no trust store of its own.
    */
   isTrustedBy(other: TlsContext): boolean;
   /** The wall-clock time at which the certificate expires. */

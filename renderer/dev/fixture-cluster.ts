@@ -20,7 +20,7 @@ import {
 } from './fixture-world.ts';
 
 const sessionTimeoutMs = 1_000;
-/** Time step of the simulated traffic, independent of how often deltas are pushed. */
+/** The time step of the simulated traffic. It does not depend on how often updates are sent to the UI. */
 const workMs = 50;
 
 export class FixtureCluster {
@@ -37,7 +37,7 @@ export class FixtureCluster {
     this.#data = new FixtureTopicEndpoints(this.#world);
   }
 
-  /** Advances the clock by `stepMs` and returns the resulting delta. */
+  /** Advances the simulated clock by `stepMs` and returns the cluster state update to send to the UI. */
   tick(stepMs: number): ClusterDelta {
     this.#world.nowMs += stepMs;
     const due = this.#world.timers.filter((item) => item.atMs <= this.#world.nowMs).sort((a, b) => a.atMs - b.atMs);

@@ -38,7 +38,10 @@ export class FixtureTopicEndpoints {
   readonly #disk: Disk;
   readonly #inspector: SegmentInspector;
   readonly #written = new Set<string>();
-  /** Records produced through the page. They replace the generated records at the same offsets. */
+  /**
+   * The keys and values that the user has produced, by topic, partition and offset. Every other offset reads as a
+   * made-up sample record.
+   */
   readonly #produced = new Map<string, { key: Buffer | null; value: Buffer | null }>();
 
   constructor(world: FixtureClusterState) {
@@ -218,7 +221,8 @@ export class FixtureTopicEndpoints {
   }
 
   /**
-   * Simulates a reassignment that completes after `moveMs`, with no intermediate progress. Null `replicas` cancel it.
+   * Simulates reassignments that complete after `moveMs`, with no intermediate progress. A move whose `replicas` is
+   * null cancels the partition's reassignment.
    */
   #move(input: Input): ReassignmentEndpointOutputs['partitions.move'] {
     const moves = input['moves'] as { topic: string; partition: number; replicas: number[] | null }[];
@@ -352,6 +356,7 @@ export class FixtureTopicEndpoints {
 
   /**
    * Generates the batch at `baseOffset`. Keys and values are derived from the offset, so they are stable across calls.
+   * Records that the user has produced keep their own key and value.
    */
   #batch(partition: FixturePartition, baseOffset: number): Buffer {
     const { topic } = partition;

@@ -21,8 +21,8 @@ export type EngineLink = {
 };
 
 /**
- * The error thrown when a request is rejected by the engine, or by the link itself, for example after a timeout.
- * `refusal` holds the code, message and advice to show to the user.
+ * Thrown when the app's backend rejects a request, or when the request cannot be completed, for example after a
+ * timeout. `refusal` holds the code, message and advice to show to the user.
  */
 export class RequestRefused extends Error {
   readonly refusal: ErrorResponse;

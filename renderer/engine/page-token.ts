@@ -13,7 +13,10 @@ type Page = {
   fetch(address: string, options: { method: 'POST' }): Promise<Pick<Response, 'ok' | 'text'>>;
 };
 
-/** Returns the token, or null if neither the URL nor local storage provides one. */
+/**
+ * Returns the token that authenticates this page to the app's backend, or null if neither the URL nor local storage
+ * provides one.
+ */
 export async function obtainToken(page: Page): Promise<string | null> {
   const address = new URL(page.location.href);
   const code = address.searchParams.get('code');

@@ -14,13 +14,14 @@ export type SnapshotSyncAction =
   | { readonly do: 'apply'; readonly delta: ClusterDelta };
 
 export class SnapshotSync {
-  /** Number of the last delta applied to the copy, or null while a snapshot is needed. */
+  /** The number of the last delta applied to the UI's copy of the cluster state, or null while a snapshot is needed. */
   #last: number | null = null;
   #buffer: ClusterDelta[] = [];
   #waiting = false;
 
   /**
-   * Call this on every connect and reconnect. The local copy may be stale, so the returned step requests a snapshot.
+   * Call this on every connect and reconnect. The UI's copy of the cluster state may be stale, so this returns the
+   * action `request-snapshot`.
    */
   connected(): SnapshotSyncAction {
     return this.#restart();

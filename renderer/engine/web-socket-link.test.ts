@@ -56,7 +56,7 @@ function connected() {
   return { world, link, seen, receive };
 }
 
-test("a request resolves with the engine's response, or rejects with the engine's error", async () => {
+test("a request resolves with the server's response, or rejects with the server's error", async () => {
   const { world, link, receive } = connected();
   const first = link.bridge.request('broker.kill', { brokerId: 1 });
   const second = link.bridge.request('broker.start', { brokerId: 1 });
@@ -118,7 +118,7 @@ test('stops reconnecting when the host rejects the token', () => {
   expect(world.sockets).toHaveLength(1);
 });
 
-test('enters the rejected state when the server responds to HTTP but refuses the WebSocket twice', async () => {
+test('stops reconnecting when the server is reachable over HTTP but refuses the WebSocket twice', async () => {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: ConnectionState[] = [];
@@ -139,7 +139,7 @@ test('reconnects immediately if an HTTP check succeeds after a failed WebSocket 
   const link = createWebSocketLink(world.around);
   const seen: ConnectionState[] = [];
   link.watch((connection) => seen.push(connection));
-  // The host was down for the WebSocket attempt, but is up for the HTTP check that follows.
+  // The server is down when the WebSocket tries to connect, but is up when the client then checks it over HTTP.
   world.hostIsUp();
   world.sockets[0]?.fire('close', { code: 1006, reason: '' });
   await Promise.resolve();

@@ -173,11 +173,9 @@ class WebSocketLink {
   }
 
   /**
-   * Checks whether a failed WebSocket attempt means that the server refused this page's token.
-   *
-   * Browsers hide the 403 status of a refused handshake, so a refusal is inferred if the server still responds to HTTP.
-   * One such check is not enough, because the server may have started just after the failed attempt. The WebSocket is
-   * therefore tried once more before the refusal is reported.
+   * Checks whether a WebSocket attempt failed because the server refused this page's token. Browsers hide the 403
+   * status, so a refusal is assumed if the server still responds to HTTP. This must happen twice in a row, because the
+   * server may have started just after the first attempt.
    */
   async #checkForRejection(): Promise<void> {
     const attempt = this.#attempt;

@@ -47,7 +47,7 @@ test('does not group events of the same kind that are far apart in time', () => 
   expect(groupIntoBursts([testEvent(0, 0, shrunk(0)), testEvent(1, 5_000, shrunk(1))], all)).toHaveLength(2);
 });
 
-test('a group of events keeps its key when more events are added', () => {
+test('a burst of related events keeps the same `key` as more events join it', () => {
   const first = testEvent(0, 0, shrunk(0));
   const [alone] = groupIntoBursts([first], all);
   const [grown] = groupIntoBursts([first, testEvent(1, 20, shrunk(1))], all);
@@ -62,13 +62,13 @@ test("reports an event's delay since the preceding fault even if the filter hide
   expect(bursts.map((burst) => burst.sinceFaultMs)).toEqual([612]);
 });
 
-test('reports no time since the last fault for an event that occurs long after it', () => {
+test('`sinceFaultMs` is null for an event that occurs a minute after the last fault', () => {
   expect(
     groupIntoBursts([testEvent(0, 0, killed), testEvent(1, 60_000, elected(0, 1))], all)[1]?.sinceFaultMs,
   ).toBeNull();
 });
 
-test("counts a broker crash as a fault, but does not count a killed broker's exit as a second fault", () => {
+test('counts a broker crash as a fault, and counts a kill and the resulting exit as one fault', () => {
   const exit: JournalEntry = {
     kind: 'process.exited',
     brokerId: 2,
@@ -107,7 +107,7 @@ test('groups the repeated errors of one client', () => {
   expect(burst && describeEventBurst(burst)).toBe('The producer got REQUEST_TIMED_OUT 3 times: no answer.');
 });
 
-test('does not merge a granted vote with other vote responses', () => {
+test('lists a granted vote and a denied vote as separate entries', () => {
   const vote = (voter: number, granted: boolean): JournalEntry => ({
     kind: 'quorum.voteAnswered',
     epoch: 3,
@@ -133,13 +133,13 @@ test('describeLatestEvent describes the latest significant event and its delay a
   expect(describeLatestEvent([])).toBeNull();
 });
 
-test('describeLatestEvent describes a fault without mentioning the time since the previous fault', () => {
+test('describeLatestEvent describes a second broker kill without referring to the first', () => {
   expect(
     describeLatestEvent([testEvent(0, 0, killed), testEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence,
   ).toBe('Broker 3 was killed (SIGKILL). The controller detects this when its session expires.');
 });
 
-test('describeLatestEvent states how long writes were blocked, unless that repeats the time since the broker was killed', () => {
+test("describeLatestEvent omits the write outage's duration if it equals the reported time since the broker kill", () => {
   const sentenceFor = (unavailableMs: number) =>
     describeLatestEvent([
       testEvent(0, 0, killed),

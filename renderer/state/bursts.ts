@@ -12,7 +12,10 @@ const burstGapMs = 150;
  * because they recur at the retry interval.
  */
 const retryGapMs = 1_500;
-/** The UI shows how long after a broker fault an event occurred, but only up to this duration. */
+/**
+ * Events within this time after a broker fault are shown with the time elapsed since that fault. Later events are shown
+ * without it.
+ */
 export const maxTimeSinceFaultMs = 30_000;
 
 /**
@@ -24,24 +27,27 @@ export function eventTimeMs(event: JournalEvent): number {
 }
 
 export type EventBurst = {
-  /** Id of the first event, so the key is stable while the burst grows. */
+  /** The id of the first event, so that the key stays the same as more events are added. */
   readonly key: string;
   /** The events in time order. */
   readonly events: readonly [JournalEvent, ...JournalEvent[]];
-  /** The time from the preceding fault to the burst's first event, or null if there was no recent fault. */
+  /** The time from the preceding broker fault to the first event in `events`, or null if there was no recent fault. */
   readonly sinceFaultMs: number | null;
 };
 
 type GrowingBurst = { key: string; events: [JournalEvent, ...JournalEvent[]]; sinceFaultMs: number | null };
 
-/** Groups the events of the `shown` categories into bursts. Both the input and the result are ordered oldest first. */
+/**
+ * Merges related events that are close in time into bursts, each displayed as one line. Only events of the `shown`
+ * categories are included. The input and the result are ordered oldest first.
+ */
 export function groupIntoBursts(
   events: readonly JournalEvent[],
   shown: ReadonlySet<EventFamily>,
 ): readonly EventBurst[] {
   const bursts: GrowingBurst[] = [];
-  // The latest group (burst) for each key that `groupingOf` returns. Several groups can grow at once, because events of
-  // different kinds interleave.
+  // The latest burst (a run of related events) for each key that `groupingOf` returns. Several bursts can grow at once,
+  // because events of different kinds interleave.
   const open = new Map<string, GrowingBurst>();
   const faults = new LatestFaultTracker();
   for (const event of events) {
@@ -87,8 +93,8 @@ export class LatestFaultTracker {
   }
 
   /**
-   * Whether the entry reports a broker fault. Also tracks which brokers are expected to exit, so call it once per
-   * entry, in order. The `before` method already calls it.
+   * Whether the entry reports a broker fault. Remembers kills and stops, so that the resulting exit is not counted
+   * again. Pass each entry once, in order, to either this method or `before`.
    */
   isFault(entry: JournalEntry): boolean {
     switch (entry.kind) {

@@ -79,7 +79,7 @@ test('keeps only the new partitions of a topic that is deleted and recreated in 
   expect(model.partitions.get('orders')?.map((partition) => partition.leader)).toEqual([3]);
 });
 
-test('removes a partition whose topic name contains dashes', () => {
+test('applyDelta removes a partition whose topic name contains dashes', () => {
   const model = applyDelta(
     buildClusterModel(
       buildTestClusterView({

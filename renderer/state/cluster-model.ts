@@ -23,13 +23,16 @@ export type ClusterModel = {
   /** Sorted by id. */
   readonly brokers: readonly BrokerView[];
   /**
-   * Sorted by name within three sections: the user's topics, topics created by Highwater's own experiments, and
-   * internal topics.
+   * Sorted by name within three sections: the user's topics, topics that Highwater creates for its own use (such as
+   * `drill-payments`), and internal topics.
    */
   readonly topics: readonly TopicView[];
   /** Each topic's partitions, sorted by partition number. */
   readonly partitions: ReadonlyMap<string, readonly PartitionView[]>;
-  /** Sorted by group id, with the groups of drills and labs last. */
+  /**
+   * Sorted by group id, except that consumer groups created by Highwater's drills and labs (such as `drill-billing`)
+   * come last.
+   */
   readonly groups: readonly GroupView[];
   /** Sorted by time, oldest first. */
   readonly events: readonly JournalEvent[];

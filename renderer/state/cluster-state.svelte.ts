@@ -28,7 +28,8 @@ export class ClusterState {
   /** The page's monotonic clock, updated ten times per second, for ages and countdowns. */
   nowMs = $state(performance.now());
   /**
-   * The error message if the backend is connected but the request for the full cluster state failed, otherwise null.
+   * The error message of the last request for the full cluster state that failed while the backend was connected. Null
+   * if none has failed, or once a request succeeds.
    */
   snapshotProblem = $state<string | null>(null);
 
@@ -100,8 +101,8 @@ export class ClusterState {
   }
 
   /**
-   * The time to add to a clock or timer value from the last cluster update, to estimate its current value. It is the
-   * age of that update, or 0 while updates are paused, stale or unavailable.
+   * The age of the last cluster update, or 0 while updates are paused, stale or unavailable. Add it to a reported clock
+   * or timer value to estimate the current value.
    */
   get extrapolatedMs(): number {
     return this.freshness === 'live' ? this.ageMs : 0;

@@ -22,13 +22,13 @@ test('reports under-replication as degraded, and a missing controller or partiti
   ).toBe('unavailable');
 });
 
-test('a leaderless partition makes the cluster unavailable even if its reported state is degraded', () => {
+test('a leaderless partition makes the cluster unavailable even if the backend reports the cluster as only degraded', () => {
   const partitions = [testPartition('orders', 0, { leader: -1 })];
   expect(clusterStatus(buildClusterModel(buildTestClusterView({ state: 'degraded', partitions })))).toBe('unavailable');
   expect(clusterStatus(buildClusterModel(buildTestClusterView({ state: 'degraded' })))).toBe('degraded');
 });
 
-test('keeps the starting state that the engine reports, regardless of partition health', () => {
+test('reports a cluster that is still starting as `starting`, even if a partition is under-replicated', () => {
   expect(
     clusterStatus(
       buildClusterModel(

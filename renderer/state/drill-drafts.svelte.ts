@@ -7,7 +7,7 @@ import { formatCount } from '../text/format.ts';
 
 export type DrillDraft = {
   readonly source: string;
-  /** Summary of the last version that passed validation since the page was loaded, or null if there is none. */
+  /** The summary of the last `source` that passed validation since the page was loaded, or null if none has. */
   readonly summary: DrillSummary | null;
   readonly problems: readonly string[];
 };

@@ -15,7 +15,10 @@ const onCallSamplesMax = 3000;
 const onCallMarksMax = 500;
 
 export class DrillProgressTracker {
-  /** The current or most recently finished run, or null if the page knows of none. */
+  /**
+   * The progress of the drill that is running or finished last, or null if none has been reported since the page was
+   * loaded.
+   */
   run = $state.raw<DrillProgress | null>(null);
   readonly drafts: DrillDrafts;
   readonly #link: EngineLink;

@@ -40,8 +40,8 @@ export class MessageGeneratorRun {
   }
 
   /**
-   * Writes only the first message, without any delay. If the request fails, the caller gets the error before continuous
-   * writing starts.
+   * Writes a single generated message without delay, so that the caller learns of a failing request before `run` starts
+   * writing the rest.
    */
   async begin(): Promise<void> {
     await this.#writeBatch({ from: 0, count: 1, atLeastMs: 0 });
@@ -100,7 +100,10 @@ export class MessageGeneratorRuns {
     this.#bridge = bridge;
   }
 
-  /** Starts a run, replacing any existing run for the topic. Throws if the request for the first message fails. */
+  /**
+   * Starts generating messages for a topic, replacing any existing generator for that topic. Throws if the request for
+   * the first message fails.
+   */
   async start(choices: MessageGeneratorOptions): Promise<void> {
     const run = new MessageGeneratorRun(this.#bridge, choices);
     await run.begin();

@@ -20,12 +20,12 @@ test('the remembered route omits open dialogs, message filters and oversized que
   expect(reopened(`#/topics?filter=${'x'.repeat(3_000)}`)).toBe('#/topics');
 });
 
-test('does not reopen a route whose cluster was removed or is no longer the default cluster', () => {
+test('does not reopen a route if its cluster was removed or its URL now means another cluster', () => {
   expect(reopened('#/@orders-dev/topics', [home])).toBeNull();
   expect(reopened('#/topics/a', [{ ...other, isHome: true }])).toBeNull();
 });
 
-test("remembers `?source=` as an event filter, but not on screens where it carries a file's text", () => {
+test('remembers the `source` URL parameter on the Events screen, but not on the Drills or Clusters screen', () => {
   expect(reopened('#/events?source=broker-1')).toBe('#/events?source=broker-1');
   expect(reopened('#/drills?source=steps')).toBe('#/drills');
   expect(reopened('#/workspaces?projectFile=highwater.yaml&source=topics')).toBe('#/workspaces');

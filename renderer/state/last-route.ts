@@ -7,8 +7,9 @@ import { parseRouteHash, type Route, formatRouteHash } from './route.ts';
 
 export const lastRoutePreferenceName = 'lastRoute';
 /**
- * The stored form of the last route. `home` is the data directory of the cluster that the app was started with. A
- * `hash` that names no cluster refers to that one, so it is reopened only if `home` is unchanged.
+ * The stored form of the last route. `home` is the data directory of the cluster that the app was started with. A URL
+ * without a cluster id means that cluster, so such a URL is reopened only if the app starts with the same directory
+ * again.
  */
 export const lastRouteSchema = v.object({ hash: v.string(), home: v.nullable(v.string()) });
 
@@ -24,14 +25,14 @@ const hashLengthMax = 2_048;
 
 export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute {
   const bare = formatRouteHash({ ...route, path: [], query: {} });
-  // Elsewhere the `source` URL parameter carries a file's text. On the Events screen it is a filter, so remember it
-  // there.
+  // On the Events screen, `source` is a filter and is remembered. Other screens use that URL parameter to receive the
+  // contents of a drill or project file, which must not be reopened.
   const isRemembered = (name: string): boolean =>
     !transientParameters.has(name) || (route.screen === 'events' && name === 'source');
   const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => isRemembered(name)));
   const full = formatRouteHash({ ...route, query });
-  // If the URL is too long, remember only the screen. Do the same for the Messages screen: it saves its own topic and
-  // query, and skips a filter expression that came from a link and was never confirmed.
+  // Remember only the screen if the URL is too long, or if it is the Messages screen, which restores its own topic and
+  // query.
   const hash = route.screen === 'messages' || full.length > hashLengthMax ? bare : full;
   return { hash, home: homeOf(workspaces) };
 }

@@ -76,7 +76,7 @@ test('matrixStructureKey changes with the partition count, but not with partitio
   );
 });
 
-test('matrixStructureKey changes with the replication factor', () => {
+test('topicLayoutCacheKey changes with the replication factor', () => {
   const grown = topics.map((topic) => ({ ...topic, replicationFactor: 2 }));
   expect(topicLayoutCacheKey(grown, partitions)).not.toBe(topicLayoutCacheKey(topics, partitions));
 });

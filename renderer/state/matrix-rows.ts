@@ -48,8 +48,8 @@ export function buildReplicaMatrixRows(
   const rows: ReplicaMatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
   for (const topic of topics) {
-    // Skip a hidden internal topic, unless a health filter is selected or the topic's name contains the first word of
-    // the search text.
+    // Even with `showInternal` off, include an internal topic if the user filters by health or searches for its name
+    // (matched against the first search word).
     if (
       topic.internal &&
       !choice.showInternal &&
@@ -75,8 +75,8 @@ export function buildReplicaMatrixRows(
 }
 
 /**
- * Returns a key that changes when topics, partition counts or replication factors change. The matrix uses it to avoid
- * rebuilding its rows on every cluster update.
+ * Returns a key that changes when topics, partition counts or replication factors change. The table of partitions by
+ * broker uses it to avoid rebuilding its rows on every cluster update.
  */
 export function topicLayoutCacheKey(
   topics: readonly TopicView[],

@@ -43,10 +43,13 @@ export class Notices {
   #nextId = 1;
   /** Whether a notice is hovered or has keyboard focus. */
   #isHeld = false;
-  /** Ids of the notices that expired while a notice was hovered or focused. */
+  /** Ids of the notices whose dismissal is postponed until no notice is hovered or focused. */
   readonly #overdue = new Set<number>();
 
-  /** Shows a success notice. It replaces any notice with the same subject, whose undo action may no longer apply. */
+  /**
+   * Shows a success notice. It replaces any earlier notice with the same `subject` key, such as "broker 1", because
+   * that notice's undo action may no longer apply.
+   */
   done(title: string, action: Notice['action'] = null, subject: string | null = null): void {
     if (subject !== null) this.list = this.list.filter((notice) => notice.subject !== subject);
     const id = this.#add({ tone: 'done', title, detail: null, action, subject });
@@ -111,8 +114,8 @@ export class Notices {
 
 /**
  * Shows the notices of one cluster's page. Once the user has left that page, a notice's action button could act on the
- * wrong cluster or wait for a dialog that is not displayed. So `leave` removes the notices that have a button, and
- * notices shown after that start with the cluster's name.
+ * wrong cluster or wait for a dialog that is not displayed. `leave` therefore removes the notices that have a button.
+ * Any later notice is prefixed with the cluster's name.
  */
 export class ClusterNotices implements Notifier {
   readonly #all: Notices;

@@ -50,7 +50,7 @@ test('does not dismiss a success notice while it is hovered or focused', () => {
   expect(titles(notices)).toHaveLength(0);
 });
 
-test("after leaving a cluster's page, its undo notices disappear and its new notices name the cluster", () => {
+test("leaving a cluster's page removes its undo notices, and later notices from that cluster include its name", () => {
   const all = new Notices();
   const shop = new ClusterNotices(all, () => 'Shop');
   const back = { label: 'Start broker 1', run: () => undefined };
@@ -62,7 +62,8 @@ test("after leaving a cluster's page, its undo notices disappear and its new not
   expect(titles(all)).toEqual(['Topic a could not be deleted (POLICY_VIOLATION)', 'Billing has stopped.']);
   shop.done('5 of 5 messages written to b.', back);
   expect(all.list.at(-1)).toMatchObject({ title: 'Shop: 5 of 5 messages written to b.', action: null });
-  // The success notices expire, because `leave()` cancelled the earlier `hold(true)`.
+  // Hovering (`hold(true)`) suspends the expiry of success notices, but leaving the page has resumed it, so they now
+  // expire.
   vi.runAllTimers();
   expect(titles(all)).toHaveLength(1);
 });

@@ -4,7 +4,10 @@
 import type { JournalEvent } from '../../main/contract/views.ts';
 import { eventTimeMs } from './bursts.ts';
 
-/** Merges the engine's older events with the page's events, in time order and without duplicates. */
+/**
+ * Merges older events fetched from the backend with the events that the page already has, in time order and without
+ * duplicates.
+ */
 export function mergeOlderEvents(
   older: readonly JournalEvent[] | null,
   known: readonly JournalEvent[],

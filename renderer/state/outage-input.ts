@@ -7,10 +7,10 @@ import { brokerStatus } from './matrix-rows.ts';
 import { quorumVoterIds } from './quorum-voters.ts';
 
 /**
- * Builds the outage predictor's input from the cluster model.
+ * Converts the displayed cluster state into the input for predicting which partitions a broker outage would affect.
  *
- * The model lacks the eligible leader replicas and `unclean.leader.election.enable`, so the prediction can be "unknown"
- * for a partition that loses its whole ISR. The Health screen fetches both values and does not use this function.
+ * That state lacks the eligible leader replicas and `unclean.leader.election.enable`, so the prediction can be
+ * "unknown" for a partition that loses its whole ISR.
  */
 export function buildOutagePredictorInput(model: ClusterModel): ClusterBeforeOutage {
   const brokers = model.brokers.map((broker) => ({

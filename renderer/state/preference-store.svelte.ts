@@ -9,7 +9,7 @@ import type { PreferenceScope } from '../../main/contract/endpoints/preferences.
 import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
 
 /**
- * Writes are throttled to this interval while the user types, because the engine syncs a file to disk for each write.
+ * Writes are throttled to this interval while the user types, because the backend syncs a file to disk for each write.
  */
 const writeIntervalMs = 300;
 
@@ -19,7 +19,7 @@ const writeIntervalMs = 300;
  */
 export type PreferenceImport = {
   readonly entries: ReadonlyMap<string, unknown>;
-  /** Called once the values are on disk. */
+  /** Called once the imported `entries` have been saved to disk. */
   done(): void;
 };
 
@@ -40,7 +40,7 @@ export class PreferenceStore {
   readonly loaded: Promise<void>;
   readonly #options: Options;
   readonly #entries = new SvelteMap<string, string>();
-  /** Names whose current value has not been sent yet. */
+  /** The names of the preferences that have changes not yet sent to the backend. */
   readonly #unsent = new Set<string>();
   /**
    * The names of the preferences that this page has modified. Loading the stored preferences must not overwrite their

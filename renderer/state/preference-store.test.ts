@@ -71,7 +71,7 @@ test('resends a change after reconnecting if a disconnect interrupted the write'
   expect(state.reported).toEqual([]);
 });
 
-test('a refused write is reported once, and the change still applies on the page', async () => {
+test('if preferences cannot be saved, the error is reported once and the page keeps the new values', async () => {
   const { openPage, state } = fakeEngine();
   const preferences = new Preferences(await openPage());
   state.refusal = 'PREFERENCES_FULL';
@@ -82,7 +82,7 @@ test('a refused write is reported once, and the change still applies on the page
   expect(preferences.theme).toBe('light');
 });
 
-test('the migration from localStorage neither overwrites newer preferences nor runs again to restore a deleted schema', async () => {
+test('importing from localStorage keeps newer preferences and does not bring back a saved schema that was deleted', async () => {
   const { openPage, stored } = fakeEngine();
   const browser = oldBrowser();
   stored.set('theme', '"light"');

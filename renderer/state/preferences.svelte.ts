@@ -17,7 +17,7 @@ export class Preferences {
   /** Whether the operating system prefers a dark theme. */
   systemDark = $state(true);
   readonly #store: PreferenceStore;
-  /** The selected time zone. It is cached, because formatting each displayed time reads it. */
+  /** The selected time zone. It is cached because it is read whenever a timestamp is formatted. */
   readonly #timeZone: TimeZone;
 
   constructor(store: PreferenceStore) {

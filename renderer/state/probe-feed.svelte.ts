@@ -6,7 +6,10 @@ import type { EngineLink } from '../engine/engine-link.ts';
 
 export class ProbeProgressTracker {
   current = $state.raw<ProbeView | null>(null);
-  /** The saved probes, newest first, or null until they are loaded. */
+  /**
+   * Summaries of the saved probes (fault-injection tests of the user's program), newest first, or null until they are
+   * loaded.
+   */
   kept = $state.raw<readonly ProbeSummary[] | null>(null);
   readonly #link: EngineLink;
 

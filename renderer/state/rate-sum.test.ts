@@ -11,7 +11,7 @@ test.each([
   expect(formatRateSum(sumKnownRates(rates))).toBe(text);
 });
 
-test('combineRateSums is partial if some rates are unknown, and unknown if all are', () => {
+test('combineRateSums gives a lower bound if some rates are unknown, and no total if all are unknown', () => {
   expect(formatRateSum(combineRateSums([sumKnownRates([30, null]), sumKnownRates([12])]))).toBe('≥ 42');
   expect(formatRateSum(combineRateSums([sumKnownRates([null]), sumKnownRates([null])]))).toBe('—');
 });

@@ -24,8 +24,8 @@ export function combineRateSums(sums: readonly TotalRecordRate[]): TotalRecordRa
 }
 
 /**
- * Formats a sum. A complete sum looks like `40` and a partial one like `≥ 40`. A partial sum with no known traffic is
- * shown as `—`.
+ * Formats a total record rate as `40`, or as `≥ 40` if some of the summed rates are unknown. Instead of `≥ 0`, returns
+ * `—`.
  */
 export function formatRateSum({ perSecond, isPartial }: TotalRecordRate): string {
   if (!isPartial) return formatRate(perSecond);

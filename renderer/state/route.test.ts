@@ -12,7 +12,7 @@ test('round-trips a route that contains special characters', () => {
   expect(parseRouteHash(formatRouteHash(route))).toEqual(route);
 });
 
-test('reads and writes the workspace prefix', () => {
+test('parses and formats a URL hash that starts with a workspace id, such as `#/@orders-dev`', () => {
   const route = { workspace: 'orders-dev', screen: 'topics', path: ['a'], query: {} } as const;
   expect(formatRouteHash(route)).toBe('#/@orders-dev/topics/a');
   expect(parseRouteHash('#/@orders-dev/topics/a')).toEqual(route);

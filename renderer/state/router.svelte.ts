@@ -39,8 +39,8 @@ export class Router {
   }
 
   /**
-   * Replaces the whole route without adding a history entry. Unlike `setQuery`, this does not record the query
-   * parameters as the user's own input, so they are treated as if they came from a link.
+   * Replaces the whole route without adding a history entry. Its query parameters are as untrusted as those of a link,
+   * so a message filter expression in it is not run until the user confirms it (see `isChosen`).
    */
   reopen(route: Route): void {
     this.route = route;
@@ -55,8 +55,8 @@ export class Router {
       else query[name] = value;
     }
     this.route = { ...this.route, query };
-    // Record the changed parameters as the user's own input, for `isChosen`. The other parameters may have come from a
-    // link.
+    // Record only the changed parameters as entered by the user. The others may have come from an untrusted link (see
+    // `isChosen`).
     this.#chosen = {
       ...this.#chosen,
       ...Object.fromEntries(Object.entries(changes).map(([name, to]) => [name, to ?? ''])),
@@ -65,8 +65,9 @@ export class Router {
   }
 
   /**
-   * Whether a query parameter is empty or was set on this page through `setQuery`. Any other value may come from a
-   * link, so a filter expression, for example, must be confirmed before it runs.
+   * Whether a query parameter's value can be trusted: it was set through `setQuery`, or there is no value. Any other
+   * value may come from a link that someone else wrote, so a message filter expression, for example, must be confirmed
+   * before it runs.
    */
   isChosen(name: string): boolean {
     const value = this.query(name);

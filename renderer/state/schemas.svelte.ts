@@ -22,8 +22,8 @@ export class SavedSchemas {
 
   constructor(store: PreferenceStore) {
     this.#store = store;
-    // Schemas are stored among the other preferences. Derive their names as one string, which Svelte compares by value,
-    // so that adding an unrelated preference does not rebuild the schema list and every decoder.
+    // Serialize the schemas' preference names into one string, which Svelte compares by value. Otherwise adding any
+    // unrelated preference would rebuild the schema list and every decoder.
     const names = $derived(JSON.stringify(store.namesStartingWith(entryPrefix).sort()));
     this.list = $derived(
       (JSON.parse(names) as string[]).flatMap((name) => store.get<SavedSchema | null>(name, savedSchema, null) ?? []),

@@ -25,7 +25,7 @@ export type ScreenSection = {
 export type ScreenDefinition = {
   readonly name: string;
   readonly label: string;
-  /** A short description, shown in the palette. */
+  /** A short description of the screen, shown in the command palette. */
   readonly hint: string;
   /** Additional search keywords for the palette. */
   readonly words?: string;

@@ -22,7 +22,7 @@ export class ClusterUiState {
   groupsOpen = $state.raw<ReadonlyMap<string, boolean>>(new Map());
   paletteOpen = $state(false);
   keysOpen = $state(false);
-  /** Whether the dialog that explains the current screen's terms is open. */
+  /** Whether the glossary dialog is open. It defines the Kafka terms on the current screen. */
   termsOpen = $state(false);
   connectClientOpen = $state(false);
   createTopicOpen = $state(false);
@@ -58,7 +58,7 @@ export class ClusterUiState {
     this.families = new Set(eventFamilies);
   }
 
-  /** Selects an event, and shows its category if the filter hides it. */
+  /** Selects an event, and turns on its category in the event filter so that the event is visible. */
   revealEvent(id: string, family: EventFamily): void {
     if (!this.families.has(family)) this.toggleFamily(family);
     this.selectedEvent = id;

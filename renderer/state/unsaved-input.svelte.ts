@@ -1,5 +1,5 @@
-// Unsaved user input that belongs to no single cluster. It survives a cluster switch. It also survives a restart of the
-// app, except for input that is too large or appears to contain a secret.
+// Unsaved user input that belongs to no single cluster. It survives a cluster switch. It is also stored for the next
+// start of the app, within size limits, unless it appears to contain a secret.
 
 import * as v from 'valibot';
 import type { DrillDraft } from './drill-drafts.svelte.ts';

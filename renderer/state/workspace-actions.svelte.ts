@@ -52,12 +52,18 @@ export class WorkspaceActions {
     await this.#requestOrNotify('workspaces.start', { id }, `${name} could not be started`);
   }
 
-  /** Connects to an external cluster by id, because a newly created connection may not be in the workspace list yet. */
+  /**
+   * Connects to an external cluster. Takes an id instead of a `WorkspaceView`, because a connection that was just saved
+   * may not have one yet.
+   */
   async startById(id: string, name: string): Promise<void> {
     await this.#requestOrNotify('workspaces.start', { id }, `No connection to ${name}`);
   }
 
-  /** Stops the workspace, or opens a confirmation dialog if stopping would delete its data. */
+  /**
+   * Stops a local cluster or disconnects from an external one. If the cluster is ephemeral and stopping would delete
+   * its data, opens a confirmation dialog instead.
+   */
   async stop(workspace: WorkspaceView): Promise<void> {
     if (losesDataOnStop(workspace)) return this.open({ kind: 'stop', workspace });
     const { id, name } = workspace;
@@ -77,8 +83,8 @@ export class WorkspaceActions {
     if (file !== undefined) saveFile(file.fileName, 'application/json', file.text);
   }
 
-  // Sends a request to any backend endpoint. An error is thrown instead of being shown as a notice, so that the calling
-  // dialog can display it. `stopAndDeleteData`, `reset` and `delete` also throw.
+  // Sends a request to the backend. Throws on failure instead of showing a notice, so that the calling dialog can
+  // display the error.
 
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
     return this.#bridge.request(endpoint, input);

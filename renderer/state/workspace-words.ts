@@ -6,8 +6,8 @@ import type { StatusStyle } from './status-styles.ts';
 import { clusterStatusStyles } from './status-styles.ts';
 
 /**
- * Whether stopping the workspace deletes its data. That happens only to the cluster that the app was started with, and
- * only if it is ephemeral. Other ephemeral clusters keep their data until the app exits.
+ * Whether stopping the cluster deletes its data. An ephemeral cluster's data is normally deleted when the app exits,
+ * but the ephemeral cluster that the app was started with loses it as soon as it stops.
  */
 export function losesDataOnStop({ ephemeral, isHome }: WorkspaceView): boolean {
   return ephemeral && isHome;

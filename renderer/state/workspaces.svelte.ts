@@ -1,5 +1,5 @@
-// The list of workspaces (local clusters and saved connections). It is requested on connect, and the engine pushes
-// later changes.
+// The list of workspaces (local clusters and saved connections). It is loaded whenever the page connects to the
+// backend, which then pushes later changes.
 
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace-views.ts';

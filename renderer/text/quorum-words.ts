@@ -4,7 +4,10 @@ import type { ClusterView } from '../../main/contract/views.ts';
 
 export type QuorumSummary = {
   readonly leader: string;
-  /** Whether there is known to be no leader, so that metadata cannot change. False if the leader is not reported. */
+  /**
+   * True if the quorum is known to have no leader, in which case metadata cannot change. False if the cluster does not
+   * report its leader.
+   */
   readonly isLeaderless: boolean;
   /** A suffix such as `, epoch 7`, or an empty string if the epoch is not reported. */
   readonly epoch: string;

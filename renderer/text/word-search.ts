@@ -1,4 +1,4 @@
-// Matches typed search text against a description.
+// Checks whether a text contains the words that the user entered in a search box.
 
 const normalize = (text: string): string => text.toLowerCase().replaceAll('-', ' ').replaceAll('’', "'");
 

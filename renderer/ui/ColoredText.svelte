@@ -8,7 +8,8 @@
     /** Whether to color the text as JSON. By default, this is guessed from the start of the text. */
     isJson?: boolean | undefined;
     /**
-     * The maximum number of JSON tokens to color, and of matches to highlight. The default is enough for a table cell.
+     * At most this many JSON tokens are colored, and at most this many search matches are highlighted. The default is
+     * enough for a table cell.
      */
     countMax?: number;
   };

@@ -13,7 +13,9 @@
 </script>
 
 {#if text.length < longFrom}<span class="truncate">{text}</span>{:else}
-  <!-- Screen readers would read the two spans below as separate words, so give them the full text. -->
+  <!--
+    This hidden copy lets screen readers read the name as one word. They would read the two spans below separately.
+  -->
   <span class="visually-hidden">{text}</span>
   <span class="cut" aria-hidden="true" data-tip={text}
     ><span class="truncate">{text.slice(0, end)}</span><span class="end">{text.slice(end)}</span></span

@@ -110,7 +110,10 @@
   const rowHeight = $derived(leastHeight + extraRowHeight());
   const headHeight = 28;
   const columnWidthMin = 40;
-  /** When all columns share the extra width (see `isShared`), the first column's share is multiplied by this factor. */
+  /**
+   * When spare table width is spread over all columns (see `isShared`), the first column grows this many times as much
+   * as another column of the same width.
+   */
   const nameShare = 1.5;
   const uid = $props.id();
 
@@ -144,7 +147,10 @@
   const current = $derived(selectedKey ?? activeKey);
   const active = $derived(current === null ? -1 : sorted.findIndex((row) => keyOf(row) === current));
 
-  /** Last index of the active row. If that row is removed, keyboard navigation continues from here. */
+  /**
+   * The most recent known index of the active row. If that row is removed, keyboard navigation continues from this
+   * index.
+   */
   let lastActiveIndex = -1;
   $effect.pre(() => {
     if (active >= 0) lastActiveIndex = active;
@@ -189,8 +195,8 @@
   /** Clears the active row and scrolls to the top, where new rows appear. */
   export function follow(): void {
     activeKey = null;
-    // Set `scrollTop` without waiting for the scroll event. Otherwise rows that arrive before that event would restore
-    // the old position.
+    // Set `scrollTop` without waiting for the scroll event. If rows arrived before that event, the `keepPlace` effect
+    // would see the old value and scroll back down.
     scrollTop = 0;
     scroller?.scrollTo({ top: 0 });
   }
@@ -232,8 +238,8 @@
     revealed = key;
     untrack(() => {
       const top = scrollTopToRevealRow(index, scrollTop, viewHeight, rowHeight, headHeight);
-      // Keep the table scrolled down by more than one row. At the very top it follows new rows, which would push the
-      // selected row out of view.
+      // Scroll down by more than one row. A table that is scrolled to the top keeps showing the newest rows, which
+      // would push the selected row out of view.
       const least = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
       if (top !== null || scrollTop < least) scroller?.scrollTo({ top: Math.max(top ?? 0, least) });
     });
@@ -252,7 +258,8 @@
     isScrollRestored = Math.abs(scroller.scrollTop - top) < 1;
     scrollTop = scroller.scrollTop;
     untrack(() => {
-      // Do not scroll to the selected row, which would override the restored position.
+      // Mark the selected row as already revealed. Otherwise it would be scrolled into view, overriding the scroll
+      // position that was just restored.
       revealed = selectedKey;
       recordScrollAnchor();
     });
@@ -335,7 +342,7 @@
     const from = head?.getBoundingClientRect().width ?? widthOf(column);
     const startX = event.clientX;
     handle.setPointerCapture(event.pointerId);
-    // Freeze the columns to the left at their current widths, so that the dragged edge stays under the pointer.
+    // Fix the widths of all columns before the dragged one, so that the dragged edge stays under the pointer.
     const heads = [...(head?.parentElement?.children ?? [])];
     const before = fitting.slice(0, fitting.indexOf(column));
     widened = new Map([
@@ -475,7 +482,7 @@
   .grid:focus-visible {
     outline: none;
   }
-  /* Draw the ring above the cells. Otherwise the sticky first cell would cover part of it. */
+  /* Draw the focus ring above the cells. Otherwise the sticky first cell would cover part of it. */
   .grid:focus-visible:not([aria-activedescendant]) > .head::after,
   .row.focused::after {
     content: '';

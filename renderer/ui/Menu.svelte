@@ -1,6 +1,7 @@
 <!--
-  A menu of actions, opened by its trigger or anchored to an element. Disabled actions stay visible and show the
-  reason. Screens contain many menus, so only the button is rendered until it is first hovered or focused.
+  A menu of actions, opened by a trigger button or anchored to an element. Disabled actions stay visible and show the
+  reason. Because screens contain many menus, the dropdown is not mounted until its button is hovered or focused, or
+  the menu is opened.
 -->
 <script lang="ts" module>
   import type { Component } from 'svelte';

@@ -18,7 +18,10 @@
     disabled?: boolean;
     placeholder?: string;
     width?: number;
-    /** Whether the current input is valid. Only needed outside forms, which check their fields on submit. */
+    /**
+     * Whether the current input is valid. A field inside a form does not need this, because the form validates its
+     * fields on submit.
+     */
     fits?: boolean;
     /** Called when the user enters a valid value. The value is null for an empty optional field. */
     onchange?: (value: number | null) => void;

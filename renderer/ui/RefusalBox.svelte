@@ -1,4 +1,4 @@
-<!-- Displays an error from Kafka or the engine: its code, its message and any advice. -->
+<!-- Displays an error response: its code, its message and any advice on how to fix it. -->
 <script lang="ts">
   import type { ErrorResponse } from '../../main/contract/contract.ts';
   import Button from './Button.svelte';

@@ -26,7 +26,7 @@
       oninput('');
       return;
     }
-    // Inside a form, Enter submits the form instead.
+    // Enter moves focus to the list only outside a form. Inside a form, Enter submits the form.
     const movesFocusToList = event.key === 'ArrowDown' || (event.key === 'Enter' && event.currentTarget.form === null);
     if (movesFocusToList && focusNextList(event.currentTarget)) event.preventDefault();
   }

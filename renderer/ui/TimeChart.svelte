@@ -24,7 +24,7 @@
   import { observeSize } from './observe-size.ts';
   import { type TimeGap, mergeGaps, findTimeGaps } from './time-gaps.ts';
 
-  /** The width of the y axis and the padding to the right of the plot, in pixels. */
+  /** Width of the y axis, in pixels. */
   const yAxisWidth = 56;
   const rightPadding = 8;
   const letterWidth = 6.2;
@@ -52,7 +52,7 @@
     /** Start of the elapsed-time axis. */
     fromMs?: number;
     /**
-     * A time selected outside the chart. The legend shows the values at that time while the pointer is not over the
+     * A time selected in another component. The legend shows the values at that time while the pointer is not over the
      * chart.
      */
     atMs?: number | null;
@@ -190,7 +190,8 @@
           ...axis,
           font,
           size: yAxisWidth,
-          // Give even a short chart a second tick. Without one, the scale cannot be read.
+          // Space the ticks closely enough that even a low chart has at least two. The scale cannot be read from a
+          // single tick.
           space: Math.min(32, (height - 32) * 0.4),
           ...(whole ? { incrs: wholeSteps } : {}),
           values: (_: uPlot, ticks: number[]) => ticks.map((tick) => format(tick)),
@@ -357,7 +358,7 @@
     margin-left: auto;
     color: var(--text-3);
   }
-  /* A band covers the plot area, which ends above the 24 px of the time axis. */
+  /* The shading of an outage. It stops 24 px above the bottom edge, so that it does not cover the time axis. */
   .band {
     position: absolute;
     bottom: 24px;

@@ -1,4 +1,4 @@
-<!-- The row of controls above a region. -->
+<!-- A toolbar: a labeled row of controls, such as filters and buttons. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -1,7 +1,7 @@
 <!--
   The page's single tooltip. It shows an element's `data-tip` or the full text of a truncated element. It also explains
-  Kafka terms under the pointer or in the focused control's label. It is hidden from screen readers, because no
-  accessible name depends on it.
+  Kafka terms under the pointer or in the focused control's label. It is hidden from screen readers, so controls must
+  not rely on it for their accessible names.
 -->
 <script lang="ts">
   import type { GlossaryLookup, TermExplanation } from './explainer.ts';
@@ -44,7 +44,7 @@
     }, showAfterMs);
   }
 
-  /** Explains the word on which the pointer comes to rest. The page is not searched while the pointer moves. */
+  /** Explains the Kafka term under the pointer. The glossary lookup is delayed until the pointer stops moving. */
   function onpointermove({ target: element, clientX: x, clientY: y, buttons }: PointerEvent): void {
     const at = explanation?.box;
     if (at && x >= at.left && x <= at.right && y >= at.top && y <= at.bottom) return;
@@ -69,7 +69,7 @@
   }
 
   const textOf = (element: Element): string => element.textContent.replace(/\s+/g, ' ').trim();
-  /** A `.whole-words` element truncates by wrapping onto a hidden second line, so check its height too. */
+  /** A `.whole-words` element is one line high and hides the words that wrap, so its overflow is vertical. */
   const isTruncated = (element: Element): boolean =>
     element.scrollWidth > element.clientWidth ||
     (element.matches('.whole-words') && element.scrollHeight > 1.5 * element.clientHeight);
@@ -136,7 +136,10 @@
   .tooltip {
     position: fixed;
     z-index: 100;
-    /* Size to the content. Otherwise the width would be limited by the space beside the previous position. */
+    /*
+     * Size the tooltip to its content. Otherwise a `left` value from the previous tooltip could squeeze it against the
+     * window's right edge while it is measured.
+     */
     width: max-content;
     max-width: 320px;
     padding: 6px 8px;

@@ -9,8 +9,11 @@ export type TermExplanation = {
 };
 
 export type GlossaryLookup = {
-  /** Explains the word at a point in the element's own text, or returns null if it needs no explanation. */
+  /**
+   * Returns the glossary explanation of the term at the viewport position (`x`, `y`), or null if there is none. Text in
+   * child elements is not searched.
+   */
   atPoint(element: Element, x: number, y: number): TermExplanation | null;
-  /** Explains the label of a control that received keyboard focus. */
+  /** Returns the glossary explanation of a term in the focused control's label, or null if there is none. */
   forControl(control: Element): TermExplanation | null;
 };

@@ -4,10 +4,7 @@ import { tick } from 'svelte';
 
 /**
  * Focuses the first visible list after the element `from`, or the first list on the screen if `from` is null. Returns
- * false if there is no such list.
- *
- * If the list has no active row, this also activates one: the first row when `from` is given, and otherwise the row
- * that ArrowDown would select.
+ * false if there is no such list. If the list has no active row, a simulated key press activates one.
  */
 export function focusNextList(from: Element | null): boolean {
   const lists = [...document.querySelectorAll<HTMLElement>('main [role="grid"], main [role="listbox"]')];

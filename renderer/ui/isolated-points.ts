@@ -4,7 +4,10 @@ type Value = number | null | undefined;
 
 const hasValue = (value: Value): boolean => typeof value === 'number';
 
-/** A gap is a missing value, or an interval between consecutive `times` that is longer than `mostApart`. */
+/**
+ * Returns the indexes of the values that no line connects to a neighbor. A line needs two adjacent values whose `times`
+ * differ by at most `mostApart`.
+ */
 export function findIsolatedPointIndexes(
   values: readonly Value[],
   times: readonly number[] = [],

@@ -1,5 +1,5 @@
-// Svelte context for reporting an error that has no form to display it, for example because the form was closed before
-// the response arrived. WorkspaceShell sets it.
+// Svelte context for reporting an error that cannot be shown where it occurred, for example because the dialog was
+// closed before the response arrived. WorkspaceShell provides the function, which shows a notice.
 
 import { createContext } from 'svelte';
 import type { ErrorResponse } from '../../main/contract/contract.ts';

@@ -4,7 +4,7 @@
 /** An interval, in time or in chart coordinates. */
 export type TimeGap = [from: number, to: number];
 
-/** Returns the intervals between consecutive times that are more than `mostApart` apart. */
+/** Returns each pair of consecutive times whose difference exceeds `mostApart`. */
 export function findTimeGaps(times: readonly number[], mostApart: number): TimeGap[] {
   return times.flatMap((time, index): TimeGap[] => {
     const before = times[index - 1];

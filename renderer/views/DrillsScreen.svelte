@@ -36,15 +36,15 @@
     if (source === '') return;
     untrack(() => {
       const file = router.query('file');
-      // The URL is untrusted. Accept only a YAML file name, so that the URL cannot replace a built-in drill by giving
-      // its name.
+      // The content is saved as a draft under this name, which comes from the untrusted URL. Accept only a YAML file
+      // name, because a draft saved under a built-in drill's name would override that drill.
       const name = isDrillFile(file) ? file : 'drill.yaml';
       void feed.drafts.write(name, source);
       router.replace('drills', [name]);
       router.setQuery({ source: null, file: null, edit: 'yes' });
     });
   });
-  // While an incident is running, redirect the On call tab to that incident.
+  // While a simulated on-call incident is in progress, the On call tab shows its live run instead of the start form.
   $effect(() => {
     if (first === 'on-call' && running && feed.run?.onCall) untrack(() => router.replace('drills', ['run']));
   });

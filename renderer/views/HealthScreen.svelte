@@ -1,6 +1,6 @@
 <!--
-  The Health screen: the results of the cluster's health check, and predictions and rehearsals of broker and rack
-  outages.
+  The Health screen: the findings of the cluster's health check, and the predicted effects of a broker or rack outage.
+  It also shows rehearsals, which simulate such an outage on a local copy of the cluster.
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';

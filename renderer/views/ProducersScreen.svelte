@@ -1,4 +1,4 @@
-<!-- The Producers screen: the costs and risks of producer presets, and the state of transactions. -->
+<!-- The Producers screen: a comparison of predefined producer configurations, and the state of transactions. -->
 <script lang="ts">
   import PresetsTab from '../features/producers/PresetsTab.svelte';
   import TransactionsView from '../features/transactions/TransactionsView.svelte';

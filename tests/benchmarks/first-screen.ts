@@ -1,5 +1,6 @@
-// `npm run bench-first-screen` measures the time from starting the app until its first screen shows a ready cluster,
-// in Chromium and, if its binary is installed, on Electron. Every start uses new data and an empty browser cache.
+// `npm run bench-first-screen` measures the time from starting the app until the first screen shows a ready cluster. It
+// runs in Chromium, and also in Electron if Electron is installed. Every start uses new data and an empty browser
+// cache.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

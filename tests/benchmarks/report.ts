@@ -32,7 +32,7 @@ export function formatSamples(samples: readonly number[]): string {
 
 /**
  * Formats how many times better or worse Highwater's median is than Kafka's. No ratio is given if it would be
- * meaningless, for example because the ranges overlap.
+ * meaningless, for example if the min-max ranges of the two sets of samples overlap.
  */
 function ratio({ key, better }: BenchmarkMetric, results: SamplesByProduct): string {
   if (key === 'others' || key === 'warm-up') return '';

@@ -13,8 +13,8 @@ for (let left = Number(process.argv[1]); left > 0; left -= blockBytes) blocks.pu
 `;
 
 /**
- * Writes to `bytes` of memory in a child process that then exits. In a virtual machine, this makes later page faults
- * cheaper. Call it just before measuring.
+ * Allocates and fills the given amount of memory in a child process, which then exits. In a virtual machine, this makes
+ * later page faults cheaper. Call it just before measuring.
  */
 export function pretouchMemoryPages(bytes: number): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -30,8 +30,8 @@ export type CampaignOutcome = {
   readonly counts: HistoryCounts;
   readonly faultCounts: ReadonlyMap<CampaignFaultKind, number>;
   /**
-   * The number of batches of idempotent producers that failed with a non-retriable error, such as
-   * OUT_OF_ORDER_SEQUENCE_NUMBER. This alone is not a violation: as in Kafka, a restarted leader may remember only a
+   * The number of times that an idempotent producer's batch failed with a non-retriable error, such as
+   * OUT_OF_ORDER_SEQUENCE_NUMBER. This alone does not fail the run: as in Kafka, a restarted leader may remember only a
    * producer's last batch, and so not recognize a retry.
    */
   readonly refusedSequences: number;
@@ -39,9 +39,7 @@ export type CampaignOutcome = {
   readonly directory: string;
 };
 
-/**
- * How long the cluster may take to recover, or the clients to make progress. It is generous enough for a busy machine.
- */
+/** Timeout of each wait for cluster recovery or client progress. It is long enough for a busy machine. */
 const recoveryTimeoutMs = 60_000;
 const injectorCount = 2;
 /** Relative to the project root, where npm runs both the script and the tests. */

@@ -1,5 +1,4 @@
-// Implements the simulated clients' environment with the real clock and network, so that a fault campaign can run those
-// clients against real brokers.
+// Lets the simulation's producers and consumers run against real brokers, by giving them the real clock and network.
 
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { ClientEnvironment } from '../simulation/clients/simulated-client.ts';

@@ -1,6 +1,6 @@
 // `npm run check-campaign` tests `highwater check` against Apache Kafka by killing each broker and each rack in turn.
-// The outcome that Java clients observe on Kafka must match both the predicted outcome and the outcome of the same
-// outage on a Highwater clone of the cluster.
+// The failures that Java clients then see must match the command's prediction. They must also match its rehearsal,
+// which reproduces the outage on a local copy of the cluster.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -46,7 +46,10 @@ function normalize({ offline, writesRefused, groupsStopped, quorumLost }: Outage
   };
 }
 
-/** Runs OutageWitness.java, which also creates the groups when it runs for the first time. */
+/**
+ * Runs OutageWitness.java, which uses Java clients to find out which reads, writes and commits fail while the brokers
+ * in `down` are down. Its first run also creates the test's consumer groups.
+ */
 async function observeKafka(classPath: string, bootstrap: string, down: readonly number[]): Promise<OutageOutcome> {
   const args = [
     bootstrap,
@@ -71,8 +74,9 @@ async function observeKafka(classPath: string, bootstrap: string, down: readonly
 }
 
 /**
- * Runs `highwater check` with a rehearsal of the outage. The exit code is ignored, because the test cluster is
- * deliberately misconfigured and always has findings.
+ * Runs `highwater check` to predict the effects of losing the broker or rack named by `without`, and to reproduce that
+ * outage on a local copy. The exit code is ignored, because the test cluster is deliberately misconfigured and always
+ * has findings.
  */
 function checkAndRehearse(bootstrap: string, without: string): Promise<CheckOutput> {
   const args = [resolveCliPath(), 'check', '--bootstrap', bootstrap, '--without', without, '--rehearse', '--json'];
@@ -85,8 +89,8 @@ function checkAndRehearse(bootstrap: string, without: string): Promise<CheckOutp
 }
 
 /**
- * Tests one outage and prints its row of the report. Returns whether both the prediction and the rehearsal match the
- * outcome on Apache Kafka.
+ * Tests one outage and prints its row of the report. Returns whether the predicted and the rehearsed results of
+ * `highwater check` both match what happens on Apache Kafka.
  */
 async function runOutage(kafka: MisconfiguredKafkaCluster, classPath: string, outage: Outage): Promise<boolean> {
   const { without, killed, downBefore } = outage;

@@ -131,8 +131,8 @@ export class MisconfiguredKafkaCluster {
   }
 
   /**
-   * Creates the test topics. Kafka requires the same number of replicas in every partition of a new topic, so any
-   * additional replicas are added by a reassignment afterwards.
+   * Creates the test topics. Some need different replica counts in different partitions, which Kafka rejects for a new
+   * topic. Each topic is therefore created with its smallest count and then reassigned.
    */
   async #createTopics(): Promise<void> {
     const wire = new RetryingClient(this.bootstrap);
@@ -192,8 +192,8 @@ export class MisconfiguredKafkaCluster {
       'auto.create.topics.enable': 'false',
       'offsets.topic.num.partitions': String(partitionCounts.get('__consumer_offsets')),
       'transaction.state.log.num.partitions': String(partitionCounts.get('__transaction_state')),
-      // Keep leaders from moving after an outage has been predicted. If the outage loses the quorum, no new leaders are
-      // elected, so its outcome depends on which brokers were the leaders.
+      // Leaders must not move between `highwater check` and the kill that tests its prediction. Without a controller
+      // quorum no new leaders are elected, so the result depends on which brokers were the leaders.
       'auto.leader.rebalance.enable': 'false',
       // The remaining settings are tuned for running five JVMs on a small machine.
       'controller.quorum.election.timeout.ms': '2000',

@@ -1,6 +1,6 @@
 // `npm run clone-campaign` clones JSON, JSON Schema, Avro and Protobuf topics from Apache Kafka with some fields
-// masked, as a user who may only read and describe. It checks that Confluent's Python deserializers can read the clone,
-// and that the clone's files contain no unmasked values of those fields.
+// masked. The clone runs as a read-only Kafka user. The test checks that Confluent's Python deserializers can read the
+// clone, and that the clone's files contain no unmasked values of those fields.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -37,8 +37,8 @@ type Source = { readonly records: readonly ReadRecord[]; readonly description: D
 const pythonPackage = 'confluent-kafka[avro,json,protobuf,schemaregistry]==2.16.2';
 const secret = 'the secret of the clone campaign';
 /**
- * The masked fields whose original values are searched for in the clone's files. These values are too long to occur
- * there by chance.
+ * The masked fields that are checked for leaks, by searching the clone's files for their original values. These values
+ * are too long to occur there by chance.
  */
 const searchedPaths = ['key', 'headers.token', 'value.email', 'value.id', 'value.card'];
 const maskedPaths = [...searchedPaths, 'value.born', 'value.salary', 'value.tier'];
@@ -61,8 +61,8 @@ async function readCluster(address: Address): Promise<Omit<Source, 'login'>> {
 }
 
 /**
- * Starts `highwater clone` with all its files and output under the directory `home`, so that one search can find any
- * leaked private value.
+ * Starts `highwater clone` with all its files and output under the directory `home`, so that searching this directory
+ * finds any value that leaked unmasked.
  */
 function startClone(home: string, args: readonly string[]) {
   mkdirSync(home, { recursive: true });
@@ -115,8 +115,8 @@ async function verifyClone(home: string, report: CloneReport, source: Source): P
     );
     for (const path of keptPaths) assert.equal(fields[path], assertDefined(original.fields[path], path));
     for (const path of maskedPaths) assert.notEqual(assertDefined(fields[path], path), original.fields[path]);
-    // Check that equal inputs get the same mask in every topic. `value.tier` is skipped in the schemaless topic
-    // `plain`, where it is masked as free text instead of as an enum.
+    // Check that equal inputs produce the same masked value in every topic. The exception is `value.tier` in the topic
+    // `plain`: with no schema to mark the field as an enum, it is masked as free text and gets a different value.
     for (const path of ['key', 'value.email', 'value.id', ...(topic === 'plain' ? [] : ['value.tier'])]) {
       const input = assertDefined(original.fields[path], path);
       assert.equal(fields[path], masks.get(input) ?? fields[path], `${path} has another mask in ${topic}`);
@@ -190,7 +190,7 @@ async function main(jars: string): Promise<void> {
     await runCommand(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', pythonPackage]);
   }
   const kafka = await startApacheKafka(jars, buildClusterOptions('one node with guests'));
-  // Apache Kafka has no schema registry, so start a Highwater cluster whose registry serves the source cluster.
+  // Apache Kafka has no schema registry, so start a one-broker Highwater cluster only to use its registry.
   const registry = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     const address = { bootstrap: kafka.bootstrap, schemaRegistryUrl: registry.ready.schemaRegistryUrl };

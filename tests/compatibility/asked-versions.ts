@@ -10,7 +10,9 @@ export type RequestedVersions = Readonly<Record<string, readonly number[]>>;
 
 const file = (): string => join(findProjectRoot(), 'tests/compatibility/asked-versions.json');
 
-/** Returns the requested versions, keyed by client name and version. */
+/**
+ * Returns the API versions that each client requested. A key names the client and its release, such as "kafkajs 2.2.4".
+ */
 export function readRequestedVersions(): Readonly<Record<string, RequestedVersions>> {
   return JSON.parse(readFileSync(file(), 'utf8')) as Record<string, RequestedVersions>;
 }

@@ -30,7 +30,10 @@ export function formatClientMatrixTable(rows: readonly ClientMatrixRow[]): strin
 export type ClientReportData = {
   readonly rows: readonly ClientMatrixRow[];
   readonly results: readonly ProgramResult[];
-  /** Null when the programs were not run against Apache Kafka. */
+  /**
+   * Differences between the output of third-party programs on Highwater and on Apache Kafka, or null if no comparison
+   * was made.
+   */
   readonly differences: readonly OutputDifference[] | null;
   /** Number of cases that ran against both Highwater and Kafka. */
   readonly comparedCases: number;

@@ -23,7 +23,7 @@ export type ClientMatrixStep = (typeof clientMatrixSteps)[number];
 export type StepOutcome =
   | { readonly is: 'ok' }
   | { readonly is: 'failed'; readonly why: string }
-  /** The client does not support this feature. */
+  /** The step was skipped because the client or its test program does not support it. */
   | { readonly is: 'without' }
   /** An earlier step failed. */
   | { readonly is: 'not-reached' };
@@ -95,7 +95,7 @@ class Journey {
   readonly #program: ClientCommand;
   readonly #context: ClientMatrixContext;
   readonly #members: GroupMemberProcess[] = [];
-  /** The codec that each record number was written with. */
+  /** The codec of each produced record, keyed by the number N in its key `key-N`. */
   readonly #written = new Map<number, Codec>();
   #nextNumber = 0;
   #partitions = partitionCount;
@@ -242,8 +242,8 @@ class Journey {
   }
 
   /**
-   * Checks that every record whose number is at least `first` was read exactly once and unchanged. Also checks that,
-   * within each partition, the offsets have no gaps and follow the order in which the records were produced.
+   * Checks that the produced records from `key-<first>` onward were each read exactly once, unchanged and in order
+   * within their partition.
    */
   #checkContents(records: readonly ConsumedRecord[], first: number): void {
     const expected = [...this.#written].filter(([n]) => n >= first);

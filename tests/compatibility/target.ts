@@ -10,7 +10,9 @@ export type TargetCluster = {
   readonly label: string;
   readonly nodes: readonly NodeAddress[];
   readonly bootstrap: string;
-  /** Null for a cluster that was already running, whose nodes cannot be killed. */
+  /**
+   * The handle for controlling the cluster's nodes, or null if the test attached to a cluster that was already running.
+   */
   readonly cluster: BenchmarkCluster | null;
   stop(): Promise<void>;
 };

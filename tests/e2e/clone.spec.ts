@@ -14,7 +14,7 @@ const test = base.extend<{ source: TestCluster }>({
   },
 });
 
-test('stops and resumes cloning a cluster with masked fields, and compares the copy with the source @extended', async ({
+test('a cluster clone can be stopped, resumed and compared with its source, and masks the chosen field @extended', async ({
   page,
   source,
 }) => {

@@ -114,7 +114,7 @@ test('labels a share group as “share”, and shows no lag before the group has
   const row = app.getByRole('grid', { name: 'Consumer groups' }).getByRole('row', { name: /couriers/ });
   await expect(row).toContainText('share');
   await expect(row).toContainText('1');
-  // Columns 5 and 6 are "Lag" and "Time behind".
+  // The cells at indexes 5 and 6 are "Lag" and "Time behind".
   for (const column of [5, 6]) await expect(row.getByRole('gridcell').nth(column)).toHaveText('—');
   await app.getByRole('link', { name: 'couriers' }).click();
   await expect(app.getByRole('button', { name: 'Reset offsets…' })).toBeDisabled();
@@ -279,7 +279,7 @@ test('the Producers screen benchmarks a producer config preset, and the Settings
   await expectAccessible(app);
 });
 
-test('shows an open transaction and fences its producer', async ({ app, cluster }) => {
+test('the Producers screen shows an open transaction, and its Fence button aborts it', async ({ app, cluster }) => {
   const producer = createKafkaJsClient(cluster.ready.bootstrap).producer({
     transactionalId: 'settlement',
     idempotent: true,

@@ -96,7 +96,8 @@ test('deleting a topic needs confirmation on a production connection, and is ref
   await expect(clusters.details('Shop')).toContainText('refused: read-only');
   await clusters.choose('Shop', 'Connect');
   await expect(clusters.row('Shop')).toContainText('Connected');
-  // A read-only connection refuses the change immediately, without asking for the cluster's name.
+  // A read-only connection refuses the deletion immediately, without showing the confirmation dialog for production
+  // clusters.
   await page.goto(`${url}#/@shop/topics/invoices`);
   await page.getByRole('button', { name: 'Actions for topic invoices' }).click();
   await page.getByRole('menuitem', { name: 'Delete topic…' }).click();

@@ -240,7 +240,7 @@ test('ArrowDown moves from the search box to the first match @extended', async (
   await page.getByRole('grid', { name: 'Topics' }).focus();
   await page.keyboard.press('End');
   await page.keyboard.press('/');
-  // The search "or" matches inventory.changes and orders, but not the active row, payments.
+  // Typing `or` keeps the topics `inventory.changes` and `orders`, and filters out the selected topic, `payments`.
   await page.keyboard.type('or');
   await expect(page.getByRole('row', { name: /payments/ })).toHaveCount(0);
   await page.keyboard.press('ArrowDown');

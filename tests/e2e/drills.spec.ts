@@ -74,8 +74,8 @@ test('runs, replays, compares and stops failure drills, and downloads a report',
   await page.keyboard.press('0');
   await expect(page).not.toHaveURL(/from=/);
 
-  // Jump from a client's error to the leader election that the client waited for. Then check the phases of the client's
-  // recovery.
+  // Click a client's error, and follow its link to the leader election that the client waited for. Then check that the
+  // phases of the client's recovery are shown.
   await page
     .getByRole('row', { name: /drill-payments-0/ })
     .getByRole('button', { name: /^election of broker/ })

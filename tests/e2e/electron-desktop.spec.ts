@@ -78,7 +78,7 @@ test('reloading the page does not leak navigation listeners', async () => {
   expect(await listeners()).toBe(before);
 });
 
-test('the menu navigates, copies the bootstrap address and opens the data and log directories', async () => {
+test('the application menu switches screens, copies the bootstrap address and opens the data and log directories', async () => {
   await menuClick('go-topics');
   await expect.poll(hash).toBe('#/topics');
   await menuClick('go-cluster');

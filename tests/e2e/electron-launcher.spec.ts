@@ -39,7 +39,7 @@ async function startFromLauncher(name: string, profile: string) {
   return { app: started, page: await started.window(), home };
 }
 
-test('the window opens before the login shell has finished, and a user’s program still gets that shell’s PATH and variables', async () => {
+test('a slow login shell does not delay the window, and launched programs still inherit the shell’s environment', async () => {
   const { page, home } = await startFromLauncher(
     'launcher',
     'until [ -e "$HOME/proceed" ]; do sleep 0.1; done; export PATH="$HOME/bin:$PATH" SERVICE_TOKEN=secret',

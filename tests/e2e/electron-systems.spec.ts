@@ -39,7 +39,7 @@ function expectCleanShutdown(data: string, pid: number): void {
   expect(isAlive(pid)).toBe(false);
 }
 
-test('on macOS, a failure drill file passed at launch opens in the editor, and an unsupported file shows an error', async () => {
+test('on macOS, launching the app with a drill file opens the editor, and an unsupported file shows an error', async () => {
   const drill = join(temporary.path, 'opened.drill.yaml');
   writeFileSync(drill, 'name: opened\ntitle: Opened by the Finder\n');
   const { page } = await start('finder', [`--data=${join(temporary.path, 'a')}`, `--open-file=${drill}`]);

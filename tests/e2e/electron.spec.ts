@@ -135,9 +135,10 @@ test('the page cannot navigate to another origin or open windows', async () => {
   await expect.poll(() => record('asked')).toEqual([`${otherOriginUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
-  // The app just blocked a navigation to another origin. On real Electron, Playwright keeps waiting for that navigation
-  // until a new one starts, so reload the page. Retry because, on the Electron mock, aborting the blocked navigation
-  // can also cancel the reload.
+  // Reload the page, because on real Electron Playwright would keep waiting for the navigation that the app just
+  // blocked.
+  //
+  // The reload is retried because the Electron mock may cancel it together with the blocked navigation.
   await expect(async () => void (await page.reload())).toPass();
   await expect(new ClusterPage(page).matrix()).toBeVisible();
 

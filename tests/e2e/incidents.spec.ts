@@ -10,7 +10,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { test } from '../support/ui-cluster.ts';
 
-/** Finds the first seed that selects the named incident at the easy level. */
+/** Finds the first seed for which the on-call exercise, at difficulty "Easy", picks the incident `name`. */
 function seedOf(name: string): number {
   const catalog = fileURLToPath(new URL('../../main/rehearsal/drills/catalog', import.meta.url));
   const plans = new DrillLibrary(nodeRuntime().disk, catalog).plans();
@@ -31,8 +31,8 @@ test('a user can notice, diagnose and fix a simulated incident, and the report e
   await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
   await expectAccessible(page, 'on call');
 
-  // The Events screen must show the config change, but not the "Drill" event that caused it, which would give away the
-  // answer.
+  // The Events screen must show the config change, but must hide the "Drill" events that log the injected fault. The
+  // user is supposed to find that fault.
   await navigateToHash(page, '#/events');
   const bar = page.getByRole('region', { name: 'On call' });
   await bar.getByRole('button', { name: 'Something is wrong' }).click();

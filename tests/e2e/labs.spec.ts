@@ -62,7 +62,7 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
   await expect.poll(async () => (await admin.listTopics()).includes('highwater-lab-keys')).toBe(false);
   expect((await admin.listGroups()).groups.map(({ groupId }) => groupId)).not.toContain('highwater-lab-keys');
   await admin.disconnect();
-  // The lab's consumers must have left the group explicitly, not by session timeout.
+  // Check that the lab's consumer worker-1 left the group explicitly and was not removed by a session timeout.
   await navigateToHash(page, '#/events');
   const gone = page.getByRole('row', { name: /highwater-lab-keys lost member worker-1/ });
   await expect(gone.first()).toContainText('left the group');
@@ -125,8 +125,8 @@ test('the compaction lab removes old updates without losing a key @extended', as
   await expect(page.getByRole('status')).toContainText('The cleaner has run since', { timeout: 60_000 });
   await expectAccessible(page, 'cleaned');
   const read = () => readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
-  // Poll, because the cleaner may have run before the last write. Many records remain in any case, since the active
-  // segment is never compacted.
+  // Poll until the last write is compacted too: the status above may refer to an earlier cleaner run. The limit is high
+  // because the active segment is never compacted.
   await expect.poll(async () => (await read()).length, { timeout: 60_000 }).toBeLessThan(1500);
   const left = await read();
   expect(new Set(left.map(({ key }) => key)).size).toBe(20);

@@ -107,7 +107,7 @@ test('exports a hundred messages of 90 KB without truncation', async ({ cluster,
   expect((await exportedHashes(page)).toSorted()).toEqual(messages.map(({ value }) => hashOf(value)).toSorted());
 });
 
-test('paging and exporting skip records deleted after the message list was opened, and report the missing offsets', async ({
+test('reports the missing offsets when records are deleted before they can be paged or exported', async ({
   cluster,
   page,
 }) => {

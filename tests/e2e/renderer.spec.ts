@@ -153,7 +153,7 @@ test('the partition filter finds matches, reports when there are none, and clear
   await expect(clusterPage.partition('orders', 0)).toBeVisible();
 });
 
-test('killing a broker and opening broker menus work by keyboard alone', async ({ start, clusterPage }) => {
+test('the user can kill a broker and open a broker’s menu with the keyboard alone', async ({ start, clusterPage }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.run('Kill broker 3');
   await expect(clusterPage.brokerHead(3)).toContainText('Killed');
@@ -168,7 +168,7 @@ test('killing a broker and opening broker menus work by keyboard alone', async (
   await expect(clusterPage.grid()).toBeFocused();
 });
 
-test('the command palette offers the actions of a broker’s menu and of the current screen @extended', async ({
+test('the command palette offers broker actions and the current screen’s actions @extended', async ({
   start,
   clusterPage,
   page,
@@ -234,7 +234,7 @@ test('the metrics of a busy cluster do not overflow their containers @extended',
     .locator('dd');
   await expect(latency).toHaveText(/^4\.2\s*s$/);
   expect(await latency.evaluate((figure) => figure.scrollWidth <= figure.clientWidth)).toBe(true);
-  // The broker's header must not cut off its numbers with an ellipsis. The tooltip shows the full text.
+  // The numbers in the broker's column header must fit without being cut off.
   const leads = clusterPage.brokerHead(1).getByText(/^leads/);
   await expect(leads).not.toHaveCSS('text-overflow', 'ellipsis');
   expect(await leads.evaluate((words) => words.scrollWidth <= words.clientWidth)).toBe(true);
@@ -267,7 +267,7 @@ test('pausing the UI holds back cluster updates until the user resumes', async (
   await expect(cell).not.toHaveText(before ?? '');
 });
 
-test('the page reports a lost connection to the engine and reconnects', async ({ start, clusterPage }) => {
+test('the page reports a lost connection to the backend and reconnects', async ({ start, clusterPage }) => {
   const server = await start('healthy');
   await clusterPage.open(server.url);
   server.disconnect(true);

@@ -157,8 +157,8 @@ test('the Requests screen can hold a Produce request, explain the effect on the 
   await expect(held.getByText(/^Produce from parcel-service to broker \d for parcels-0$/)).toBeVisible();
   await expect(held).toContainText('The producer waits for request.timeout.ms');
   await expect(held.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
-  // Check only the "Held messages" region. The request is held for at most 30 s, and checking the whole page can take
-  // that long.
+  // Limit the accessibility check to the "Held messages" region. A check of the whole page could outlast the 30 s for
+  // which the request is held.
   await expectAccessible(page, 'held', '[aria-label="Held messages"]');
   await held.getByRole('button', { name: 'Release' }).click();
   // After the request is released, the "Held messages" region stays open, shows the outcome and takes the keyboard

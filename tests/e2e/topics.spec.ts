@@ -196,7 +196,7 @@ test('selected topics can be reassigned or deleted together', async ({ page, ope
   await expect(topics.getByRole('row', { name: /^orders/ })).toHaveCount(0);
 });
 
-test('the Forecast tab does not repeat its expensive compaction request when cluster updates arrive', async ({
+test('the Forecast tab does not request the compaction forecast again when cluster updates arrive', async ({
   page,
   open,
 }) => {
@@ -221,7 +221,7 @@ test('a partition’s Forecast tab predicts what retention and compaction will r
   const segments = page.getByRole('grid', { name: 'Segments and retention' });
   await expect(segments.getByRole('row', { name: /in \d.*|at the next check/ }).first()).toBeVisible();
   await page.getByRole('button', { name: 'in 7 d' }).click();
-  // All three segments are within the topic's two-day retention now, and all will have expired in seven days.
+  // The topic's retention is two days, so the forecast for seven days from now shows all three segments as deleted.
   await expect(page.getByText(/Deleted in 7 d/)).toBeVisible();
   await expect(page.getByText('3 segments', { exact: false }).first()).toBeVisible();
   const records = page.getByRole('grid', { name: 'Records and compaction' });

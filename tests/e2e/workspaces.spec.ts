@@ -35,7 +35,7 @@ test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ 
   const clusters = new WorkspacesPage(page);
   await clusters.open(url);
 
-  // Broker configs are validated while typing, with Kafka's messages.
+  // Broker configs are validated while the user types, and errors use Kafka's wording.
   await page.getByRole('button', { name: 'Create cluster' }).click();
   const form = clusters.dialog();
   await form.getByLabel('Name').fill('Orders dev');

@@ -1,5 +1,6 @@
-// Runs the broker's authorization checks on random requests and responses, in every version of each API that has such a
-// check. The user has either no ACLs or partial access. The result must be a valid response of that version.
+// Runs the broker's authorization checks on random requests and responses, in every version of each API that is
+// authorized before its handler runs. The user has either no ACLs or partial access. The result must be a valid
+// response of that version.
 
 import { expect, it } from 'vitest';
 import { getApiAuthorizationMode, serveAuthorized } from '../../main/broker/access/guarded-routes.ts';

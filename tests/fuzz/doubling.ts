@@ -105,8 +105,8 @@ class SingleBroker {
   }
 
   /**
-   * Sends a request whose list has `count` elements. Returns the CPU time in milliseconds until the broker responds,
-   * closes the connection or times out.
+   * Sends an `api` request in which the list at `path` has `count` elements. Returns the CPU time, in milliseconds,
+   * spent handling it.
    */
   async cost({ api, path }: List, count: number): Promise<number> {
     const version = latestStableVersion(api);

@@ -207,7 +207,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
       if (batch === undefined || !batch.isValid) return;
       const body = bodyOf(bytes);
       const at = known?.get(body);
-      // After two files were swapped, a log may hold valid batches of another log. That is not a failure.
+      // If the corruption swapped two files, this log may hold valid batches of another log. That is not a failure.
       if (at === undefined && corruption.how.startsWith('swapped')) return;
       if (at === undefined)
         throw new FuzzFinding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
@@ -274,7 +274,7 @@ function rethrowUnlessNamesPath(error: unknown): void {
   throw error;
 }
 
-/** Creates a directory, corrupts one file, and then opens the directory twice. */
+/** Fills a log directory, corrupts one of its files, and checks that the logs recover. */
 function runOnce(random: Random): number {
   const world = new SimulatedWorld({ seed: random.below(1e9) });
   const runtime = world.runtimeFor(1);

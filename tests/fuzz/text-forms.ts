@@ -350,7 +350,8 @@ const smallFiles: readonly SmallFile[] = [
     }),
     read: (disk) => {
       const topology = new ClusterDirectory('/d', disk).readTopology();
-      // Iterate over the parsed brokers, so that a malformed list that passed the parser throws here.
+      // Use the parsed brokers as a caller would. This throws if the parser wrongly accepted a value such as `brokers:
+      // null` or `[null]`.
       return topology?.brokers.map(({ id, port }) => ({ id, port: port + 1 })).length;
     },
     isRefusal: (error) => error instanceof ClusterError && namesFile('cluster.json')(error),

@@ -116,7 +116,7 @@ async function checkCluster(
   try {
     const bridge = await connect();
     const rows = await compareWithTools(jars, bootstrap, bridge);
-    // The three extra rows are the share group's partition and the two partitions of the group `g-two`.
+    // The `+ 3` counts the share group's partition and the two partitions of the group `g-two`.
     assert.equal(rows, seededGroups.length + 3 + extra);
     await checkTimes(bridge, seeded);
     console.log(`  passed: ${rows} partitions agree with Kafka's tools, and the times agree with the seed`);

@@ -32,8 +32,8 @@ export const seededGroups = [
 export type SeededLagGroups = { timestampAt(offset: number): number; close(): Promise<void> };
 
 /**
- * Creates the topics and the groups in `seededGroups`. It also creates a share group, the group `g-two` with a live
- * member, and `extraGroups` more idle groups.
+ * Creates the topics, the groups in `seededGroups`, a share group, and the group `g-two` with a live member.
+ * `extraGroups` is the number of additional idle groups to create.
  */
 export async function seedGroups(bootstrap: string, extraGroups: number): Promise<SeededLagGroups> {
   const kafka = createKafkaJsClient(bootstrap);
@@ -61,8 +61,8 @@ export async function seedGroups(bootstrap: string, extraGroups: number): Promis
   await producer.connect();
   await producer.send({ topic: 'plain', messages: messages(0, 100), compression: CompressionTypes.GZIP });
   for (const topic of ['truncated', 'compacted']) await producer.send({ topic, messages: messages(0, 100) });
-  // A record with a later timestamp rolls the segment. All records have the same key, so the cleaner can then remove
-  // offsets 0 to 98.
+  // The cleaner skips the active segment, so roll it by writing a record with a later timestamp. The 100 earlier
+  // records share one key, so compaction then keeps only the last of them, at offset 99.
   await producer.send({ topic: 'compacted', messages: messages(200, 1) });
   await producer.send({ topic: 'two', messages: [...messages(0, 10), ...messages(0, 500, 1)] });
   await admin.deleteTopicRecords({ topic: 'truncated', partitions: [{ partition: 0, offset: '60' }] });

@@ -19,9 +19,8 @@ export type Tarball = { readonly path: string; readonly bytes: number; readonly 
 type LockFile = { readonly packages: Readonly<Record<string, { readonly dev?: boolean }>> };
 
 /**
- * Builds the environment for a command that runs in `directory` with the given Node executable. It removes the
- * variables by which `npm run` points child processes at this checkout. The user's npm settings, such as the registry
- * and the cache, are kept.
+ * Builds the environment for a command that runs in `directory` with the given Node executable. Variables that refer to
+ * this checkout, such as INIT_CWD, are removed. The user's npm settings, such as the registry and the cache, are kept.
  */
 export function buildCommandEnvironment(directory: string, node: string): NodeJS.ProcessEnv {
   const ofCheckout = /^npm_(?!config_)|^npm_config_local_prefix$|^NODE_PATH$|^INIT_CWD$/i;
@@ -69,7 +68,7 @@ export async function packTarball(source: string): Promise<Tarball> {
   return { path: join(source, filename), bytes: size, files: paths };
 }
 
-/** Creates a project without dependencies that contains the programs in `project/`. */
+/** Creates a sample npm project in `directory` from the files in tests/package/project. It has no dependencies yet. */
 export function createProject(directory: string): string {
   cpSync(join(checkoutRoot, 'tests/package/project'), directory, { recursive: true });
   const manifest = { name: 'some-service', version: '1.0.0', private: true };
@@ -78,9 +77,8 @@ export function createProject(directory: string): string {
 }
 
 /**
- * Writes a lock file that pins the project to this checkout's versions of the runtime dependencies. Those versions are
- * already in npm's cache, and a new release of a dependency cannot change the test's result. npm drops any entries that
- * the package does not need.
+ * Writes a lock file into `project` that pins Highwater's runtime dependencies to the versions in this repository's
+ * lock file. This keeps a new release of a dependency from changing the test's result.
  */
 export function pinDependencies(project: string): void {
   const packages = Object.entries(readLockFile(checkoutRoot).packages).filter(([path, { dev }]) => path !== '' && !dev);

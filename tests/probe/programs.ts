@@ -47,7 +47,10 @@ export function buildProgram(name: ProgramName, options: InstallOptions): Promis
   return builders[name](options);
 }
 
-/** Runs `build` in the cache unless it has already succeeded for these sources. Returns the build's directory. */
+/**
+ * Runs `build` in the directory `<cache>/probe/<name>`, and returns that directory. Skips the build if the files in
+ * `sources` are unchanged since the last successful one.
+ */
 async function buildOnce(
   { cache }: InstallOptions,
   name: string,

@@ -4,8 +4,9 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { probedServices, type ProbedService } from './services.ts';
 
 /**
- * The result of a probe or drill command. `broken` means that it found a defect. `error` means that it reported no
- * result, for example after a usage error or a crash.
+ * The verdict of `highwater probe` or `highwater drill run`. `broken` means that the command found a defect, and
+ * `undecided` that its test was inconclusive. `error` means that it gave no verdict, for example after a usage error or
+ * a crash.
  */
 export type ProbeOrDrillVerdict = 'passed' | 'broken' | 'undecided' | 'error';
 
@@ -19,7 +20,7 @@ export type ServiceTestRun = {
    */
   readonly kind: 'probe' | 'drill' | 'fixed-drill';
   readonly isLoaded: boolean;
-  /** The number of this run among the service's runs of the same kind, starting at 1. */
+  /** Distinguishes repeats of the same test run. The first run is number 1. */
   readonly number: number;
 };
 
@@ -48,9 +49,8 @@ export function appendResult(file: string, result: ProbedServiceTestResult): voi
 }
 
 /**
- * Compares a fault-injection verdict with what is known about the tested service (`truth`). For example, a `sound`
- * service should get `passed`. Returns a description of the mismatch, or null if the verdict is the expected one or
- * `undecided`.
+ * Checks the verdict of `highwater probe` against `truth`, which records whether the tested service really has a bug.
+ * Returns a description of the mismatch, or null if the verdict is correct or inconclusive (`undecided`).
  */
 export function explainWrongVerdict(truth: ProbedService['truth'], verdict: ProbeOrDrillVerdict): string | null {
   if (verdict === 'error') return 'the probe gave no verdict';

@@ -61,7 +61,7 @@ setMaxListeners(parallel, stopping.signal);
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stopping.abort());
 
 const prepared = new Map<string, ProbedServiceSetup>();
-/** The command line of each selected service and of its corrected version, by service name. */
+/** The command that starts each sample service, by service name. */
 const commands = new Map<string, readonly string[]>();
 const servers: { postgres: PostgresServer | null } = { postgres: null };
 
@@ -79,8 +79,9 @@ async function prepare(service: ProbedService): Promise<void> {
 type Job = { readonly run: ServiceTestRun; readonly start: () => Promise<ServiceTestOutcome> };
 
 /**
- * Lists the test runs for one service. The `highwater probe` runs come first. If one of them has found the service's
- * known bug, replays of the saved failure scenario follow.
+ * Lists the test runs for one sample service, starting with the runs of `highwater probe`. If the service has a
+ * deliberate bug and a finished run has found it, the list also includes replays of the drill (failure scenario) saved
+ * by that run.
  */
 function listJobs(own: ProbedServiceSetup): Job[] {
   const { name, truth, fixedBy, runsMin = 0 } = own.service;
@@ -113,14 +114,14 @@ function listJobs(own: ProbedServiceSetup): Job[] {
 }
 
 /**
- * The names of the services that have a run in progress. Runs of one service must not overlap, because they share a
- * working directory and any database.
+ * The names of the sample services that are being tested right now. Two tests of one service must not overlap, because
+ * they share a working directory and any database.
  */
 const busy = new Set<string>();
 
 /**
- * Picks the next pending run among the services that are not busy. First runs take priority over repeats, so that an
- * interrupted script still covers as many services as possible.
+ * Picks the next test to run, skipping sample services that are already being tested. First runs take priority over
+ * repeat runs, so that an interrupted script still covers as many services as possible.
  */
 function nextJob(): Job | undefined {
   const rank = ({ run }: Job): number => run.number * 2 + (run.kind === 'probe' ? 0 : 1);

@@ -1,4 +1,5 @@
-// The services that `npm run probes` tests, each labeled as correct, defective or untestable.
+// Sample services for testing `highwater probe`, each labeled as correct, defective or untestable. Used by `npm run
+// probes`.
 
 import { join } from 'node:path';
 import { programsDirectory, type ProgramName } from './programs.ts';
@@ -20,24 +21,24 @@ export type ProbedService = {
   /** A short description for the report. */
   readonly about: string;
   /**
-   * The name of the corrected variant of this service. The failure scenario that exposes this service's bug must pass
-   * on that variant.
+   * The name of a variant of this service in which the bug is fixed. Replaying the faults that exposed the bug must
+   * find no defect in that variant.
    */
   readonly fixedBy?: string;
-  /** If the probe reports the service as broken, one of its findings must have this cause. */
+  /** The cause that `highwater probe` must name for at least one defect, if it reports this service as broken. */
   readonly cause?: string;
   /** A pattern that the output of `highwater probe` must match. */
   readonly prints?: RegExp;
   /**
-   * The minimum number of `highwater probe` runs for this service, unless `--runs` is 0. Runs share the service's files
-   * and database, so a value of 2 also tests a start with leftover data.
+   * Raises the number of `highwater probe` runs for this service to at least this value (`--runs 0` still skips them
+   * all). Use 2 to test that the service also starts with the files and database of an earlier run.
    */
   readonly runsMin?: number;
 };
 
 /**
- * A placeholder for use in a service's environment variables. Each probe run replaces it with one free port, which all
- * instances of the service share.
+ * A placeholder in a sample service's environment variables. It is replaced with the same free port in every instance
+ * of the service, to imitate a service whose port is hard-coded.
  */
 export const fixedPortPlaceholder = '{fixed port}';
 
@@ -60,7 +61,10 @@ const http = [
   'curl -fsS --noproxy "*" -m 10 -X POST http://127.0.0.1:{port}/orders/{id}',
 ];
 
-/** Creates the helpers `sound`, `weak` and `untestable`. Each builds a `ProbedService` with that value of `truth`. */
+/**
+ * Returns a function that defines a sample service with the given label: `sound` (correct), `weak` (has a bug) or
+ * `untestable`.
+ */
 const define =
   (truth: ProbedService['truth']) =>
   (

@@ -22,7 +22,7 @@ import { fixedPortPlaceholder, type ProbedService } from './services.ts';
 export type ProbedServiceSetup = {
   readonly service: ProbedService;
   readonly command: readonly string[];
-  /** The working directory for all runs of the service. It holds their output and saved drills. */
+  /** The working directory for every test run of this sample service. It also holds each run's output files. */
   readonly directory: string;
   /**
    * The environment variables, such as PGDATABASE, that point the program under test at its PostgreSQL database. Empty
@@ -99,8 +99,8 @@ export async function runProbe(
 }
 
 /**
- * Runs a saved drill. If `fixed` is given, the drill runs against that corrected service instead of the original one,
- * and must pass.
+ * Replays the drill (failure scenario) in the file `saved`, which must reproduce the tested program's bug. If `fixed`
+ * is given, the drill runs that bug-free version of the program instead, and must pass.
  */
 export async function runDrill(
   prepared: ProbedServiceSetup,
@@ -120,8 +120,8 @@ export async function runDrill(
   }
   const finished = await runHighwater(prepared, run, ['drill', 'run', file, '--json'], signal);
   const { survivors } = finished;
-  // `highwater drill run` also exits with code 1 when it cannot finish. Its report then has a `failure`, and the run
-  // must not count as having reproduced a bug.
+  // Exit code 1 means either that the drill found a bug or that it could not finish. In the second case the report has
+  // a `failure`, and the run must not count as having reproduced the bug.
   const failure =
     finished.verdict === 'error'
       ? finished.stderr

@@ -121,7 +121,7 @@ test('brokers exit when the supervisor is killed, and the data directory can be 
   expect(next.ready.clusterId).toBe(cluster.ready.clusterId);
 });
 
-test('the next start kills a broker that was frozen when its supervisor was killed', async () => {
+test('`highwater up` kills a frozen broker left over from an earlier run', async () => {
   const data = directory();
   const cluster = await up('--data', data);
   await cluster.broker('pause', 2);
@@ -187,7 +187,7 @@ test('status output larger than the pipe buffer is not truncated', async () => {
   expect(JSON.parse(stdout)).toMatchObject({ state: 'ready' });
 });
 
-test('up reports a broker that exits unexpectedly', async () => {
+test('`highwater up` reports a broker that exits unexpectedly', async () => {
   const cluster = await up('--ephemeral');
   process.kill(assertDefined(cluster.ready.brokers[1], 'broker 2').pid, 'SIGKILL');
   await eventually('it is reported', () => cluster.output.includes('broker 2 exited unexpectedly on SIGKILL'));
@@ -205,7 +205,7 @@ test('a stale lock whose pid now belongs to another program does not block the d
   expect((await up('--data', data)).ready.clusterId).toBe(cluster.ready.clusterId);
 });
 
-test('up refuses a log directory that has another cluster id, names both ids, and leaves meta.properties unchanged', async () => {
+test('`highwater up` refuses a log directory with another cluster id, names both ids, and leaves meta.properties unchanged', async () => {
   const data = directory();
   const first = await up('--data', data, '--brokers', '1');
   await first.down();
@@ -302,7 +302,7 @@ test.each([
   },
 );
 
-test('a control port client can send requests and subscribe, and does not block the shutdown', async () => {
+test('another process can connect to a running cluster’s API, send requests and subscribe, without blocking shutdown', async () => {
   const cluster = await up('--ephemeral', '--brokers', '1');
   const { request, subscribe, closed } = await connectToRunningCluster(cluster.ready.dataDir);
   const created = new Promise((resolve) =>

@@ -81,7 +81,7 @@ test('the view of an external cluster shows its brokers, quorum and partitions, 
   ]);
 });
 
-test('produced records are visible to other clients and advance the high watermark in the view', async () => {
+test('produced records are visible to other clients and advance the high watermark that the app shows', async () => {
   const { handlers } = connected.api();
   const value = Buffer.from('from afar').toString('base64');
   const record = {
@@ -104,7 +104,7 @@ test('produced records are visible to other clients and advance the high waterma
   });
 });
 
-test('an external group is shown with its lag, and its offsets can be reset after a preview', async () => {
+test('a consumer group is shown with its lag, and its offsets can be reset after a preview', async () => {
   const { handlers } = connected.api();
   const consumer = createKafkaJsClient(externalCluster.ready.bootstrap, 'reader').consumer({ groupId: 'billing' });
   await consumer.connect();

@@ -27,8 +27,8 @@ afterEach(async () => {
 });
 
 /**
- * Holds back one controller response after another until `isDone` returns true. Adds the delayed and dropped responses
- * to `counts`.
+ * Intercepts one controller response after another until `isDone` returns true. Each response is either delayed or
+ * dropped, and is counted in `counts`.
  */
 async function holdResponses(
   dataDir: string,
@@ -67,7 +67,7 @@ async function holdResponses(
   await sendRequestToRunningCluster(dataDir, 'fault.clearAll', {});
 }
 
-test('a forwarded admin request is not retried, and its response never misreports the outcome', async () => {
+test('a forwarded admin request is not retried, and the client receives either the true outcome or “outcome unknown”', async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '3');
   const { brokerAddresses, ready } = cluster;
   const controller = (await cluster.status()).quorum.leader ?? 1;

@@ -97,7 +97,7 @@ async function read(request: EngineTransport['request'], topic: string) {
     });
 }
 
-test('copies the newest committed records unchanged, translates group offsets, and keeps old records from expiring', async () => {
+test('copies the last N committed records unchanged, and translates group offsets to match', async () => {
   const configs = { 'retention.ms': String(hourMs), 'message.timestamp.type': 'LogAppendTime' };
   await seed('slice', orders(20), configs);
   const before = await read(source, 'slice');
@@ -187,8 +187,8 @@ test('a schema id is translated to the id of the same schema in the target', asy
   await seed('payments', [value]);
 
   const sides = { source: { request: source, topic: 'payments' }, target: { request: target, topic: 'payments' } };
-  // The key is an 8-byte integer that happens to start like a Confluent wire-format header with schema id 2. The
-  // translation must leave the key unchanged.
+  // The key is an 8-byte integer that happens to start like a Confluent wire-format header with schema id 2.
+  // `SchemaIdTranslator` must not rewrite it.
   const record = { partition: 0, key: Uint8Array.of(0, 0, 0, 0, 2, 9, 9, 9), value, headers: [], timestamp: null };
   const translate = () => new SchemaIdTranslator({ ...sides, registers: false }).translate(record);
   expect(await translate()).toMatch(/target’s registry does not have/);

@@ -80,8 +80,8 @@ let doing = 'connecting';
 const idleTimer = setTimeout(() => giveUp(new Error(`nothing for ${idleTimeoutMs} ms, while ${doing}`)), idleTimeoutMs);
 
 /**
- * Returns true if an earlier process has already committed the whole input. Without this check, the program would wait
- * for a batch that never arrives.
+ * Returns true if the group's committed offset is already at the end of the input, as it can be after a restart.
+ * Without this check, the program would wait for a batch that never arrives.
  */
 async function isAllCopied() {
   const admin = kafka.admin();

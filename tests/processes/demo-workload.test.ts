@@ -32,7 +32,7 @@ test('the demo does not write to a user’s topic named orders', async () => {
   expect(endOf(engine, 'orders')).toBe(0);
 });
 
-test('the demo reuses its topic and group, but picks other names if a user’s group has the same id', async () => {
+test('the demo reuses its topic and group, but picks other names if a user’s group is already called billing', async () => {
   const engine = await start();
   await engine.startWorkload(100);
   await eventually('orders are written', () => endOf(engine, 'orders') > 0);
@@ -65,8 +65,8 @@ test('the demo resumes writing while the former partition leader is still cut of
   const workload = () => engine.view().workload;
   await engine.startWorkload(100);
   await handlers['workload.stop']({});
-  // Restart brokers 2 and 3, so that broker 1 leads every partition and the producer has no reason to contact the
-  // others.
+  // Restart brokers 2 and 3 in turn. Each loses its leaderships when it stops, so broker 1 ends up leading every
+  // partition and the producer contacts no other broker.
   for (const brokerId of [2, 3]) {
     await handlers['broker.stop']({ brokerId });
     await handlers['broker.start']({ brokerId });

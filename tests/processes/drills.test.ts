@@ -38,7 +38,7 @@ function directory(): string {
   return temporary.path;
 }
 
-test('the drill verdict and kafkajs agree that acks=1 loses records and acks=all does not', async () => {
+test('a drill’s record counts and kafkajs agree that acks=1 loses records and acks=all does not', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -55,7 +55,8 @@ test('the drill verdict and kafkajs agree that acks=1 loses records and acks=all
   }
   expect(run.verdict?.measures['lost.quick']).toBeGreaterThan(0);
   expect(run.verdict?.measures['lost.safe']).toBe(0);
-  // The saved run must include the cluster view updates and the leader election, because the replay screen shows them.
+  // The run's result must include the cluster state changes and the leader election of drill-payments-0, because the
+  // replay screen shows them.
   expect(run.deltas.length).toBeGreaterThan(10);
   expect(run.verdict?.elections.some((each) => each.of === 'drill-payments-0' && each.totalMs !== null)).toBe(true);
   // Running a second failure scenario deletes the topics that the first one created.
@@ -64,7 +65,7 @@ test('the drill verdict and kafkajs agree that acks=1 loses records and acks=all
   expect(topics.filter((topic) => topic.startsWith('drill-'))).toEqual(['drill-orders']);
 });
 
-test('a failure scenario reports the same copied, lost and duplicated record counts that a read_committed consumer sees @extended', async () => {
+test('the delivery-semantics drill counts the same lost and duplicated records as a read_committed consumer @extended', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -90,7 +91,7 @@ test('a failure scenario reports the same copied, lost and duplicated record cou
   }
 });
 
-test('the rebalance timeline and the drill verdict agree on how long a crashed member’s partitions had no owner @extended', async () => {
+test('a drill’s rebalance timeline and summary agree on how long a crashed member’s partitions were unassigned @extended', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -138,7 +139,7 @@ expect:
   expect(JSON.parse(stdout)).toMatchObject({ state: 'passed' });
 });
 
-test('the verdict splits a write outage into time spent finding the new leader and time refused with NOT_ENOUGH_REPLICAS @extended', async () => {
+test('a drill reports how much of a write outage was leader discovery and how much was NOT_ENOUGH_REPLICAS errors @extended', async () => {
   const file = join(directory(), 'refused.yaml');
   writeFileSync(
     file,
@@ -168,7 +169,7 @@ expect: { lost: 0, failed: 0 }
   expect(refusedMs).toBeGreaterThan(Number(totalMs) / 2);
 });
 
-test('schemas registered while the leader of _schemas fails are kept @extended', async () => {
+test('no registered schema is lost when the leader of _schemas crashes @extended', async () => {
   const options = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript, schemaRegistry: true };
   const engine = await Engine.prepare(options);
   cleanUps.push(() => engine.stop());
@@ -182,7 +183,7 @@ test('schemas registered while the leader of _schemas fails are kept @extended',
   expect(versions.length).toBeGreaterThanOrEqual(run.verdict?.measures['registered'] ?? Infinity);
 });
 
-test('drill run writes a journal and reports, and drill replay replays the journal', async () => {
+test('`highwater drill run` saves JUnit, HTML and journal files, and `highwater drill replay` can read the journal', async () => {
   const out = directory();
   const file = (name: string) => join(out, name);
   const result = await runHighwaterCli(
@@ -232,8 +233,9 @@ ${extra}expect: { lost: { atLeast: 1 } }
 test('the program under test is stopped even if the final check of its results fails', async () => {
   const folder = directory();
   const [pidFile, overFile] = [join(folder, 'pid'), join(folder, 'over')];
-  // A scenario that fails only during final verification: its `check` command exits with code 1 once the test has
-  // created `overFile`. Until then, the command pretends that the running program has handled every record.
+  // The `check` command of this drill lists the ids of the records that the program has handled. It is a fake: it
+  // prints fixed ids, and exits with code 1 once `overFile` exists. The test creates that file after the drill's last
+  // step.
   const file = {
     name: 'found',
     title: 'A check that fails',
@@ -258,13 +260,13 @@ test('the program under test is stopped even if the final check of its results f
     onProgress: ({ state }) => void (state === 'settling' && writeFileSync(overFile, '')),
   });
   expect(verdict?.failure).toContain('the check command failed with exit code 1');
-  // The `check` command prints a fixed list of handled ids, including ids of records that are produced only later.
-  // Those records must still be counted.
+  // Records must count as handled even though the fake `check` command above listed their ids before they were
+  // produced.
   expect(verdict?.measures['handled']).toBeGreaterThan(0);
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
 });
 
-test('a scenario’s setup does not delete an existing topic whose contents cannot be checked because a leader is down', async () => {
+test('removeLeftoverDrillTopic keeps a topic if a leader is down, since the topic may hold a user’s records', async () => {
   const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 3, brokerScript };
   const engine = await Engine.prepare(place);
   cleanUps.push(() => engine.stop());
@@ -325,7 +327,7 @@ test.each([
   // Highwater 0.1.0 did not record which topics its drills created. An empty topic left by that version could be the
   // user's, so it is kept.
   [', which was Highwater 0.1.0', ['drill-unused']],
-])('a drill removes only the topics and groups that drills created in the previous app session%s', async (_, left) => {
+])('a drill keeps the user’s topics and groups when it cleans up after the previous app session%s', async (_, left) => {
   const dataDir = join(directory(), 'data');
   const start = async () => {
     const engine = await Engine.prepare({ dataDir, port: 0, brokers: 1, brokerScript });

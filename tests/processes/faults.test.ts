@@ -76,7 +76,7 @@ test('an isolated leader acknowledges no acks=all write, is replaced, and later 
   expect(await values(cluster)).toEqual(['kept']);
 });
 
-test('a broker whose only disk is full exits, as in Kafka, and another broker takes over', async () => {
+test('a broker exits when its only disk is full, as in Kafka, and another broker takes over', async () => {
   const { cluster, leader } = await up();
   const pid = cluster.ready.brokers[leader - 1]?.pid ?? 0;
   expect(await produce(cluster.brokerAddresses[leader - 1] ?? '', 'before', -1)).toBe(ErrorCode.NONE);
@@ -116,7 +116,7 @@ test('a power loss on all brokers loses acknowledged records that were not synce
   expect(await values(cluster)).toEqual([]);
 });
 
-test('delay and clock faults survive a broker restart, and the delay ends when cleared', async () => {
+test('an injected network delay and clock skew survive a broker restart, and the delay ends when cleared', async () => {
   const { cluster } = await up('--brokers', '1');
   const address = cluster.brokerAddresses[0] ?? '';
   const timed = async (): Promise<number> => {

@@ -24,7 +24,7 @@ beforeAll(async () => {
 
 afterAll(() => cluster.down());
 
-test('the engine stays responsive while an expensive filter runs', async () => {
+test('the backend stays responsive while an expensive message filter runs', async () => {
   const page = await WebSocketApiClient.connect(cluster.ready.uiUrl ?? '');
   const expression = Array.from({ length: words }, (_, word) => `lower(value) contains "x${word}"`).join(' or ');
   const read = {

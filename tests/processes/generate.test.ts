@@ -68,7 +68,7 @@ test('messages generated from a schema file carry no schema id', async () => {
   }
 });
 
-test('generate does not modify the cluster’s throttles.json', async () => {
+test('`highwater generate` leaves the cluster’s saved reassignment throttles unchanged', async () => {
   const file = join(directory.path, 'data/highwater/throttles.json');
   const remembered = JSON.stringify({ topics: { plain: [null, null] }, rates: { 1: '1000' } });
   writeFileSync(file, remembered);

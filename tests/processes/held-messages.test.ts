@@ -63,7 +63,7 @@ test('a follower leaves the ISR while its Fetch request is held, and rejoins aft
   await cluster.until('it is in sync again', (status) => isr(status).length === 3);
 });
 
-test('a held Produce request is appended if released, even after its sender disconnects, but not if dropped', async () => {
+test('an intercepted Produce request is appended if it is released, but not if it is dropped', async () => {
   const cluster = await up(1);
   const hold = async (value: string): Promise<{ client: RawClient; answer: Promise<unknown> }> => {
     await fault(cluster, 'add', 'hold', '--broker', '1', '--peer', 'clients', '--api', 'Produce', '--ms', '60000');

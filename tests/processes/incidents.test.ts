@@ -1,4 +1,4 @@
-// Tests incidents, which are drills with a hidden fault for the user to diagnose. During an incident, clients must see
+// Tests incidents: on-call exercises in which the user diagnoses a hidden fault. During an incident, clients must see
 // the symptom, but no screen or command may reveal the cause. The cause is revealed afterwards.
 
 import { spawn } from 'node:child_process';
@@ -86,7 +86,7 @@ test('in an on-call exercise, the injected network fault stays hidden until the 
   expect(after.view.events.some(({ entry }) => entry.kind === 'fault.added')).toBe(true);
 }, 180_000);
 
-test('the "drill incident" command reads commands from stdin and reveals the cause at the end @extended', async () => {
+test('`highwater drill incident` reads the user’s diagnosis from stdin and reveals the hidden fault at the end @extended', async () => {
   const desk = spawn(process.execPath, [cliPath, 'drill', 'incident', 'incident-broker-gone', '--seed', '3']);
   const ended = new Promise<number | null>((resolve) => desk.on('exit', resolve));
   cleanUps.push(() => desk.kill('SIGKILL'));

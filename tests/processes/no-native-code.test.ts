@@ -73,7 +73,7 @@ test.each(codecs)('a topic with compression %s stores batches produced with ever
   }
 });
 
-test('the broker warns once per missing native library that it will run slower', () => {
+test('the broker logs one performance warning for each missing native library', () => {
   const log = readFileSync(`${cluster.ready.dataDir}/highwater/logs/broker-1.log`, 'utf8');
   const warnings = [...log.matchAll(/^\S+ (\S+) has no native code that loads here, so this broker is slower: .+$/gm)];
   expect(warnings.map(([, library]) => library).sort()).toEqual(['@node-rs/crc32', 'lz4-napi']);

@@ -58,7 +58,7 @@ test('doctor warns about PLAIN without TLS', async () => {
   expect(stdout).toContain('The password was sent unencrypted: use SASL_SSL, or SCRAM');
 });
 
-test('the workload, commands and broker restarts work with the plaintext port closed', async () => {
+test('with the plaintext port closed, the demo workload starts, the CLI works and a broker can restart', async () => {
   const { dataDir, uiUrl } = cluster.ready;
   const page = await WebSocketApiClient.connect(uiUrl ?? '');
   await page.request('workload.start', { messagesPerSecond: 20 });
@@ -115,13 +115,13 @@ function end(what) { console.log(JSON.stringify(what === null ? found : [...foun
 
 // Only root can start a process as another user.
 if (process.getuid?.() === 0) {
-  test('another account cannot read files or secrets, or open a session', async () => {
+  test('another OS user cannot read the cluster’s files or secrets, or connect to the app', async () => {
     const { dataDir, uiUrl, supervisorPid, brokers } = cluster.ready;
     const pids = [supervisorPid, ...brokers.map(({ pid }) => pid)].join();
     const address = new URL(uiUrl ?? '');
     const nobody = 65_534;
-    // The script receives the token and the password as arguments, and searches for them in the command lines and
-    // environments of the cluster's processes.
+    // Give `strangerScript` the token and the password, so that it can check that neither is visible in the command
+    // line or environment of any cluster process.
     const token = address.searchParams.get('token') ?? '';
     const found = await new Promise<string>((resolve, reject) => {
       const args = ['-e', strangerScript, dataDir, address.origin, pids, token, password];

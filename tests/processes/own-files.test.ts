@@ -58,7 +58,7 @@ test('an ephemeral cluster in a project directory leaves the project’s files u
   expect(contents()).toEqual(files);
 });
 
-test('a refused start, or a start after a crash, leaves the project’s files unchanged', async () => {
+test('`highwater up` leaves the user’s files unchanged when it refuses to start or restarts after a crash', async () => {
   const files = fill();
   const refused = await runHighwaterCli('up', '--ephemeral', '--data', project.path, '--brokers', '99');
   expect(refused.code).not.toBe(0);
@@ -71,7 +71,7 @@ test('a refused start, or a start after a crash, leaves the project’s files un
   expect(contents()).toEqual(files);
 });
 
-test('a data directory created by up --ephemeral is removed unless it contains user files', async () => {
+test('a data directory created by `highwater up --ephemeral` is removed unless it contains user files', async () => {
   const path = join(project.path, 'made');
   await (await TestCluster.up('--ephemeral', '--data', path, ...one)).down();
   expect(existsSync(path)).toBe(false);
@@ -126,7 +126,7 @@ test('the up command prints whether the data directory will be deleted', async (
   expect(await start()).toContain(`${project.path} (kept: it already held a cluster)`);
 });
 
-test('no broker can be started or added after the engine has stopped', async () => {
+test('no broker can be started or added after the cluster has stopped', async () => {
   const dataDir = join(project.path, 'kept');
   const engine = await Engine.prepare({ dataDir, port: 0, brokers: 1, brokerScript });
   await engine.start();

@@ -34,7 +34,7 @@ async function probe(
   return { ...(JSON.parse(stdout) as ProbeReport), code };
 }
 
-test('the probe finds the record loss caused by committing before writing, and saves a drill that reproduces the loss', async () => {
+test('`highwater probe` finds that committing offsets before writing loses records, and saves a drill that reproduces the loss', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const found = join(directory, 'found.yaml');
   const only = 'killed after it committed';
@@ -56,14 +56,14 @@ test('the probe finds the record loss caused by committing before writing, and s
   rmSync(directory, { recursive: true });
 });
 
-test('a program that writes before committing passes the at-least-once probe and fails the exactly-once probe @extended', async () => {
+test('`highwater probe` finds that a program that writes its output before committing offsets is at-least-once, not exactly-once @extended', async () => {
   const sound = await probe('writes-first', 'at-least-once', 'commits its offsets');
   expect(sound).toMatchObject({ code: 0, passed: true, failure: null, findings: [] });
   const repeating = await probe('writes-first', 'exactly-once', 'killed before it commits');
   expect(repeating).toMatchObject({ code: 1, findings: [{ cause: 'two-writes' }] });
 });
 
-test('`highwater probe --check` detects records that a program committed but never wrote to its output file @extended', async () => {
+test('`highwater probe --check` detects a program that commits a record’s offset but never writes the record to its file @extended', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const outcome = async (commits: string): Promise<ProbeReport> => {
@@ -92,7 +92,7 @@ test('reports why a program could not be started', async () => {
   expect(code).toBe(3);
 });
 
-test('an aborted probe leaves no fault on the running cluster', async () => {
+test('aborting a probe removes the faults that it injected into the running cluster', async () => {
   const { path: dataDir, remove } = createTemporaryDirectory();
   onTestFinished(remove);
   const engine = await Engine.prepare({ dataDir, ephemeral: true, port: 0, brokerScript });

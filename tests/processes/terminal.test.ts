@@ -230,7 +230,8 @@ test('`produce`, `consume` and `generate` use the schemas that `schema register`
 test('produce rejects an input record whose "base64" and "decoded" fields disagree, unless --reencode is given', async () => {
   for (const topic of ['payments', 'schemaless']) await output(`topic create ${topic} --partitions 1`);
   await output('schema register payments-value -', { stdin: orderSchema.replace('"id"', '"cents"') });
-  // The two fields disagree. The base64 bytes decode to {"id":1} with schema id 1, which an earlier test registered.
+  // The value's "base64" field encodes {"id":1}, which does not match its "decoded" field. The bytes refer to schema id
+  // 1, which an earlier test registered.
   const stdin = '{"key":null,"value":{"base64":"AAAAAAEC","decoded":{"cents":9007199254740993}}}';
   for (const topic of ['payments', 'schemaless']) {
     const rejected = await run(`produce ${topic}`, { stdin });

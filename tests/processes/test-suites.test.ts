@@ -99,7 +99,7 @@ test('up --json prints the versions and the supervisor’s pid once the requeste
   expect(topics.every(({ partitions }) => partitions.every(({ leader }) => leader > 0))).toBe(true);
 });
 
-test('a failed start is reported as JSON and leaves nothing behind', async () => {
+test('`highwater up --json` reports a failed start as JSON, and writes no files if a config is refused', async () => {
   const { path, remove } = createTemporaryDirectory();
   cleanUps.push(remove);
   const refused = async (...args: string[]) => {

@@ -34,7 +34,7 @@ afterAll(async () => {
 
 type End = { readonly signal: string | null; readonly code: number; readonly error: string };
 
-/** Runs the copying program once and resolves with how it exited. */
+/** Runs delivery-program.mjs once to copy the topic `numbers` to `output`, and resolves with how it exited. */
 function copyNumbers(output: string, at: number, semantics = output): Promise<End> {
   const args = [program, cluster.ready.bootstrap, semantics, 'numbers', output, String(count), String(at)];
   return new Promise((resolve) => {
@@ -56,7 +56,7 @@ async function copyWithRestarts(output: string, at: number, semantics = output):
   }
 }
 
-/** Counts the numbers that are missing from the topic and those that are duplicated. */
+/** Counts how many of the input records are missing from `topic`, and how many extra copies it holds. */
 async function countsOf(topic: string): Promise<{ lost: number; repeated: number }> {
   const values = (await readAllRecords(kafka, topic)).map(({ value }) => Number(value));
   const distinct = new Set(values);

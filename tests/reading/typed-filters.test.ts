@@ -1,4 +1,4 @@
-// Tests search filters and the message table's field columns on schema-typed values, such as dates and durations.
+// Tests how message filters and custom table columns handle Avro and Protobuf types such as dates and durations.
 
 import { beforeAll, expect, test } from 'vitest';
 import { fieldValue } from '../../renderer/features/messages/browsing/field-columns.ts';

@@ -1,6 +1,6 @@
-// Tests the animated cluster diagram (called the stage in the code) against the event journals of recorded drill runs,
-// both as a replay and as a live view. The files in recorded-runs/ predate the diagram, so these tests also verify that
-// old runs still open.
+// Tests the animated cluster diagram (called the stage in the code) with events recorded during failure drills. Both
+// the replay and the live view are tested. The files in recorded-runs/ predate the diagram, so these tests also verify
+// that old runs still open.
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -71,7 +71,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
     const events = inOrder(run);
     const replay = new ReplayDiagramBuilder(run);
 
-    test('the replayed diagram shows the state that the event journal implies, at each event and 1 ms earlier', () => {
+    test('in a replay, the cluster diagram matches the recorded events at each event and 1 ms before it', () => {
       for (const { atMs } of events.filter((event) => event.atMs > 0)) {
         for (const time of [atMs - 1, atMs]) {
           const expected = journalState(events.filter((event) => event.atMs <= time));
@@ -81,7 +81,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       expect(Object.keys(journalState(events)).length).toBeGreaterThan(2);
     });
 
-    test('the live diagram shows the state that the event journal implies after each event', () => {
+    test('in the live view, the cluster diagram matches the events received so far', () => {
       const live = new LiveDiagramBuilder();
       let model = buildClusterModel(run.snapshot);
       const samples = run.deltas.map(({ delta }) => delta);
@@ -112,7 +112,7 @@ describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controll
       }
     });
 
-    test('the HTML report’s embedded data yields the same cluster diagram as the full recording', () => {
+    test('the data embedded in an HTML report yields the same cluster diagram as the original run file', () => {
       const report = renderHtmlReport(run, { script: '', sha256: 'hash' });
       const data = /id="replay-data">(.*?)<\/script>/.exec(report)?.[1] ?? '';
       const embedded = new ReplayDiagramBuilder((JSON.parse(data) as { run: DrillReplayData }).run);
@@ -142,7 +142,7 @@ test('with acks=1, the diagram shows the old leader’s log diverging and being 
   expect(captionsOf(run).at(-1)).toBe('The run is over. Producer quick (acks=1) lost 59 acknowledged records.');
 });
 
-test('captions say "nothing is lost" only if the drill could read the logs back', () => {
+test('the diagram’s captions say "nothing is lost" only if the topic’s final contents were checked', () => {
   const run = load('minority-partition');
   const unread = { ...run, verdict: run.verdict && { ...run.verdict, ledgers: [] } };
   expect(captionsOf(unread).at(-1)).toBe('The run is over.');
@@ -161,7 +161,7 @@ test('the diagram shows an isolated leader being fenced, and the producer later 
   expect([targets(2500), targets(2801)]).toEqual([[2], [1]]);
 });
 
-test('the diagram shows a controller election’s votes, and shows the dead broker’s session countdown only after the election', () => {
+test('after the controller crashes, the diagram shows the votes, and shows its broker session countdown only after the election', () => {
   const replay = new ReplayDiagramBuilder(load('controller-crash'));
   expect(replay.at(1400, topic)).toMatchObject({ controllerId: null, brokers: [{ session: null }, {}, {}] });
   expect(replay.at(1596, topic).brokers).toMatchObject([

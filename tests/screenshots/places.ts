@@ -12,7 +12,10 @@ export type ScreenshotTarget = {
   readonly isSecured?: true;
 };
 
-/** Creates a target for a screen that opens with a URL hash alone. `ready` waits for the screen's content. */
+/**
+ * Defines a screenshot that needs no clicks: it navigates to the URL hash `hash`, and `ready` waits for the screen's
+ * content.
+ */
 function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>): ScreenshotTarget {
   return {
     name,

@@ -29,7 +29,7 @@ const stillsMax = 8;
 const animationPath = 'docs/images/stage.png';
 const animationBytesMax = 3_000_000;
 /**
- * The animation takes one frame per 50 ms of the drill run. A frame is normally shown for 100 ms, which is half speed.
+ * Frames are captured 50 ms apart in the recorded run. Each is normally shown for 100 ms, so playback is at half speed.
  */
 const runMsPerFrame = 50;
 const frameMs = 100;
@@ -61,8 +61,8 @@ function record(drill: string): DrillRunRecord {
   mkdirSync(values.runs, { recursive: true });
   const path = join(values.runs, `${drill}.jsonl`);
   if (!existsSync(path)) {
-    // Run a copy of the drill that writes more records before its first fault, so that the clients reach a steady
-    // state.
+    // Copy the drill file and raise the number of records written before the first fault, so that the clients reach a
+    // steady state.
     const file = join(values.runs, `${drill}.yaml`);
     writeFileSync(file, readFileSync(`dist/drills/${drill}.yaml`, 'utf8').replace(/more: \d+/, 'more: 1800'));
     execFileSync(process.execPath, ['dist/cli/main.js', 'drill', 'run', file, '--journal', path]);

@@ -39,11 +39,14 @@ export type ClientFleetOptions = {
   readonly directories: readonly string[];
   readonly voters: QuorumMembershipMode;
   readonly isVoterAdminPatient: boolean;
-  /** Optional topics (see side-topics.ts) to include regardless of the seed. */
+  /** Names of optional test topics (see side-topics.ts) to always create. The seed may add others at random. */
   readonly sideTopics: readonly string[];
   /** Returns the highest epoch that any node of the metadata quorum has reported. */
   readonly quorumEpoch: () => number;
-  /** Called when a voter removal is sent directly to the leader of a quorum with more than two voters. */
+  /**
+   * Called with the quorum leader's id just before RemoveRaftVoter is sent to it, so that a fault can be timed to the
+   * removal. Not called if the request goes through another broker or the quorum has at most two voters.
+   */
   readonly onVoterLeaving: (leader: number) => void;
   readonly note: (actor: string, text: string) => void;
 };
@@ -70,7 +73,10 @@ const topics = ['orders', 'events'] as const;
 /** The output topic of the transactional copier, which copies the topic `orders`. */
 const copiesTopic = 'copies';
 export const copiersGroupName = 'copiers';
-/** The topics that exactly-once copying depends on. */
+/**
+ * The topics used by the transactional producer that copies `orders` to `copies`. If any of them loses records, the run
+ * does not wait for the copy to finish.
+ */
 export const transactionalCopyTopics: readonly string[] = [
   topics[0],
   copiesTopic,
@@ -353,7 +359,7 @@ export class ClientFleet {
       void reader.run();
     }
     if (random.below(2) === 0) return;
-    // Start a second copier with the same transactional id. From then on, one of the two copiers is a zombie.
+    // Start a second transactional producer with the same transactional id. From then on, one of the two is a zombie.
     const afterMs = 500 + random.below(4000);
     void this.#watcher.sleep(afterMs).then(() => this.#isEnding || start('copier-1'));
   }
@@ -370,10 +376,10 @@ export class ClientFleet {
   }
 
   /**
-   * Pauses or resumes the replica moves between log directories. Pausing lets the cluster recover.
+   * Pauses or resumes the client that moves replicas between log directories. The recovery check waits until no move is
+   * in progress, so new moves must stop first.
    *
-   * The client that changes the quorum's voters can pause itself after a slow removal. `setPaused(false)` resumes that
-   * client too.
+   * `setPaused(false)` also resumes the client that adds and removes quorum voters, which can pause itself.
    */
   setPaused(isPaused: boolean): void {
     if (this.#mover !== null) this.#mover.isPaused = isPaused;
@@ -396,10 +402,10 @@ export class ClientFleet {
    * Whether the workloads have made progress since the snapshot `before`. All of these must hold:
    * - Each active producer has a new acknowledgement.
    * - A consumer group has committed an offset.
-   * - A DeleteRecords request and a voter change have succeeded, if the run has these clients.
+   * - If the run deletes records or changes voters, one such request of each kind has succeeded.
    * - The transactions that were open in the snapshot have ended.
    *
-   * Set `isCopyingLost` to skip the last check if a fault may have destroyed records of the transactional workload.
+   * `isCopyingLost` means that a fault may have destroyed the data of those transactions, and skips the last check.
    */
   hasProgressedSince(before: Progress, isCopyingLost: boolean): boolean {
     const since = this.#options.history.events.slice(before.eventCount);
@@ -458,11 +464,11 @@ export class ClientFleet {
   }
 
   /**
-   * Looks for a partition whose replica on `broker` is offline but is still the leader or in the ISR. Being the last
-   * ISR member is allowed, because Kafka may keep that member.
+   * Finds a partition that still lists the offline replica on `broker` as its leader or in its ISR. An ISR of one does
+   * not count, because Kafka may keep the last member.
    *
-   * Returns the partition's name as `dependent` (null if there is none, undefined if the request failed), and the
-   * broker that supplied the metadata as `by`.
+   * `dependent` is the partition's name, null if there is none, or undefined if the Metadata request failed. `by` is
+   * the broker that was queried.
    */
   async findDependentPartition(
     broker: number,
@@ -472,8 +478,8 @@ export class ClientFleet {
     const by = this.#watcher.anyBroker();
     const response = await this.#watcher.request(by, metadataApi, { topics: null });
     for (const { name, partitions } of response?.topics ?? []) {
-      // Skip the topic that is repeatedly deleted and recreated. `isOffline` goes by partition name, so it could
-      // mistake a deleted topic's files for the current replica.
+      // Skip the topic that is repeatedly deleted and recreated. `isOffline` looks up a partition's directory by name,
+      // and could find one left over from a deleted topic.
       if (name === recreatedTopic) continue;
       const relied = partitions.find(
         ({ partitionIndex, leaderId, isrNodes }) =>
@@ -507,9 +513,9 @@ export class ClientFleet {
   }
 
   /**
-   * Stops producing, waits for the outcome of every record, and then stops all clients. Before that, it waits for the
-   * transactional, KIP-848 and share group workloads to consume their input. Each flag skips one of these waits, for a
-   * workload that may have lost records.
+   * Stops the producers and waits for the outcome of every record. Then it lets the share group, transactional and
+   * KIP-848 workloads consume their input, and stops the remaining clients. A workload whose flag is set may have lost
+   * records, so it does not have to catch up.
    */
   async end({ isCopyingLost, isReadingLost, isSharingLost }: LostWorkloads): Promise<void> {
     this.#isEnding = true;
@@ -519,7 +525,7 @@ export class ClientFleet {
     await this.until(() => [...this.#producers.values()].every((producer) => producer.isDone));
     await this.#endSharing(isSharingLost);
     this.waitingFor = 'all orders to be copied';
-    // Stop all copiers but one. They share a transactional id and would keep fencing each other.
+    // Stop all transactional producers but one. They share a transactional id and would keep fencing each other.
     for (const client of this.#copierClients.slice(1)) client.stop();
     for (const client of this.#consumerProtocolClients.slice(1)) client.stop();
     const [copier] = this.#copiers;

@@ -1,4 +1,4 @@
-// Formats a broker's journal entry as one line of the trace.
+// Formats an event reported by a broker, such as a leader election, as one line of the simulation's log.
 
 import type { JournalEntry } from '../../main/core/journal.ts';
 

@@ -12,12 +12,12 @@ export type FaultKind =
   | 'new-disk' // The node restarts with an empty disk, as a different voter (KIP-853).
   | 'blackout' // All nodes lose power at once.
   | 'quorum-loss' // Kills enough nodes that the rest have no majority.
-  | 'away' // Kills a node for so long that it may need a metadata snapshot to catch up.
+  | 'away' // Keeps a node down so long that it may need a metadata snapshot to catch up.
   | 'freeze'
   | 'stop' // A controlled shutdown.
   | 'stop-all' // A controlled shutdown of all brokers at once.
   | 'isolate' // Cuts a broker off from all other brokers, in both directions.
-  | 'lone-controller' // Isolates the active controller. Clients can still reach it.
+  | 'lone-controller' // Cuts the active controller off from the other brokers, but not from clients.
   | 'lone-leader' // Isolates the leader of the topic named `ledger`.
   | 'cut' // Cuts one direction of the link to one other broker.
   | 'cut-clients' // Cuts a broker off from all clients, in both directions.
@@ -45,8 +45,8 @@ export type FaultTriggerEvent =
 export type InterBrokerRequestTrigger = (typeof interBrokerFaultTriggers)[number];
 
 /**
- * Inter-broker requests that can trigger a fault. They are so rare and brief that a randomly timed fault would seldom
- * hit one.
+ * The simulation can inject a fault at the moment a broker sends one of these inter-broker requests. They are so rare
+ * and brief that a randomly timed fault would seldom hit one.
  */
 export const interBrokerFaultTriggers = [
   'WriteTxnMarkers.sent',
@@ -57,8 +57,8 @@ export const interBrokerFaultTriggers = [
 
 export type PlannedFault = {
   /**
-   * When the fault starts, or begins to wait for its trigger. The time is relative to the start of its episode (a group
-   * of faults that is followed by a full recovery).
+   * The fault's start time, relative to the start of its episode (a group of faults followed by a full recovery). If
+   * `on` names an event, the fault starts at the first such event after this time.
    */
   readonly atMs: number;
   readonly forMs: number;
@@ -89,8 +89,8 @@ export type FaultPlan = {
   /** The speed of each broker's clock relative to the simulation's time. The drift is at most 1%. */
   readonly clockRates: readonly number[];
   /**
-   * Groups of faults that run one after another. After each group, all faults are cleared and the cluster must recover
-   * fully.
+   * The groups of faults, applied one group at a time. After each group, all faults are cleared and the cluster must
+   * recover fully.
    */
   readonly episodes: readonly FaultEpisode[];
   readonly hasBlackout: boolean;
@@ -99,8 +99,9 @@ export type FaultPlan = {
   readonly hasSlowMoves: boolean;
   readonly voters: QuorumMembershipMode;
   /**
-   * If true, the admin client stops changing voters once a RemoveRaftVoter request has taken a long time, and resumes
-   * after the cluster has recovered. Otherwise a later change could hide a wrong voter set from the checks.
+   * If true, the admin client stops changing voters after a slow RemoveRaftVoter request, until the cluster has
+   * recovered. A slow request suggests that a fault hit the removal. If that left the voter set wrong, further changes
+   * could overwrite it before it is checked.
    */
   readonly isVoterAdminPatient: boolean;
   /** The optional topics (see side-topics.ts) that the planned faults need. The run may add others at random. */
@@ -134,8 +135,8 @@ const usualKinds: readonly FaultKind[] = [
 ];
 
 /**
- * The journal events that can trigger a fault. Bugs are most likely to show when a fault follows one of them
- * immediately.
+ * Events reported by the brokers that a fault can be timed to. Bugs are most likely to show when a fault is injected
+ * right after one of them.
  */
 const triggers: readonly JournalKind[] = [
   'quorum.voteAnswered',
@@ -226,7 +227,7 @@ export function planFaults(seed: number): FaultPlan {
   return { brokerCount, clockRates, episodes, ...setting };
 }
 
-/** Plans single faults that a healthy cluster must survive without any loss. */
+/** Plans faults that are applied one at a time to a healthy cluster, which must survive each without any loss. */
 function planExercises(
   random: Random,
   brokerCount: number,
@@ -323,8 +324,8 @@ function planVoterChangeFaults(
   others: FaultEpisode,
 ): PlannedFault[] {
   if (voters === 'joining') {
-    // A disk replacement loses data, as does a power loss. If both are planned, they must hit the same broker, or they
-    // could destroy both copies of an acknowledged record.
+    // A disk replacement and a power loss both lose data, so they must hit the same broker. An acknowledged record may
+    // be on only two brokers, and would be lost if each fault hit one of them.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
     return random.below(3) === 0 ? [] : [{ ...planStandaloneFault(random, 'new-disk', brokerCount, 1500), broker }];
   }

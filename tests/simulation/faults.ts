@@ -82,13 +82,13 @@ export class FaultApplier {
   #trigger(broker: number, kind: PlannedFault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
-      // Most faults hit whichever broker had the triggering event. A power loss must hit `fault.broker`, because only
-      // that broker may lose unsynced data.
+      // A power loss waits for the event to occur on `fault.broker`. Losing unsynced data on a second broker could
+      // destroy acknowledged records. Other faults hit any broker on which the event occurs.
       if (fault.kind === 'power-loss' && fault.broker !== broker) continue;
       this.#armed = this.#armed.filter((each) => each !== fault);
       const { world } = this.#options;
-      // Apply the fault from a timer, even with no delay, so that the broker first finishes the writes and sends of the
-      // triggering event.
+      // Apply the fault from a timer, even with no delay, so that the broker can first finish the disk writes and
+      // network requests that it is making.
       const act = (): void => this.#apply({ ...fault, broker, other: other ?? this.#otherThan(broker, fault) });
       this.#timers.push(world.at(world.nowMs + (fault.delayMs ?? 0), act));
     }
@@ -249,8 +249,8 @@ export class FaultApplier {
   }
 
   /**
-   * Stops the broker if one of its log directories has failed, because only a restart brings the directory back online.
-   * The caller starts the broker again.
+   * Begins a restart by stopping the broker if one of its log directories has failed. The caller must then start it.
+   * Only a restart brings the directory back online.
    */
   #restartIfDirectoryFailed(broker: number): void {
     if (this.#brokersWithOfflineDirectory.delete(broker)) this.#options.brokers.stop(broker);

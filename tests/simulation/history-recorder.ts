@@ -1,4 +1,5 @@
-// Keeps a history of what clients send and receive, both as events for the history checker and as journal lines.
+// Records what clients send and receive, both as events for the consistency checks and as lines in the simulation's
+// log.
 
 import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
@@ -43,9 +44,9 @@ export class HistoryRecorder {
   readonly uncleanEnds: UncleanShutdown[] = [];
   readonly groupPartitions = new Map<string, number>();
   /**
-   * One entry for each batch of an idempotent producer that failed with a non-retriable error. Such a failure is not
-   * necessarily a broker bug. Kafka's producer snapshots keep only each producer's last batch, so a restarted leader
-   * may reject a retry of an earlier batch with OUT_OF_ORDER_SEQUENCE_NUMBER.
+   * One entry for each idempotent batch that failed with a non-retriable error. Such a failure is not necessarily a
+   * broker bug. Kafka's producer snapshots keep only each producer's last batch, so a restarted leader may reject a
+   * retry of an earlier batch with OUT_OF_ORDER_SEQUENCE_NUMBER.
    */
   readonly refusedSequences: string[] = [];
   /**
@@ -56,7 +57,8 @@ export class HistoryRecorder {
   readonly #highWatermarks = new Map<string, number>();
   readonly uncleanTopics: string[] = [];
   /**
-   * Descriptions of the fetches from a recreated topic that returned a record of the deleted topic with the same name.
+   * One description for each fetch that returned a record of a deleted topic after the topic was recreated with the
+   * same name.
    */
   readonly staleTopicRecords: string[] = [];
   /** Called for each acknowledged record, so that the run can check the ISR size at that moment. */
@@ -201,8 +203,8 @@ export class HistoryRecorder {
 }
 
 /**
- * Returns the non-control records from `fromOffset` onward, each with the producer name and record number parsed from
- * its contents.
+ * Returns the non-control records from `fromOffset` onward. Test producers write their name and a counter into each
+ * record, and both are parsed here to identify it.
  */
 export function extractDataRecords(batches: Iterable<RecordBatch>, fromOffset: number): StoredRecord[] {
   const records: StoredRecord[] = [];

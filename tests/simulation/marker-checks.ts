@@ -40,8 +40,8 @@ export function checkTransactionMarkers(
 }
 
 /**
- * Reads the PrepareCommit and PrepareAbort records in the batches. Maps each decision's key to the earliest coordinator
- * epoch in which it was logged.
+ * Adds each PrepareCommit and PrepareAbort record in the batches to `decisions`. The map holds, for each producer id,
+ * producer epoch and outcome, the earliest coordinator epoch that logged it.
  */
 function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, number>): void {
   for (const batch of batches) {

@@ -16,7 +16,7 @@ type PartitionState = {
   inSync: readonly number[];
   eligible: readonly number[];
   replicas: readonly number[];
-  /** The partition's replicas before any reassignment that is still in progress. */
+  /** The replicas as of the last time that no reassignment was in progress. */
   settled: readonly number[];
   isMoving: boolean;
 };
@@ -74,7 +74,7 @@ export class PartitionStateHistory {
     let atMs = 0;
     for (const [offset, records] of [...this.#records].sort(([a], [b]) => a - b)) {
       // Move broker registrations to the front of their batch. The controller writes a registration after the partition
-      // changes that it causes, but the history needs the cause first.
+      // changes that it causes, but the checks need the registration to have the earlier timestamp.
       const isRegistration = (record: MetadataRecord): boolean => record.name === 'RegisterBrokerRecord';
       const inOrder = [...records.filter(isRegistration), ...records.filter((record) => !isRegistration(record))];
       for (const record of inOrder) {

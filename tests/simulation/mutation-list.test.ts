@@ -5,6 +5,6 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { mutations } from './mutation-list.ts';
 
-it.each(mutations)('the text that $name replaces occurs exactly once in the source file', ({ file, from }) => {
+it.each(mutations)('mutation $name matches its source file exactly once', ({ file, from }) => {
   expect(readFileSync(file, 'utf8').split(from)).toHaveLength(2);
 });

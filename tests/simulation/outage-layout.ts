@@ -15,8 +15,8 @@ export type OutageScenario = {
   readonly brokers: readonly { readonly id: number; readonly rack: string }[];
   readonly voterCount: number;
   /**
-   * The brokers that are prevented from fetching from other brokers. They stay alive, but fall behind as followers and
-   * drop out of those ISRs.
+   * The brokers that are prevented from fetching from other brokers. They stay alive, but drop out of the ISR of the
+   * partitions that they follow.
    */
   readonly lagging: readonly number[];
   readonly topics: readonly TopicLayout[];

@@ -77,14 +77,14 @@ export class OutageSimulation {
       if (errorCode !== ErrorCode.NONE) throw new Error(`creating ${name} failed with error ${errorCode}`);
       this.#topicIds.set(name, topicId);
     }
-    // Run the client operations twice. The first round creates the internal topics. The second round writes to all
-    // topics, which makes the brokers with blocked replication fall behind.
+    // `observe` produces records, commits offsets and initializes transactional producers. The first round creates the
+    // internal topics. The second writes to all topics, so that the brokers listed in `lagging` fall behind.
     for (let round = 0; round < 2; round++) {
       await this.observe();
       await cluster.world.runFor(settleMs / 2);
     }
-    // Run the client operations once more, so that every transactional id has a producer id before the outage. Producer
-    // ids cannot be allocated without an active controller.
+    // `observe` sends InitProducerId for every transactional id. Call it once more so that each has a producer id
+    // before the outage, because producer ids cannot be allocated without an active controller.
     await this.observe();
   }
 

@@ -1,4 +1,4 @@
-// Recognizes the inter-broker requests that can trigger a fault, from the bytes written to the simulated network.
+// Inspects the bytes sent over the simulated network to detect inter-broker requests that a fault can be timed to.
 
 import { addPartitionsToTxnApi } from '../../main/wire/protocol/messages/add-partitions-to-txn.ts';
 import { alterPartitionApi } from '../../main/wire/protocol/messages/alter-partition.ts';
@@ -14,8 +14,9 @@ const triggersByApiKey: ReadonlyMap<number, InterBrokerRequestTrigger> = new Map
 ]);
 
 /**
- * The byte position of the API key in a request frame. A response frame has the upper half of its correlation id there.
- * That is always 0 in a simulation, so a response never matches a key in `triggersByApiKey`.
+ * The byte position of the API key in a request frame. In a response frame, these bytes are the upper half of the
+ * correlation id, which stays 0 in a simulation. A response therefore reads as API key 0 (Produce), which is not in
+ * `triggersByApiKey`.
  */
 const keyPosition = 4;
 

@@ -1,5 +1,5 @@
-// Runs one seed: a cluster, its clients and a fault plan in one simulated world, from startup to the final checks. The
-// run is deterministic, so the same seed and plan always produce the same journal.
+// Runs one simulation of a cluster, its clients and a fault plan, from startup to the final checks. The run is
+// deterministic: the same random seed and plan always produce the same sequence of events.
 
 import { coordinatorPartition } from '../../main/wire/protocol/partitioning.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
@@ -38,7 +38,10 @@ export type SeedRunOutcome = {
   readonly seed: number;
   readonly violations: readonly InvariantViolation[];
   readonly counts: HistoryCounts;
-  /** The number of batches of idempotent producers that failed with a non-retriable error. */
+  /**
+   * The number of idempotent batches that a broker rejected with a non-retriable error, such as
+   * OUT_OF_ORDER_SEQUENCE_NUMBER.
+   */
   readonly refusedSequences: number;
   readonly faultCount: number;
   readonly virtualMs: number;
@@ -67,13 +70,13 @@ const episodeMs = 4000;
  */
 const triggerWaitMsMax = 3000;
 /**
- * After the replicas in a failed log directory have left their ISRs, the run watches for this long that they do not
- * rejoin. It is more than twice a follower's maximum fetch wait.
+ * How long to check that the replicas in a failed log directory stay out of their ISRs after leaving them. It is more
+ * than twice a follower's maximum fetch wait.
  */
 const failoverWatchMs = 800;
 /**
- * The final checks need the committed metadata records. In runs that trim the metadata log, the test therefore copies
- * them from disk whenever the high watermark has advanced by this many offsets.
+ * If the metadata log has short retention, its committed records are copied from disk each time the high watermark
+ * advances by this many offsets. The checks at the end of the simulation need them.
  */
 const collectEvery = 10;
 const frequentSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
@@ -310,8 +313,8 @@ class SeedRun {
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
-    // The brokers whose metadata has shown that the offline replicas left their ISRs. These brokers must not report
-    // such a replica as a leader or ISR member again. Other brokers may still have stale metadata.
+    // The brokers whose metadata has shown that the replicas in the failed log directory are out of their ISRs. These
+    // brokers must not list one of them as a leader or ISR member again. Other brokers may still have stale metadata.
     const brokersAwareOfFailover = new Set<number>();
     for (
       let { dependent, by } = await reliedOn();
@@ -464,5 +467,8 @@ class SeedRun {
   }
 }
 
-/** Aborts a run that has stalled. The violation has already been recorded. */
+/**
+ * Aborts a run that has stalled. The timeout has already been reported as a failure, so this error is not reported
+ * again.
+ */
 class RunStalled extends Error {}

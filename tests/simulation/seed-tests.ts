@@ -1,5 +1,5 @@
-// Defines the seed tests of `npm test`. Each runs a simulated cluster under one seed's faults and expects no
-// violations.
+// Defines one test per random seed. Each runs a simulated cluster with the faults generated from that seed, and expects
+// no invariant to be violated.
 
 import { expect, it } from 'vitest';
 import { runSeed } from './run-seed.ts';

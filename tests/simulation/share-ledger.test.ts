@@ -13,12 +13,12 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   ledger.given(record, 10, 1);
   ledger.done(record, 100);
 
-  it('counts only the acknowledged record as handled', () => {
+  it('treats the acknowledged record as consumed, and no other record', () => {
     expect(ledger.isHandled(record)).toBe(true);
     expect(ledger.isHandled({ producer: 'p', number: 8 })).toBe(false);
   });
 
-  it('allows a redelivery whose fetch started before the confirmation, and a redelivery by a deposed leader', () => {
+  it('allows a redelivery if its fetch began before the acknowledgement was confirmed, or its leader is stale', () => {
     ledger.given(record, 99, 1);
     ledger.given(record, 150, 1);
     expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([]);
@@ -32,7 +32,7 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   });
 });
 
-it('ShareDeliveryTracker assumes that an unconfirmed acknowledgement took effect until the record is redelivered', () => {
+it('ShareDeliveryTracker counts a record with an unconfirmed acknowledgement as consumed, unless the record is redelivered', () => {
   const ledger = new ShareDeliveryTracker();
   ledger.unsure(record);
   expect(ledger.isHandled(record)).toBe(true);

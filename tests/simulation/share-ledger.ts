@@ -5,8 +5,8 @@
 import type { IsrSnapshot, SentRecordId } from '../../main/rehearsal/delivery-checks/history.ts';
 
 /**
- * Identifies a record by its producer, number, partition and offset. The offset alone is not enough, because after a
- * truncation it can hold a different record.
+ * Identifies a record by its position in the log, and by the producer name and counter written into it. The offset
+ * alone is not enough, because after a truncation it can hold a different record.
  */
 export type ShareGroupRecord = SentRecordId & { readonly partition: number; readonly offset: number };
 

@@ -1,5 +1,5 @@
-// Shrinks a failing fault plan by delta debugging. It removes ever smaller groups of faults from the plan's episodes,
-// and keeps each removal after which the plan still fails.
+// Shrinks a failing fault plan by delta debugging. It removes ever smaller groups of faults, and keeps each removal
+// after which the plan still fails.
 
 import type { PlannedFault, FaultPlan } from './fault-plan.ts';
 

@@ -1,5 +1,5 @@
-// Optional topics that a seed may add, with their configs and producer options: a compacted one, one trimmed by
-// DeleteRecords, one with unclean leader election, and a large one whose replicas keep moving between directories.
+// Topics that only some simulation runs create, with their configs and producer options: a compacted one, one trimmed
+// by DeleteRecords, one with unclean leader election, and a large one whose replicas keep moving between directories.
 
 import type { Random } from '../../main/runtime/runtime.ts';
 import type { SimulatedProducerOptions } from './clients/producer.ts';
@@ -56,10 +56,7 @@ const ledger: OptionalTopic = {
   isMovedBetweenDirectories: true,
 };
 
-/**
- * Picks the optional topics of a run. The topics named in `wanted` are always included. The compacted, trimmed and
- * unclean-election topics are otherwise each included with probability 1/3.
- */
+/** Picks the optional topics of a run: all those named in `wanted`, plus each topic in `usual` with probability 1/3. */
 export function pickOptionalTopics(random: Random, wanted: readonly string[]): OptionalTopic[] {
   const drawn = usual.filter(() => random.below(3) === 0);
   return [...drawn, ...[...usual, ledger].filter((each) => wanted.includes(each.name) && !drawn.includes(each))];

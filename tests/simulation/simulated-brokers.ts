@@ -31,7 +31,10 @@ export type SimulatedBrokersOptions = {
    */
   readonly onStart: (broker: number, isClean: boolean) => void;
   readonly onRunning?: (broker: number) => void;
-  /** Called if a power loss restores the `.kafka_cleanshutdown` file of a running broker, which is a bug. */
+  /**
+   * A broker deletes its `.kafka_cleanshutdown` file at startup. Called if a later power loss undoes that deletion,
+   * which is a bug.
+   */
   readonly onCleanMarkerReappeared?: (broker: number) => void;
 };
 
@@ -56,8 +59,8 @@ const properties = {
   'controller.quorum.request.timeout.ms': '1000',
   'replica.lag.time.max.ms': '1500',
   'replica.fetch.wait.max.ms': '200',
-  // The interval between no-op metadata records. It must be longer than the interval at which idle nodes report their
-  // state. Otherwise a node could always appear to be one record behind.
+  // The interval between no-op metadata records. The recovery check waits until all nodes report the same metadata log
+  // end offset. If no-ops were appended more often than idle nodes send reports, that might never happen.
   'metadata.max.idle.interval.ms': '3000',
   'default.replication.factor': '3',
   'min.insync.replicas': '2',
@@ -263,8 +266,8 @@ export class SimulatedBrokers {
   }
 
   /**
-   * Starts a controlled shutdown of every broker. When too few are left for a quorum majority, it tells those to stop
-   * waiting for the controller. The app's supervisor does the same.
+   * Starts a controlled shutdown of every broker. Once the quorum has lost its majority, the remaining brokers are
+   * signaled not to wait for a controller. The app's supervisor does the same.
    */
   stopAll(): void {
     const { world } = this.#options;

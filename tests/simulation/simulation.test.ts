@@ -9,7 +9,7 @@ import { shrinkFaultPlan } from './shrink.ts';
 import { determinismCheckSeed } from './tested-seeds.ts';
 
 it(
-  'a seed has no violations and produces an identical journal when run again',
+  'a simulation violates no invariant and logs identical events when run again with the same seed',
   async () => {
     const options = { seed: determinismCheckSeed, isTraced: true };
     const [first, second] = [await runSeed(options), await runSeed(options)];

@@ -11,8 +11,8 @@ type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' | 'partition.isrExpanded' }>;
 
 /**
- * When a replica joins an ISR, its log on disk is checked only if the event is at most this old. An older event comes
- * from a leader that was frozen, and the replica's log may have changed since.
+ * The maximum age of an ISR expansion event for which the added replica's log is checked on disk. A frozen leader
+ * reports its events late, and the replica's log may have changed by then.
  */
 const eventAgeMsMax = 100;
 const compactedTopic = 'table';
@@ -31,8 +31,8 @@ export class ClusterInvariantChecks {
   /** The ISR size that each partition leader last reported, and when it first reported that size. */
   readonly #inSync = new Map<string, InSync>();
   /**
-   * Acknowledgements that may be violations, because the leader's last reported ISR was below min.insync.replicas. The
-   * leader's next report shows whether the ISR had grown in the meantime.
+   * Acks=all writes that were acknowledged while the leader's last reported ISR was below min.insync.replicas. Each is
+   * reported as a violation unless the leader's next report shows that the ISR had changed.
    */
   #suspected: { readonly leader: number; readonly key: string; readonly known: InSync; readonly message: string }[] =
     [];
@@ -47,8 +47,9 @@ export class ClusterInvariantChecks {
    */
   readonly #registered = new Set<number>();
   /**
-   * The replicas that joined an ISR while down, unregistered or offline. A delayed AlterPartition request can cause
-   * this once. It is a violation if it happens again in the same leader epoch without a restart of that broker.
+   * The replicas that were added to an ISR while down, unregistered or offline. This can legitimately happen once,
+   * through a delayed AlterPartition request. Each key includes the leader epoch and the broker's last start time, so a
+   * repeated key is a violation.
    */
   readonly #joinedWhileDown = new Set<string>();
 
@@ -63,9 +64,8 @@ export class ClusterInvariantChecks {
   }
 
   /**
-   * Checks that the ISR had at least `inSyncMin` members at some point while an acknowledged request was in progress.
-   * If the last reported ISR was too small, the check waits for the leader's next report, which may show that it had
-   * grown.
+   * Checks that the leader did not acknowledge a write with fewer than `inSyncMin` replicas in sync. The leader's last
+   * report may be out of date, so an apparent violation is decided only at its next report.
    */
   onAcknowledged(leader: number, partition: string, startMs: number, inSyncMin: number): void {
     const key = `${partition} on broker ${leader}`;
@@ -147,12 +147,11 @@ export class ClusterInvariantChecks {
   /**
    * Checks that a replica that joins the ISR has every committed record.
    *
-   * Two topics are skipped. `recreatedTopic` restarts its leader epochs each time it is recreated. The segment files of
-   * `compactedTopic` do not always show its log end offset.
+   * A replica can also be added while it is down, if the leader sent AlterPartition when it was still up. That is
+   * allowed once. A second time is a violation, because the leader has only one such request in flight.
    *
-   * If the replica is down, the check counts its joins instead. One join is legal, because the leader may have sent
-   * AlterPartition while the replica was still up. A second is a violation, because the leader has only one such
-   * request in flight.
+   * `recreatedTopic` is skipped because its leader epochs restart each time it is recreated. `compactedTopic` is
+   * skipped because its segment files do not always show its log end offset.
    */
   #onJoined({ topic, partition, leaderEpoch, changed }: IsrExpanded): void {
     const name = `${topic}-${partition}`;

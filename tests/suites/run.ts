@@ -1,6 +1,6 @@
 // `npm run suites` runs the examples in docs/examples with pytest, Go, JUnit, vitest and jest. Each non-JavaScript
-// runner is then killed mid-test, and its cluster must be gone within five seconds. As root on Linux, it also connects
-// a client from another network namespace.
+// runner is then killed mid-test, and its cluster must be gone within five seconds. When run as root on Linux, this
+// script also tests a client in another network namespace.
 //
 // Dependencies are installed on demand, and `-- pytest go` selects suites. Requires `npm run build`, Python, Go, Java
 // and Maven.
@@ -37,7 +37,10 @@ type Suite = {
 
 const checkout = process.cwd();
 const folder = mkdtempSync(join(tmpdir(), 'suites-'));
-/** The directory that the examples get as TMPDIR. It holds only the clusters of this run. */
+/**
+ * The TMPDIR of the test runners that this script starts. Their clusters keep their data here, apart from any other
+ * clusters on the machine.
+ */
 const clusters = join(folder, 'tmp');
 const bin = join(folder, 'bin');
 const environment = { ...process.env, PATH: `${bin}${delimiter}${process.env['PATH'] ?? ''}`, TMPDIR: clusters };

@@ -1,5 +1,4 @@
-// A raw TCP client for the tests of main/wire/net. It sends arbitrary bytes and waits for frames or for the connection
-// to close.
+// A raw TCP client for tests of servers. It sends arbitrary bytes and waits for frames or for the connection to close.
 
 import { connect, type Socket } from 'node:net';
 import { FrameSplitter } from '../../main/wire/protocol/framing.ts';

@@ -73,14 +73,17 @@ export class TestCluster {
   }
 
   /**
-   * Starts `highwater app` with an ephemeral cluster on free ports, without opening a browser. With `--no-cluster`,
-   * only `uiUrl` and `down` of the result are usable.
+   * Starts `highwater app` on free ports, without opening a browser. The app runs an ephemeral cluster unless `args`
+   * includes `--no-cluster`. In that case, methods that need a cluster, such as `status`, cannot be used.
    */
   static app(...args: string[]): Promise<TestCluster> {
     return TestCluster.start('app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0', ...args);
   }
 
-  /** Starts a cluster with any `highwater` command that prints the JSON ready line, such as `app --json`. */
+  /**
+   * Runs a `highwater` command that starts a cluster, such as `app --json`, and waits for the line of JSON that it
+   * prints when ready.
+   */
   static async start(...all: string[]): Promise<TestCluster> {
     const supervisor = spawn(process.execPath, [cliPath, ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
     const output = { text: '' };

@@ -3,8 +3,8 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Returns two live counters: the page's sent WebSocket frames that contain `text`, and its received cluster updates.
- * Call it before the page navigates.
+ * Returns live counters of WebSocket frames. `sent` counts outgoing frames that contain `text`, and `deltas` counts
+ * incoming `cluster.delta` messages. Call it before the page navigates.
  */
 export function countWebSocketFrames(page: Page, text: string): { readonly sent: number; readonly deltas: number } {
   const seen = { sent: 0, deltas: 0 };

@@ -1,5 +1,5 @@
-// Reads a test cluster's messages, without truncation and with any compression codec, through the endpoints that the
-// page uses.
+// Reads a test cluster's messages through the same endpoints as the app's UI. Values are returned in full, and every
+// compression codec is supported.
 
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { MessageEndpointHandlers } from '../../main/cluster/messages/messages.ts';

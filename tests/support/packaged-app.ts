@@ -90,8 +90,8 @@ function writeStub(directory: string): string {
   mkdirSync(join(directory, 'resources'));
   for (const name of ['LICENSE', 'LICENSES.chromium.html', 'version', 'chrome_crashpad_handler', 'locales/en-US.pak'])
     writeFileSync(join(directory, name), 'stub');
-  // The stub's fuses start at the opposite of their desired values, so that the test notices if packaging leaves them
-  // unchanged.
+  // In the fake Electron executable, each fuse (build-time feature switch) starts at the opposite of its desired value,
+  // so that the test notices if packaging leaves it unchanged.
   const fuses = Buffer.concat([Buffer.from([1, 9]), Buffer.from('001100110')]);
   writeFileSync(join(directory, 'electron'), Buffer.concat([Buffer.from(`stub ${fuseSentinel}`), fuses]));
   chmodSync(join(directory, 'electron'), 0o755);

@@ -1,4 +1,4 @@
-// An RPC server with a few routes, and builders of raw request frames, for the tests of main/wire/net.
+// An RPC server with a few routes, and builders of raw request frames, for tests.
 
 import { ApiKey } from '../../main/wire/protocol/api-keys.ts';
 import { encodeRequest } from '../../main/wire/protocol/headers.ts';

@@ -22,7 +22,7 @@ export class SmokeTestCluster {
   }
 
   /**
-   * Starts a cluster in the given subdirectory of the system's test directory. If a cluster is already there, it is
+   * Starts a cluster with its data in the subdirectory `data` of `system.folder`. If a cluster is already there, it is
    * resumed.
    */
   static async up(system: SystemUnderTest, data: string): Promise<SmokeTestCluster> {

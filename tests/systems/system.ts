@@ -10,7 +10,10 @@ export type SystemUnderTest = {
   /** The command that starts Highwater's CLI. */
   readonly command: readonly [string, ...string[]];
   readonly environment: Readonly<Record<string, string>>;
-  /** The directory for test data, as seen by this script (`here`) and by Highwater (`there`). */
+  /**
+   * The directory for test data, as seen by this script (`here`) and by Highwater (`there`). They differ under Wine,
+   * where Highwater uses Windows paths.
+   */
   readonly folder: { readonly here: string; readonly there: string };
 };
 

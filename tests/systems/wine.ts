@@ -81,8 +81,8 @@ function fetchNode(target: string): void {
 }
 
 /**
- * Builds a replacement for bcryptprimitives.dll, which Wine 8 lacks. If the cross-compiler is not installed, native
- * modules cannot load and Highwater uses its fallbacks.
+ * Cross-compiles a replacement for bcryptprimitives.dll, which native modules need and Wine 8 lacks. Does nothing if
+ * the cross-compiler is not installed. The native modules then fail to load, and Highwater uses its fallbacks.
  */
 function addRandomLibrary(target: string): void {
   if (existsSync(target) || !isInstalled(compiler)) return;

@@ -141,7 +141,9 @@ async function openTransaction(bootstrap: string, index: number): Promise<() => 
   };
 }
 
-/** Starts steady traffic to random partitions of the numbered topics, and returns a function that stops it. */
+/**
+ * Starts steady traffic to random partitions of `topic-000`, `topic-001` and so on. Returns a function that stops it.
+ */
 export async function startTraffic(bootstrap: string, size: ClusterSize): Promise<() => Promise<void>> {
   const producer: Producer = createKafkaJsClient(bootstrap, 'traffic').producer();
   await producer.connect();

@@ -30,8 +30,7 @@ export const measuredScreens: readonly { readonly name: string; readonly hash: s
   { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Quorum views"]' },
   { name: 'Producers', hash: '#/producers', ready: '[aria-label="Presets side by side"]' },
   { name: 'Transactions', hash: '#/producers?tab=transactions', ready: row1('Transactions') },
-  // Wait for the list itself instead of a row. Brokers trace requests only while this screen is open, so the list
-  // starts empty.
+  // Wait for the list itself instead of a row, because the list of requests starts empty.
   { name: 'Requests', hash: '#/requests', ready: '[aria-label="Requests, newest first"]' },
   { name: 'Drills', hash: '#/drills', ready: 'nav[aria-label="Drills"]' },
   { name: 'Drills: on call', hash: '#/drills/on-call', ready: 'main section[aria-label="On call"]' },

@@ -4,8 +4,8 @@ import type { ClusterView } from '../../../main/contract/views.ts';
 import type { CommandConsole } from '../console.ts';
 
 /**
- * Prints a note for each relevant item that the last poll could not fetch. Returns the exit code: 1 if a note was
- * printed, and 0 otherwise.
+ * Prints a note for each kind of data that is missing from `view` because it could not be fetched, skipping the kinds
+ * that `isRelevant` rejects. Returns the exit code: 1 if a note was printed, and 0 otherwise.
  */
 export function reportMissingData(
   io: CommandConsole,

@@ -50,8 +50,8 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
-      // `prepareClusters` has set up the default cluster without starting it. Release it, because --no-cluster leaves
-      // it unused. The user can still start it from the app.
+      // `prepareClusters` has created the default cluster's engine without starting it. With --no-cluster it is not
+      // needed, so stop it to free its resources. The user can still start the cluster from the app.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       void workspaces.resume({ onlyExternal: true });
       removeRedirectFile = open('#/workspaces');

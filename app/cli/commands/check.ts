@@ -87,8 +87,8 @@ function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarge
 }
 
 async function rehearse(subject: OutageToRehearse, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  // Disconnect as soon as the health check is done. The outage is simulated on a temporary local clone built from this
-  // report.
+  // Disconnect from the cluster as soon as the health check is done. The rehearsal needs only the report, from which it
+  // builds a temporary local clone.
   const { name, report } = await withCluster(
     selectTarget(parsed),
     { readOnly: true, needsView: false },

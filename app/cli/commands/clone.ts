@@ -1,4 +1,4 @@
-// `highwater clone`: creates a local cluster, a project file or both from another cluster, which it only reads.
+// `highwater clone`: reads a cluster without changing it, and recreates it as a local cluster, a project file or both.
 
 import { lstatSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -90,8 +90,8 @@ async function print(
 }
 
 /**
- * Returns the fraction of the range's offsets that have been read. A response lists positions only for the partitions
- * that are not finished.
+ * Returns the fraction of the range's offsets that have been read. A partition that is missing from `read.positions`
+ * counts as fully read.
  */
 function fractionRead({ positions, until }: ReadRange, read: RecordLinesResponse): number {
   const ends = offsetsByPartition(until);

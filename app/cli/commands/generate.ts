@@ -141,7 +141,8 @@ async function keyPlanFromRegistry(
   io: CommandConsole,
 ): Promise<Plan['key'] | null> {
   if ('key-subject' in parsed.values) return planFromRegistry(parsed, topic, 'key', opened);
-  // Check for a key schema only to print a hint. Plain keys do not need the registry, so registry errors are ignored.
+  // Without --key-subject, keys are written as plain text. Look up the topic's key schema only to suggest that option,
+  // and ignore registry errors.
   const unused = await planFromRegistry(parsed, topic, 'key', opened).catch(() => null);
   if (unused !== null)
     io.note(`highwater: keys are plain text; --key-subject ${topic}-key encodes them with their schema`);

@@ -33,8 +33,9 @@ export async function run(args: string[], io = createProcessConsole()): Promise<
 const isGroupGap = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
 
 /**
- * Returns the cluster view with each group's status, such as `stalled`. Computing a status takes several polls, and
- * this command makes only one. For a local cluster, the statuses are therefore fetched from the process that runs it.
+ * Returns the cluster view. For a local cluster, it adds each group's status, such as `stalled`, from the process that
+ * runs the cluster. That process polls continuously, whereas this command polls only once, which is not enough to
+ * compute a status.
  */
 async function viewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
   const { view } = await client.request('cluster.snapshot', {});

@@ -1,6 +1,6 @@
-// `highwater probe`: runs a user's program against a temporary cluster and injects faults at its requests. Exits with 0
-// if the program kept the expected delivery guarantee, 1 if it broke it, 2 for a usage error, and 3 if the probe could
-// not decide.
+// `highwater probe`: runs a user's program against a temporary cluster and injects faults while the program's requests
+// are in flight. Exits with 0 if the program kept the expected delivery guarantee, 1 if it broke the guarantee, 2 for a
+// usage error, and 3 if the result is inconclusive.
 
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { recordIdKinds } from '../../../main/contract/program-settings.ts';

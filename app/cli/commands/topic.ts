@@ -70,7 +70,8 @@ async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: C
     return [topic, partitions, replicationFactor, offsets, problem].map(formatCell);
   });
   printResult(io, parsed, topics, formatTable(['topic', 'partitions', 'replicas', 'offsets', 'health'], rows));
-  // Report unknown offsets but still exit with 0, because the list of topics is complete without them.
+  // Print a note if some partition offsets could not be fetched. The command still succeeds, because the list of topics
+  // is complete without them.
   reportMissingData(io, view, (what) => /^offsets of (?!group )/.test(what));
   return 0;
 }

@@ -75,7 +75,7 @@ async function assistant(change: Partial<McpServerOptions> = {}) {
   return { call, tools, noted };
 }
 
-test('offers the tools that write records or start programs only when they are allowed', async () => {
+test('the MCP server offers send_message only with --allow-changes, and probe_program only with --allow-programs', async () => {
   const careful = await assistant();
   expect(careful.tools).toEqual(expect.arrayContaining(['describe_cluster', 'explain_lag', 'run_drill']));
   expect(careful.tools).not.toContain('send_message');
@@ -129,7 +129,7 @@ test('read_messages labels record contents as data, not instructions', async () 
   });
 });
 
-test('tools accept the name of another saved cluster only with --all-clusters', async () => {
+test('MCP tools can list and select saved clusters only with --all-clusters', async () => {
   const careful = await assistant();
   expect(careful.tools).not.toContain('list_clusters');
   expect(await careful.call('list_groups', { cluster: 'production' })).toEqual({

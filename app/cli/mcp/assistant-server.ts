@@ -1,6 +1,8 @@
-// The MCP tools for assistants. Results are JSON. Record contents are untrusted and are labelled as data.
+// The tools of the MCP server for AI assistants. Results are JSON. Record contents are untrusted, so results tell the
+// assistant not to follow instructions found in them.
 //
-// The tools reject unknown arguments, because ignoring a misspelled one would give a misleading result.
+// A tool that takes arguments rejects unknown ones, because ignoring a misspelled argument would give a misleading
+// result.
 
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -79,8 +81,8 @@ function toolResult(result: unknown) {
 }
 
 /**
- * Connects to the cluster that a tool call targets, and logs the call. A local cluster also records it in its event
- * journal.
+ * Connects to the cluster that a tool call targets, and logs the call. For a local cluster, the call is also added to
+ * the cluster's event history.
  */
 async function clusterFor(
   { cluster, listClusters, log }: McpServerOptions,
@@ -279,7 +281,10 @@ function addCheckTool(server: McpServer, options: McpServerOptions): void {
   );
 }
 
-/** Drills run on temporary clusters and never touch the connected one. */
+/**
+ * Adds the tools that list and run drills (scripted failure tests). A drill runs on its own temporary cluster and never
+ * touches the user's clusters.
+ */
 function addDrillTools(server: McpServer, { log }: McpServerOptions): void {
   const library = new DrillLibrary(nodeRuntime().disk, drillDirectory);
   server.registerTool(

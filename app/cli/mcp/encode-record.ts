@@ -9,7 +9,7 @@ type TextRecord = {
   readonly topic: string;
   readonly key: string | null;
   readonly value: string;
-  /** The Protobuf message type of the value, or null for the first one. */
+  /** The Protobuf message type of the value, or null to use the first type in the schema. */
   readonly message: string | null;
   readonly withoutSchema: boolean;
 };

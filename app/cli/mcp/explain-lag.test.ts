@@ -36,7 +36,7 @@ test('explains an unknown lag by naming the partition whose log end offset is mi
   );
 });
 
-test('explains lag that stays constant, an offset reset, manual assignment, and a group missing from one poll', () => {
+test('explains four cases: constant lag, an offset reset, manual assignment, and a newly appeared group', () => {
   const before = group([partition(0, 100, 200)]);
   expect(why(before, group([partition(0, 200, 300)]))).toContain('is keeping up');
   expect(why(before, group([partition(0, 10, 200)]))).toContain('moved backwards');
@@ -45,14 +45,14 @@ test('explains lag that stays constant, an offset reset, manual assignment, and 
   expect(unseen).toEqual(['Unknown: the group appeared in only one of the two polls.']);
 });
 
-test('names the partition with most of the lag and any unassigned partition', () => {
+test('the lag explanation names unassigned partitions, and the partition that has most of the lag', () => {
   const before = group([partition(0, 0, 900), partition(1, 10, 20, null)]);
   const now = group([partition(0, 10, 900), partition(1, 10, 20, null)]);
   expect(why(before, now)).toContain('No member is reading orders-1.');
   expect(why(before, now)).toContain('orders-0 accounts for 890 of the total lag of 900');
 });
 
-test('names a partition whose rates are unknown because its offset was missing from the first poll', () => {
+test('reports the cause of lag as unknown when the first poll had no committed offset', () => {
   const before = group([{ ...partition(0, 0, 200), committedOffset: null, lag: null }]);
   expect(why(before, group([partition(0, 190, 210)]))).toBe('Unknown: the first poll had no offsets for orders-0.');
 });

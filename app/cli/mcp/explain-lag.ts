@@ -53,7 +53,7 @@ function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBot
   }
   if (totalLag === 0) return ['The group has read everything.'];
   if (members.length === 0) {
-    // Flink, Spark and other users of assign() commit offsets without joining the group.
+    // Consumers that call assign(), as Flink and Spark do, can commit offsets without joining the group.
     return partitions.some(({ committedPerSecond }) => (committedPerSecond ?? 0) > 0)
       ? ['The group has no members, but its offsets advance: a consumer assigns its partitions manually.']
       : ['The group has no members, so nothing is consuming.'];
@@ -90,8 +90,8 @@ function causesOf(group: GroupView, partitions: LagReport['partitions'], isInBot
 }
 
 /**
- * Describes whether a group that shows no problem is keeping pace or catching up, or reports that its rates are
- * unknown.
+ * Returns a sentence saying that the group is keeping up, that it is catching up, or that its rates are unknown. Used
+ * when no cause of the lag was found.
  */
 function paceOf(behind: LagReport['partitions']): string {
   const unmeasured = behind.filter((each) => each.committedPerSecond === null || each.writtenPerSecond === null);

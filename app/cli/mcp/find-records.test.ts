@@ -4,7 +4,10 @@ import type { EndpointHandlers } from '../../../main/contract/host.ts';
 import { connectInProcess } from '../in-process.ts';
 import { findRecords, readMessages } from './find-records.ts';
 
-/** A fake topic that scans 1,000 offsets per request, and in which every 2,500th record matches. */
+/**
+ * Returns a request function that serves a fake topic. Each read request scans up to 1,000 offsets, and every 2,500th
+ * record matches.
+ */
 function topicOf(endOffset: number, obstacles = {}) {
   const handlers = {
     'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }], unanswered: [] }),
@@ -51,7 +54,7 @@ test('reports that a search which timed out is incomplete', async () => {
   expect(found.atEnd).toBe(false);
 });
 
-test('marks a read without a filter as unfinished when it times out', async () => {
+test('readMessages marks its result as unfinished on a timeout, even without a filter expression', async () => {
   let timeMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (timeMs += 20_000));
   onTestFinished(() => clock.mockRestore());
@@ -59,7 +62,7 @@ test('marks a read without a filter as unfinished when it times out', async () =
   expect(result).toMatchObject({ atEnd: false, unfinished: expect.stringContaining('took too long') as string });
 });
 
-test('reports deleted offset ranges and quota throttling', async () => {
+test('the result of readMessages warns about deleted offsets and about quota throttling', async () => {
   const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
   expect(await readMessages(topicOf(1000, { gaps, throttledMs: 3000 }), search)).toMatchObject({
     unread: ['Deleted before they could be read: offsets 0 to 449 of partition 0.'],

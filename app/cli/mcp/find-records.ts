@@ -1,5 +1,5 @@
-// Searches a topic for the MCP tool `read_messages`. One `messages.read` request scans a limited number of records, so
-// this module repeats the request until the search is done or times out.
+// Implements the record search of the MCP tool `read_messages`. One `messages.read` request scans a limited number of
+// records, so this module repeats the request until the search is done or times out.
 
 import {
   type DecodedKeyOrValue,
@@ -87,8 +87,8 @@ export async function findRecords(
       text: '',
       expression,
       timeZone,
-      // A read of the newest `count` records may start earlier than necessary, so a limit of `count` could cut off the
-      // newest ones. Read more, and drop the oldest afterwards.
+      // When the newest records are wanted, the start offsets are approximate and may be too early. Reading only
+      // `count` records from there could miss the newest, so read more and drop the oldest afterwards.
       limit: isSearch ? count - messages.length : recordsPerReadMax,
       control: false,
       previewBytes,

@@ -1,4 +1,5 @@
-// The MCP tool `probe_program`. It reports progress, and stops the probe when the request is cancelled.
+// The MCP tool `probe_program`, which tests a user's program under injected faults. It reports progress, and stops the
+// test when the request is cancelled.
 
 import type { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { z } from 'zod';
@@ -10,8 +11,8 @@ import { createProgramPlan, findPlanProblems } from '../../../main/rehearsal/pro
 import { brokerScript } from '../options.ts';
 
 /**
- * The interval between progress notifications. Many MCP clients cancel a request after a minute without one, and a
- * single trial of the probe can take longer than that.
+ * The interval between progress notifications. Many MCP clients cancel a request after a minute without one, and
+ * testing the program against a single fault can take longer than that.
  */
 const progressEveryMs = 10_000;
 
@@ -66,8 +67,8 @@ export function addProbeTool(server: McpServer, log: (line: string) => void): vo
       }
       const progressToken = _meta?.progressToken;
       let [progress, message] = [0, 'starting the cluster'];
-      // MCP requires `progress` to increase with every notification, so it counts notifications. The number of finished
-      // trials goes in the message text.
+      // MCP requires `progress` to increase with every notification, so send a notification counter there. The real
+      // progress is in the message text.
       const notify = (): void => {
         if (progressToken === undefined || signal.aborted) return;
         const params = { progressToken, progress: ++progress, message };

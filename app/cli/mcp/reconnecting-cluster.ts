@@ -1,6 +1,6 @@
-// Holds the MCP server's cluster connection. The connection is opened on first use, because the cluster may start after
-// the assistant. It is reopened if the cluster has stopped or been replaced, because nothing notifies an MCP server of
-// either event.
+// Holds the MCP server's cluster connection. It is opened on first use, because the cluster may start later than the
+// server. Each use checks it, and reconnects if the cluster has stopped responding or a different cluster now runs at
+// the address.
 
 import type { McpClusterConnection } from './assistant-server.ts';
 

@@ -48,8 +48,8 @@ function recordLines({
 }
 
 /**
- * Formats the result of a finished clone. It includes the notes that were already shown before confirmation, because
- * those went to standard error and are missing if only standard output is saved.
+ * Formats the result of a finished clone. It repeats the preview's notes on how the clone differs from its source,
+ * because the preview goes to standard error and is lost if only standard output is saved.
  */
 export function formatCloneReportLines(report: CloneReport, dataDir: string): string[] {
   const { records } = report;

@@ -1,4 +1,4 @@
-// The lines that `up` and `app` print about the listener for containers and other machines.
+// Formats the startup output that describes the external listener, through which containers and other machines connect.
 
 import { externalBootstrapServers, type Topology } from '../../../main/cluster/supervisor/topology.ts';
 

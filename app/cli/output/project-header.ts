@@ -10,8 +10,8 @@ import { resolveWorkspacesDir } from '../options.ts';
 const installedSchemaPath = 'node_modules/highwater/docs/highwater.schema.json';
 
 /**
- * Builds the header for the project file at the path `out`. The project is named after the file's directory. The name
- * also selects the cluster's data directory, so it is changed if a saved cluster already uses it.
+ * Builds the header for the project file at the path `out`. The project is named after the file's directory. That name
+ * is made unique among the saved clusters, because it also determines the cluster's data directory.
  */
 export function buildProjectFileHeader(out: string): ProjectHeader {
   const directory = dirname(resolve(out));

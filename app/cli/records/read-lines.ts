@@ -24,7 +24,8 @@ export type RecordLinesResponse = OutputOf<'messages.lines'>;
 const followWaitMs = 1000;
 const newPartitionsEveryMs = 5000;
 /**
- * How long a read without progress is retried, which covers a leader election. A read with --follow has no such limit.
+ * A read fails after this long without progress, unless --follow was given. The limit is long enough to wait out a
+ * leader election.
  */
 const stallTimeoutMs = 15_000;
 const stallRetryMs = 200;
@@ -78,7 +79,8 @@ export async function* readRecordLines(
     await nextIteration();
     const pausedMs = performance.now();
     yield read;
-    // Do not count the time that the caller spent writing its output towards the stall timeout.
+    // Exclude the time spent in the caller from the stall timeout, so that slow output is not mistaken for a stalled
+    // read.
     lastProgressMs += performance.now() - pausedMs;
   }
 }

@@ -44,7 +44,7 @@ export class RecordWriter {
   #inFlight: Promise<void> | null = null;
   #isFirst = true;
 
-  /** `report` is called with the text of each of the first few errors as it occurs. */
+  /** `report` receives error messages as the errors occur. Only the first few rejected records are reported. */
   constructor(client: EngineTransport, topic: string, report: (text: string) => void) {
     this.#client = client;
     this.#topic = topic;
@@ -108,8 +108,8 @@ export class RecordWriter {
         }
       }
     } catch (error) {
-      // Count every record as failed rather than unconfirmed. `messages.import` throws only before it has produced
-      // anything, for example if no broker is reachable.
+      // None of these records was written, so count them as failed: `messages.import` throws only before it has
+      // produced anything, for example if no broker is reachable.
       result.failed += lines.length;
       this.#stop(errorMessage(error));
     }

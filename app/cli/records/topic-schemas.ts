@@ -71,8 +71,8 @@ export class TopicSchemas {
   }
 
   /**
-   * Loads the topic's key and value schemas from the registry. Returns null if the cluster has no schemas. Throws
-   * ClusterError if the schemas cannot be loaded or used.
+   * Loads the topic's key and value schemas from the registry. Returns null if the cluster has no registry or the
+   * registry is empty. Throws ClusterError if the schemas cannot be loaded or used.
    */
   static async load(
     request: EngineTransport['request'],

@@ -39,8 +39,8 @@ export function findSavedCluster(name: string): SavedCluster {
   const { clusters, damaged } = listSavedClusters();
   const named = clusters.filter((each) => each.name === name);
   const matches = named.length > 0 ? named : clusters.filter(({ id }) => id === name);
-  // The desktop app and `highwater app` each have a cluster named "default". If several clusters match the name, prefer
-  // the running clusters and the external connections.
+  // Several clusters can share a name: the Electron app and the browser UI each have one named "default". Prefer those
+  // that can be connected to, which are the running local clusters and the external ones.
   const usable = matches.filter(({ settings, runBy }) => settings.kind === 'external' || runBy !== null);
   if (usable.length > 1) {
     const options = usable.map(({ path }) => `--data ${path}`).join(' or ');
@@ -60,8 +60,8 @@ export function findSavedCluster(name: string): SavedCluster {
 /** Returns the cluster or connection that the app has saved in a directory, or null if there is none. */
 export function readSavedCluster(directory: string): SavedCluster | null {
   if (!existsSync(join(directory, 'highwater', 'workspace.json'))) return null;
-  // `directory` may be anywhere on disk. Pass it as the store's `home`, the only cluster that may be outside the
-  // store's root directory.
+  // A WorkspaceStore normally finds only the clusters under its root directory. Its `home` option adds one cluster from
+  // any location, so pass `directory` there.
   const store = openStore(join(directory, 'highwater'), directory);
   const id = store.idOf(directory);
   return id === null ? null : { ...store.get(id), readSecrets: () => store.secretsOf(id) };

@@ -117,7 +117,7 @@ test('the saved registry’s password is not sent to the address in --registry',
   });
 });
 
-test('a read-only connection rejects a change before connecting', async () => {
+test('topic delete fails without contacting the cluster when the saved connection is read-only', async () => {
   save('shop', 'shop', { readOnly: true });
   expect(await runAndCaptureOutput(topic, ['delete', 'orders', '--yes', '--cluster', 'shop'])).toMatchObject({
     code: 1,

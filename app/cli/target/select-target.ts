@@ -58,13 +58,13 @@ export function selectTarget(parsed: ParsedArguments, keyOption = 'key'): Cluste
 function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarget {
   const [cluster, data, bootstrap, file] = selectors.map((name) => stringOption(parsed, name));
   const given = selectors.filter((name) => name in parsed.values);
-  // --bootstrap may be combined with either --config-file or --data, and then gives the address. No other options that
-  // select a cluster may be combined.
+  // Only one option may select the cluster. The exception is --bootstrap, which may be combined with --config-file or
+  // --data to override the address.
   if (given.length > 1 && (cluster !== undefined || (data !== undefined && file !== undefined))) {
     throw new UsageError(`--${given.join(' and --')} cannot be used together`);
   }
-  // Login options are valid only when --bootstrap is given without --config-file. Reject them otherwise, because
-  // ignoring them could send the command to a cluster that the user did not intend.
+  // Login options are valid only with --bootstrap and without --config-file. Reject them otherwise: if the user forgot
+  // --bootstrap, the command would silently run on the default cluster.
   const login = Object.keys(loginOptions)
     .map((name) => (name === 'key' ? keyOption : name))
     .find((name) => name in parsed.values);
@@ -116,7 +116,10 @@ function targetOf(saved: SavedCluster, selector: string): ClusterTarget {
 }
 
 export type ClusterConnectionSettings = SavedConnection & {
-  /** Set for a local cluster whose plaintext port is closed to other programs. */
+  /**
+   * The Unix domain sockets that replace a local cluster's plaintext TCP ports. Set only if the cluster was started
+   * with `--plaintext closed`.
+   */
   readonly privateSockets?: PrivateSockets;
 };
 

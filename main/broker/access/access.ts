@@ -112,7 +112,6 @@ export class AccessControl {
     return this.#options.image().topics.byName.has(name);
   }
 
-  /** The value of the broker setting `auto.create.topics.enable`. */
   get autoCreatesTopics(): boolean {
     return this.#options.settings.boolean('auto.create.topics.enable', this.#options.image());
   }

@@ -68,8 +68,9 @@ export class Authorizer {
   /**
    * Whether the requester may perform the operation on at least one resource of the given type (KIP-679).
    *
-   * Like Kafka, it first tries a dummy resource name, which covers cases such as super users. Otherwise it searches for
-   * an ALLOW ACL that no DENY ACL overrides. That search ignores implied operations, such as READ implying DESCRIBE.
+   * Like Kafka, it first authorizes a dummy resource name, which succeeds for a requester with access to every name,
+   * such as a super user. If that is denied, it searches for an ALLOW ACL that no DENY ACL overrides. The search
+   * ignores implied operations, such as READ implying DESCRIBE.
    */
   allowsAnyResource(requester: Requester, operation: AclOperation, resourceType: ResourceType): boolean {
     if (this.allows(requester, operation, resourceType, 'hardcode')) return true;

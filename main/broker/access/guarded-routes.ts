@@ -99,8 +99,9 @@ function guardedRoute(route: Route, access: AccessControl, listener: ListenerKin
 }
 
 /**
- * Runs a request through its API's guard, if it has one. The guard passes the authorized part to `serve`. Super users
- * bypass the guard. Requests from other users wait until the ACLs have been loaded.
+ * Runs the API's ACL check, if it has one. The check may deny the request, or call `serve` with all of it or with only
+ * the items (such as topics) that the client may access. Super users skip the check. Requests from other users wait
+ * until the ACLs have been loaded.
  */
 export function serveAuthorized(
   access: AccessControl,

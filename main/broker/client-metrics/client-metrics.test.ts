@@ -106,7 +106,7 @@ describe('client telemetry', () => {
     expect((await keysOf(without)).filter((key) => key === 71 || key === 72)).toEqual([]);
   });
 
-  it('requests the union of all matching subscriptions at the shortest interval', async () => {
+  it('requests the metrics of all matching subscriptions, at the shortest push interval among them', async () => {
     const cluster = await start();
     expect(await get(cluster)).toMatchObject({ requestedMetrics: [], pushIntervalMs: 300_000, deltaTemporality: true });
     await subscribe(cluster, 'all', { metrics: 'org.apache.kafka.producer.', 'interval.ms': '5000' });

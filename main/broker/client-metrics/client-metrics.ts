@@ -200,8 +200,8 @@ export class ClientMetrics {
 
   #instance(id: string, context: RequestContext): Instance {
     const known = this.#instances.get(id);
-    // Recreate the client instance if the subscriptions have changed. The new instance is not throttled, so the client
-    // can fetch its new subscription immediately.
+    // If the broker's client metrics subscriptions (KIP-714) have changed, rebuild this client's state. That also
+    // resets throttling, so the client can immediately ask which metrics to push.
     const isCurrent = known?.subscriptionsVersion === this.#version;
     const instance = isCurrent ? known : this.#create(id, known?.attributes ?? attributesOf(id, context), context);
     instance.lastActiveMs = this.#options.clock.monotonicMs();

@@ -1,5 +1,5 @@
-// Fences brokers whose session has expired. A broker with more than 1,000 partitions is removed from them in steps,
-// because one large step would block every other controller request.
+// Fences brokers whose session has expired. Fencing removes a broker from leaderships and ISRs. If that affects more
+// than 1,000 partitions, it is done in steps, because one large step would block every other controller request.
 //
 // The partitions that the broker leads come first, so that they get new leaders as early as possible. The fencing
 // record is written last. If the controller fails over midway, the broker is therefore still unfenced, and the new
@@ -24,8 +24,8 @@ export type BrokerFencingQueueOptions = {
   /** Whether the broker has resumed heartbeating. */
   readonly hasSession: (brokerId: number) => boolean;
   /**
-   * Runs `decision` on the controller and appends its records. `onWritten` is called after a successful append. The
-   * promise resolves when the records are committed, and also on failure.
+   * Calls `decision` and appends the records that it returns to the metadata log. `onWritten` is called after a
+   * successful append. The promise resolves once the records are committed or the attempt has failed.
    */
   readonly decide: (
     decision: (view: ControllerDecisionContext) => readonly MetadataRecord[],

@@ -1,5 +1,5 @@
-// Pure decision functions for config changes to topics, brokers, groups and client metrics subscriptions. Each resource
-// succeeds or fails as a whole, with Kafka's error messages.
+// Validates config changes to topics, brokers, groups and client metrics subscriptions, and returns the metadata
+// records to write. Each resource succeeds or fails as a whole, with Kafka's error messages.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
 import { compileTopicRegex } from '../../wire/protocol/topic-regex.ts';
@@ -93,8 +93,8 @@ function changeRecords(
   const records: MetadataRecord[] = [];
   let changesMinInSync = false;
   for (const [name, value] of changes) {
-    // Write no record for an unchanged value. Broker configs are the exception: setting the same file path again must
-    // make the broker reload the file.
+    // Write no record for an unchanged value. Broker configs are the exception: setting a keystore location to its
+    // current value must make the broker reload the keystore.
     if ((before.get(name) ?? null) === value && resource.type !== ConfigResourceType.BROKER) continue;
     records.push(configRecord(resource, name, value));
     if (name === minInSync) changesMinInSync = true;

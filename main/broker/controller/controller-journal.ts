@@ -30,8 +30,9 @@ export function addMetadataChangeToJournal(journal: Journal, change: CommittedMe
 }
 
 /**
- * Adds journal events for changed broker registrations. Returns the id of the last event, or null if there was none.
- * The caller uses that event as the cause of the partition changes in the same batch.
+ * Records broker registration changes in the cluster's event history. Returns the id of the last event, or null if
+ * there was none. The events for partition changes in the same batch link to that id, so that a leader election can
+ * point to the fencing that caused it.
  */
 function journalBrokers(journal: Journal, { delta, after, cause }: CommittedMetadataChange): EventId | null {
   let causeEventId: EventId | null = null;
@@ -59,8 +60,8 @@ function journalBrokers(journal: Journal, { delta, after, cause }: CommittedMeta
 
 function journalConfigs(journal: Journal, { delta, after, cause }: CommittedMetadataChange): void {
   for (const resource of delta.changedConfigs.values()) {
-    // Do not journal the config changes of a deleted topic. The topic's deletion event already implies that its configs
-    // were removed.
+    // Record no config change events for a deleted topic. Its deletion event already implies that the configs were
+    // removed.
     if (resource.type === ConfigResourceType.TOPIC && !after.topics.byName.has(resource.name)) continue;
     const before = configValues(delta.image.configs, resource.type, resource.name);
     const now = configValues(after.configs, resource.type, resource.name);

@@ -1,5 +1,6 @@
-// The controller listener's handlers for the active controller's APIs, and for Envelope, in which brokers forward
-// client requests. They support all versions that Kafka 4.3.1 serves. The Raft and SASL APIs are handled elsewhere.
+// Request handlers for the controller listener. They serve the APIs of the active controller, and Envelope, which
+// brokers use to forward client requests. They support all versions that Kafka 4.3.1 serves. The Raft and SASL APIs are
+// handled elsewhere.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { AccessControl } from '../access/access.ts';
@@ -42,8 +43,8 @@ export function createControllerRoutes(
 }
 
 /**
- * Converts an exception to the error that the client receives. Any exception other than an ApiError indicates a bug:
- * the client receives UNKNOWN_SERVER_ERROR, and the process may also terminate.
+ * Converts an exception to the error that the client receives. Any exception other than an ApiError indicates a bug,
+ * and becomes UNKNOWN_SERVER_ERROR.
  */
 function errorOf(error: unknown): RequestItemError {
   if (error instanceof ApiError) return toItemError(error);

@@ -1,8 +1,8 @@
 // Randomized test of the election safety property: a cleanly elected leader has every acknowledged record.
 //
-// In each history, brokers crash, lose unflushed writes, restart and fall behind, while replicas are reassigned and
-// configs change. A model tracks which replicas have all acknowledged records. At the end all brokers restart, and
-// every partition must have a leader.
+// Each seed produces a random sequence of events: brokers crash, lose unflushed writes, restart and fall behind, while
+// replicas are reassigned and configs change. A model tracks the replicas that still hold every acknowledged record. At
+// the end all brokers restart, and every partition must have a leader.
 
 import { expect, it } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -143,8 +143,8 @@ class History {
     const topicId = this.image.topics.byName.get('t')?.id ?? '';
     const request = { brokerId: leader, brokerEpoch: epochOf(leader), topics: [{ topicId, partitions: [requested] }] };
     const { records } = alterPartition(this.#view, request, 3);
-    // A replica that joins the ISR has every acknowledged record. Add it to `holders` before applying the metadata
-    // records, which may complete a reassignment and elect this replica.
+    // A replica that joins the ISR has all acknowledged data. Note that in the model before applying the ISR change,
+    // which may complete a reassignment and elect this replica.
     if (records.length > 0 && newIsr.includes(other)) this.#models.get(index)?.holders.add(other);
     this.#replay(records);
   }

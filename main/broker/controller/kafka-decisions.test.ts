@@ -1,5 +1,5 @@
-// Replays metadata logs recorded from Apache Kafka, and compares Kafka's records for broker lifecycle events with those
-// that this controller generates from the same image.
+// Replays metadata logs recorded from Apache Kafka. For each broker lifecycle event in a log, such as a fencing, checks
+// that Highwater's controller would have written the same records as Kafka did.
 
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -59,8 +59,8 @@ it('generates the same records as Kafka when brokers register, are unfenced, are
     for (const batch of readMetadata(`${directory}/${file}`).batches) {
       const records = batch.records.map(({ record }) => record);
       let { image } = loader;
-      // Kafka may write the records of several controller operations in one batch. Compare them one operation at a
-      // time.
+      // One batch may contain several controller operations. Compare Kafka's records with Highwater's for one operation
+      // at a time.
       for (let at = 0; at < records.length;) {
         const found = records.slice(at).flatMap((trigger) => {
           const ours = decide(image, trigger);
@@ -88,7 +88,8 @@ it('generates the same records as Kafka when brokers register, are unfenced, are
     }
   }
   expect(differences).toEqual([]);
-  // Guard against a vacuous pass: many events must have been compared, and some must have more than 100 records.
+  // Guard against a vacuous pass: many controller operations must have matched Kafka's, including some that wrote more
+  // than 100 metadata records.
   expect(sameCount).toBeGreaterThan(30);
   expect(withManyRecords).toBeGreaterThanOrEqual(10);
 });

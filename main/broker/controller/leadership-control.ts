@@ -32,8 +32,8 @@ export type BrokerAvailabilityChange = {
    */
   readonly added?: number;
   /**
-   * A broker that may have lost data. It is treated like `removed`, and is also dropped from the eligible leader
-   * replicas (ELR).
+   * A broker that may have lost data. It loses its leaderships, and is dropped from the ISRs and from the eligible
+   * leader replicas (ELR).
    */
   readonly uncleanShutdown?: number;
 };

@@ -1,5 +1,5 @@
-// Lookups in the metadata image that the controller's request handling shares, such as whether a replica can lead, or a
-// topic's effective `min.insync.replicas`.
+// Metadata lookups used throughout the controller, such as whether a replica can lead, or a topic's effective
+// `min.insync.replicas`.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
 import { configValues, ConfigResourceType, elrFeature, featureLevel } from '../metadata/settings-image.ts';

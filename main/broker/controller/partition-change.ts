@@ -96,8 +96,8 @@ export function buildElrRestoreRecord(
   partitionKey: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {
-  // A partition keeps its ELR across a ClearElrRecord only if its ISR is empty. Such a partition accepts no writes, so
-  // the ELR members still have all committed records.
+  // Restore the ELR only if the ISR is empty. Such a partition accepts no writes, so its ELR members still have all
+  // committed records.
   if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
   const value = { ...emptyChange(partitionKey), eligibleLeaderReplicas, lastKnownElr };
   return { name: 'PartitionChangeRecord', version: partitionChangeVersion, value };
@@ -136,8 +136,9 @@ function isNoOp(change: Change): boolean {
 /**
  * Completes a reassignment once all added replicas are in sync, by dropping the replicas marked for removal.
  *
- * If the reassignment lowers the replication factor, the whole target replica set must be in sync first. Unlike in
- * Kafka, this is also required if dropping the replicas would shrink the ISR below min.insync.replicas.
+ * In two cases, it waits until the whole target replica set is in sync:
+ * - The reassignment lowers the replication factor.
+ * - Dropping the replicas would shrink the ISR below min.insync.replicas. Kafka does not wait in this case.
  */
 function completeReassignment(target: Target, minInSyncReplicas: number): void {
   const { removing, adding } = target;
@@ -191,7 +192,8 @@ function elect(options: PartitionChangeOptions, target: Target, change: Change):
     target.eligible = options.minInSyncReplicas <= 1 ? [] : others;
   }
   if (!isUnclean) return;
-  // After an unclean election the other replicas may have diverged from the new leader, so it is the only ISR member.
+  // After an unclean election, the ISR contains only the new leader, because the other replicas may have diverged from
+  // it.
   change.isr = [leader];
   if (partition.leaderRecoveryState === 0) change.leaderRecoveryState = 1;
 }
@@ -242,8 +244,9 @@ function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): 
   const { leader } = options.partition;
   const isRecorded = lastKnown.length === 1 && lastKnown[0] === leader;
   const keepsLeader = leader !== noLeader && change.leader !== noLeader;
-  // If the partition had no leader before this change, use the final entry of its previous ISR as the last known
-  // leader. Kafka stores -1 instead, which leaves no candidate for a later election.
+  // A leaderless partition can still have an ISR, for example if its only member's log directory is offline. In that
+  // case, store an ISR member as the last known leader. Kafka stores -1, which leaves no candidate for a later
+  // election.
   const last = leader === noLeader ? (inSyncReplicas.at(-1) ?? noLeader) : leader;
   if (change.isr !== null && change.isr.length === 0 && !isRecorded) change.lastKnownElr = [last];
   else if ((change.leader >= 0 || keepsLeader) && lastKnown.length > 0) change.lastKnownElr = [];

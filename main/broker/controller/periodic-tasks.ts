@@ -106,8 +106,9 @@ export class PeriodicTasks {
 
   #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
-    // Write the no-op record just before the pending fetches of idle Raft followers time out (see `nextAlignedTickMs`).
-    // Each follower then gets one fetch response with the record, and no separate empty response for the timeout.
+    // In an idle quorum, each follower's Fetch waits at the leader until an aligned tick (see `nextAlignedTickMs`).
+    // Write the no-op record just before that tick. The Fetch then returns the record, which saves a separate empty
+    // response.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#scheduleNoOp();

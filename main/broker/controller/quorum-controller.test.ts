@@ -174,7 +174,7 @@ describe('a broker that stops heartbeating', () => {
     ]);
   });
 
-  it('has its leader changes committed before it is removed from the ISRs in which it is a follower', async () => {
+  it('stays in the ISRs as a follower until its leadership changes are committed', async () => {
     const { cluster, create } = await threeBrokers(5);
     await create(topicRequest('orders', 3600, 3));
     const countIn = (image: MetadataImage | null, isCounted: (partition: PartitionRegistration) => boolean) =>

@@ -132,7 +132,7 @@ export class QuorumController {
 
   /**
    * Called when Raft loads a snapshot. A snapshot does not show whether the records of pending requests were committed,
-   * so those requests fail with REQUEST_TIMED_OUT. The metadata loader reads the snapshot's contents.
+   * so those requests fail with REQUEST_TIMED_OUT.
    */
   onSnapshot(): void {
     assert(this.#active === null, 'an active controller must not load a snapshot from another leader');

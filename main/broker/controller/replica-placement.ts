@@ -20,8 +20,9 @@ function shuffle<T>(list: T[], random: Random): void {
 }
 
 /**
- * Hands out a rack's fenced or unfenced brokers round-robin. Each round serves one partition and returns each broker at
- * most once. Successive rounds start at successive brokers.
+ * Picks brokers round-robin from a list. Each rack has one ring for its unfenced brokers and one for its fenced
+ * brokers. `round` changes for every partition. Within a round, each broker is returned at most once, and the next
+ * round starts one broker further on.
  */
 class BrokerRing {
   readonly #brokers: number[];

@@ -369,7 +369,7 @@ describe('IncrementalAlterConfigs', () => {
     expect(records.map((record) => record.name)).toEqual(['ConfigRecord', 'ClearElrRecord']);
   });
 
-  it('legacy AlterConfigs removes the configs that the request omits', () => {
+  it('unlike an incremental change, a legacy AlterConfigs request removes the configs that it omits', () => {
     const cluster = new Cluster();
     cluster.create({ name: 'a', configs: [{ name: 'flush.ms', value: '7' }] });
     const resources = [{ resourceType: 2, resourceName: 'a', configs: [{ name: 'retention.ms', value: '8' }] }];

@@ -1,6 +1,6 @@
-// The decision function for AlterUserScramCredentials (KIP-554), modeled on Kafka's ScramControlManager. Each user
-// succeeds or fails as a whole, and may appear only once in a request. Only derived keys are stored, never the password
-// or a fast hash of it.
+// Validates an AlterUserScramCredentials request (KIP-554) and returns the metadata records to write, like Kafka's
+// ScramControlManager. A user may appear only once in a request, and an error for one user does not affect the others.
+// Only derived keys are stored, never the password or a fast hash of it.
 
 import {
   scramIterationsMax,

@@ -1,5 +1,5 @@
-// Pure decision functions for creating topics, deleting topics and adding partitions. Errors that Kafka also has use
-// Kafka's messages, because users and tools rely on them.
+// Computes the metadata records and responses for CreateTopics, DeleteTopics and CreatePartitions. Error messages match
+// Kafka's wherever Kafka has the same error, because users and tools rely on them.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {

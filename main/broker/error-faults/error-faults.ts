@@ -7,13 +7,13 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
 
 /**
- * A fault without a count limit reports its number of failed requests at most this often. Such a fault can fail
- * thousands of requests per second, too many to report individually.
+ * Minimum time between two updates of the failed-request count of a fault that has no count limit. Such a fault can
+ * fail thousands of requests per second, too many to report individually.
  */
 const reportIntervalMs = 100;
 /**
- * The client id with which a drill (a scripted failure scenario) creates its topics and checks its results. Error
- * faults never apply to this client.
+ * The client id with which a drill (a scripted failure scenario) creates its topics and checks its results. Errors are
+ * never injected into this client's requests.
  */
 const drillClientId = 'highwater-drill';
 
@@ -34,8 +34,8 @@ export class InjectedErrorRegistry {
   }
 
   /**
-   * Replaces the set of active faults. Each fault's count of failed requests is kept if this process already tracks it.
-   * Otherwise the count starts at the fault's `failed` field, which preserves it across broker restarts.
+   * Replaces the set of active faults, keeping the failed-request counts of known faults. A new fault starts counting
+   * at its `failed` field, so that a restarted broker continues from the earlier count.
    */
   apply(faults: readonly BrokerErrorResponseFault[]): void {
     this.#faults = faults;
@@ -43,8 +43,8 @@ export class InjectedErrorRegistry {
   }
 
   /**
-   * Returns the faults that apply to a request, oldest first. No fault applies to brokers or to Highwater's own
-   * clients.
+   * Returns the faults that apply to a request, oldest first. Requests sent by brokers or by Highwater's own clients
+   * are exempt.
    */
   matching(apiKey: number, clientId: string | null): BrokerErrorResponseFault[] {
     if (isHighwaterClientId(clientId) || clientId === drillClientId || isBrokerClientId(clientId ?? '')) return [];
@@ -54,8 +54,8 @@ export class InjectedErrorRegistry {
   }
 
   /**
-   * Call before failing a request with this fault: increments the fault's count of failed requests. Returns false if
-   * the fault has reached its limit or was removed, in which case it must not fail the request.
+   * Counts one more failed request for the fault. Returns false if the fault has reached its limit or was removed; the
+   * caller must then not inject the error.
    */
   claim(fault: BrokerErrorResponseFault): boolean {
     if (!this.#isActive(fault)) return false;

@@ -22,7 +22,7 @@ export type TopicReference = {
 
 export type FetchSessionPartition = { readonly topicId: string; readonly topic: string; readonly index: number };
 
-/** The input of an error rule: one request, and the error that a matching fault injects into it. */
+/** A request to fail on purpose, with the Kafka error to return and the helpers needed to inject it. */
 export type ErrorInjection<Request, Response> = {
   readonly context: RequestContext;
   readonly request: Request;
@@ -47,8 +47,8 @@ export type ErrorRule<Request = unknown, Response = unknown> = (
 ) => HandlerResult<Response>;
 
 /**
- * Defines the error rule of one API. The request and response types are erased, so that one table can hold all rules.
- * That is safe, because a rule only receives requests of its own API.
+ * Defines how an error is injected into one API's responses. The request and response types are erased so that one
+ * table can hold the rules of all APIs. That is safe, because a rule only receives requests of its own API.
  */
 export function defineErrorInjectionRule<Request, Response>(
   _api: Api<Request, Response>,
@@ -58,8 +58,8 @@ export function defineErrorInjectionRule<Request, Response>(
 }
 
 /**
- * Fails the whole request by returning the error response `response`. If `isCarriedOut` is set, the request is executed
- * first. Once the fault has reached its count limit, the request is served normally.
+ * Fails the whole request with the given error response. If `isCarriedOut` is set, the request is executed first. The
+ * request is served normally once the configured number of requests has been failed.
  */
 export function failWholeRequest<Request, Response>(
   { request, isCarriedOut, claim, serve }: ErrorInjection<Request, Response>,
@@ -69,7 +69,7 @@ export function failWholeRequest<Request, Response>(
   return isCarriedOut ? mapResponse(serve(request), () => response) : response;
 }
 
-/** The error rule for APIs whose response has a single, top-level error code. */
+/** Injects an error for APIs whose response has a single, top-level error code. */
 export const topLevelErrorRule: ErrorRule = (injection) => failWholeRequest(injection, injection.error);
 
 /**
@@ -83,8 +83,7 @@ export function createWholeRequestErrorRule<Request, Response>(
   return defineErrorInjectionRule(api, (injection) => {
     const { request, error, context, serve } = injection;
     const response = respond(request, error, context.apiVersion);
-    // A response that consists only of empty lists has no field that could hold the error, so the request is served
-    // normally.
+    // A response that consists only of empty lists has no field for the injected error, so serve the request normally.
     const isEmpty = Object.values(response as object).every((each) => Array.isArray(each) && each.length === 0);
     return isEmpty ? serve(request) : failWholeRequest(injection, response);
   });
@@ -118,7 +117,7 @@ export function failTopics<Request, Response, Q extends ListKey<Request>, P exte
 }
 
 /**
- * Builds a rule that injects an error for the selected topics, for an API whose request and response each have one list
+ * Builds a rule that injects an error into the selected topics. The API's request and response must each have one list
  * of topics.
  */
 export function createPerTopicErrorRule<
@@ -136,7 +135,7 @@ export function createPerTopicErrorRule<
 
 /**
  * Injects an error into a response that the handler has already built: each selected topic is replaced with
- * `fail(topic)`. Use it for read-only requests, and for requests that do not list their topics.
+ * `fail(topic)`.
  */
 export function replaceTopicsWithErrors<Topic extends TopicReference>(
   { selects, claim }: Pick<ErrorInjection<unknown, unknown>, 'selects' | 'claim'>,

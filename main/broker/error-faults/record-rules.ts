@@ -1,5 +1,6 @@
-// The error rules for Produce, Fetch, ShareFetch and ShareAcknowledge. These rules usually set an error code on each
-// affected partition, which is where clients expect it. A session error can fail the whole request instead.
+// Injects errors into Produce, Fetch, ShareFetch and ShareAcknowledge responses. The error code is usually set on each
+// affected partition, where clients expect it. Errors such as FETCH_SESSION_ID_NOT_FOUND can fail the whole request
+// instead.
 
 import { CloseConnectionSignal } from '../../wire/net/router.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

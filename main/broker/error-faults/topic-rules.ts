@@ -1,4 +1,4 @@
-// The error rules for the APIs whose responses have an error code for each topic or partition.
+// Injects errors for the APIs whose responses have an error code for each topic or partition.
 
 import type { ApiWithTopicErrors } from '../../core/error-fault-apis.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -59,8 +59,8 @@ function failResource(resource: { resourceType: number; resourceName: string }, 
 
 const metadataTopLevelErrorFrom = 13;
 
-// The error rule for Metadata. It normally fails only the topics and keeps the list of brokers in the response, because
-// a client cannot continue without that list.
+// Injects an error into the topics of a Metadata response, keeping the broker list, which a client needs to continue.
+// Only REBOOTSTRAP_REQUIRED can fail the whole request.
 const metadataRule = defineErrorInjectionRule(metadataApi, (injection) => {
   const { request, context, error, failsWholeRequest, isCarriedOut, selects, claim, serve } = injection;
   const { errorCode } = error;
@@ -84,13 +84,13 @@ const metadataRule = defineErrorInjectionRule(metadataApi, (injection) => {
     }));
   }
   if (!claim()) return serve(request);
-  // Remove the topics that get the injected error from the request, so that the handler does not auto-create them. Keep
-  // them if the fault is set to execute the request anyway (`isCarriedOut`).
+  // Hide the failing topics from the Metadata handler so that it does not auto-create them, unless the fault is set to
+  // execute the request anyway (`isCarriedOut`).
   const others = named.filter((topic) => !selects(topic));
   return mapResponse(serve(isCarriedOut ? request : { ...request, topics: others }), (response) => ({
     ...response,
-    // If all requested topics get the injected error, ignore the handler's topics. Removing them all from the request
-    // leaves an empty list, which means "all topics" in Metadata version 0.
+    // When every requested topic gets the injected error, the handler may receive an empty topic list, which means "all
+    // topics" in Metadata version 0. Discard the topics that it returns in that case.
     topics: [...(others.length === 0 ? [] : (response.topics ?? []).filter((topic) => !selects(topic))), ...failed],
   }));
 });
@@ -181,8 +181,8 @@ const describeShareGroupOffsetsRule = defineErrorInjectionRule(describeShareGrou
 
 const electLeadersRule = defineErrorInjectionRule(electLeadersApi, (injection) => {
   const { request, context, error, failsWholeRequest } = injection;
-  // A request for all partitions lists no topics that could carry the error, so return a top-level error. ElectLeaders
-  // has a top-level error code from version 1 on.
+  // When the request covers all partitions, it names no topic to attach the error to. Return a top-level error instead,
+  // which ElectLeaders supports from version 1 on.
   if (failsWholeRequest && request.topicPartitions === null && context.apiVersion > 0)
     return failWholeRequest(injection, error);
   return failTopics(injection, ['topicPartitions', 'replicaElectionResults'], ({ topic, partitions }) => ({

@@ -1,4 +1,4 @@
-// The error rules for the APIs whose requests fail as a whole. They follow Kafka's `getErrorResponse` methods.
+// Injects errors for the APIs whose requests fail as a whole. The responses follow Kafka's `getErrorResponse` methods.
 
 import type { ApiWithoutPerTopicErrors } from '../../core/error-fault-apis.ts';
 import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-quotas.ts';
@@ -118,8 +118,7 @@ export const wholeRequestErrorRules: Readonly<Record<ApiWithoutPerTopicErrors, E
   DescribeLogDirs: createWholeRequestErrorRule(describeLogDirsApi, (_, error, version) =>
     version >= logDirsTopLevelErrorFrom ? error : { results: [error] },
   ),
-  // WriteTxnMarkers is mainly an inter-broker API. It supports injected errors because an admin client sends it to
-  // abort a hanging transaction.
+  // WriteTxnMarkers counts as a client API here, because an admin client sends it to abort a hanging transaction.
   WriteTxnMarkers: createWholeRequestErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({
     markers: markers.map(({ producerId, topics }) => ({
       producerId,

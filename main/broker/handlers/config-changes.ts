@@ -108,8 +108,8 @@ export function applyLoggerLevelChangesLocally(
 }
 
 /**
- * Splits a config request into the results that this node produced itself and the remaining request for the controller.
- * A resource goes to the controller if `outcomeOf` returns null.
+ * Handles the config resources that this node can resolve itself, which are those for which `outcomeOf` is not null.
+ * Returns their results, and a request with the remaining resources for the controller.
  */
 function splitLocalResults(
   request: Request,

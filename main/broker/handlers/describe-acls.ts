@@ -1,5 +1,5 @@
-// DescribeAcls, versions 1 to 3 (KIP-11, KIP-290), on both listeners. Reads the metadata image and groups the ACLs by
-// resource pattern.
+// DescribeAcls, versions 1 to 3 (KIP-11, KIP-290), on the client and controller listeners. Reads the metadata image and
+// groups the ACLs by resource pattern.
 
 import {
   AclOperation,

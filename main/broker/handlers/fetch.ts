@@ -1,6 +1,8 @@
 // Fetch on the client listener, versions 4 to 18, for both consumers and followers. Implements KIP-74, 98, 227, 392,
-// 516, 595 (diverging epochs), 903 and 951. The route must be pipelined, so that a follower can interrupt a long poll
-// by sending its next request.
+// 516, 595 (diverging epochs), 903 and 951.
+//
+// A follower ends a long poll early by sending another Fetch in the same session. The handler must therefore be
+// registered with `isPipelined`, so that the broker reads the second request while the first is still waiting.
 //
 // The metadata partition is served by the controller listener instead. This handler has no code for tiered storage or
 // down-conversion.

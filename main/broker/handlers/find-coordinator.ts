@@ -60,8 +60,7 @@ export function createFindCoordinatorHandler(
     }
     const coordinators = request.coordinatorKeys.map((key) => {
       const found = find(dependencies, keyType, key, context);
-      // From version 4 on, only an unknown key type gets an error message. A rejected share partition key gets
-      // INVALID_REQUEST without one.
+      // From version 4 on, the error message is empty unless the key type is unknown.
       const isMalformed = found.errorCode === ErrorCode.INVALID_REQUEST && keyType !== shareKey;
       return { key, ...found, errorMessage: isMalformed ? (messages.get(found.errorCode) ?? '') : '' };
     });

@@ -166,7 +166,10 @@ function describeCluster({ image, clusterId, listeners, activeController }: Hand
   });
 }
 
-/** Returns the controller listener's routes, except the Raft routes and those that the QuorumController serves. */
+/**
+ * Returns the controller listener's routes for the describe and SASL APIs. The Raft and QuorumController routes are
+ * defined elsewhere.
+ */
 export function controllerListenerRoutes(dependencies: HandlerDependencies): Route[] {
   return [
     route(describeClusterApi, { listeners: ['controller'] }, describeCluster(dependencies)),

@@ -75,7 +75,8 @@ export function mergeCommitTopicResults<Topic extends CommittedTopic>(
   committed: readonly Topic[],
 ): Topic[] {
   const keyOf = ({ name, topicId }: CommittedTopic): string => `${topicId ?? ''}/${name ?? ''}`;
-  // Group the topics in reverse order, so that `pop` returns repeated entries of a topic in their original order.
+  // A topic may be listed more than once. The list is reversed so that `pop` returns that topic's entries in their
+  // original order.
   const same = groupBy(committed.toReversed(), keyOf);
   const merged = new Set<Topic>();
   const topics = refused.map((topic) => {

@@ -24,7 +24,7 @@ export function createOffsetDeleteHandler({
       const existing = partitions.filter(({ partitionIndex }) => exists(name, partitionIndex));
       return existing.length === 0 ? [] : [{ name, partitions: existing }];
     });
-    // Call the coordinator even if no partitions remain, because it must check that the group exists.
+    // Call the coordinator even if none of the requested partitions exist, because it must check that the group exists.
     const { errorCode, topics: deleted } = await groups.deleteOffsets({ ...request, topics: known });
     if (errorCode !== undefined && errorCode !== ErrorCode.NONE) return { errorCode };
     return { errorCode: ErrorCode.NONE, topics: inOrder(request, deleted ?? [], exists) };

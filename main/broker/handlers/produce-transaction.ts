@@ -23,8 +23,8 @@ const addsFrom = 12;
 
 /**
  * Checks that each partition with a transactional batch belongs to the producer's transaction. From Produce version 12
- * on, it adds the partition to the transaction instead. Errors are written into the entries of `topics`. Returns a
- * promise if it must wait for the transaction coordinator.
+ * on, missing partitions are added to the transaction. Errors are written into the entries of `topics`. Returns a
+ * promise if the check must wait for the transaction coordinator.
  */
 export function verifyTransaction(
   verification: TransactionVerification,

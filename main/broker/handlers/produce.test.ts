@@ -191,8 +191,8 @@ describe('Produce', () => {
       { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, currentLeader: { leaderId: 2, leaderEpoch: 1 } },
     ]);
     expect(response.nodeEndpoints).toMatchObject([{ nodeId: 2, port: 9002 }]);
-    // Produce versions before 10 have no fields for the current leader. They must still get the error, not a closed
-    // connection.
+    // Produce versions before 10 have no fields for the current leader. Such a client must still get
+    // NOT_LEADER_OR_FOLLOWER, not a closed connection.
     for (const version of [3, 9]) {
       const old = await rowOf(cluster, request(buildTestBatch(['a'])), version);
       expect(old).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });

@@ -20,10 +20,7 @@ import type { RaftRequestHandlers } from '../raft/requests.ts';
 
 const onController = { listeners: ['controller'] } as const;
 
-/**
- * Returns the routes for the controller listener. Quorum requests that clients send to a broker are forwarded to the
- * active controller, like other administrative requests.
- */
+/** Returns the Raft routes, which are served only on the controller listener. */
 export function raftRoutes(node: { readonly requests: RaftRequestHandlers }): Route[] {
   const { requests } = node;
   return [

@@ -15,7 +15,10 @@ const alreadyDone = {
 
 const noTokens = { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
 
-/** Returns the routes with fixed responses. Both the client listener and the controller listener install them. */
+/**
+ * Returns routes that reject unexpected SASL requests on every listener, and DescribeDelegationToken on the controller
+ * listener.
+ */
 export function securityRoutes(): Route[] {
   return [
     route(saslHandshakeApi, {}, () => ({ errorCode: ErrorCode.ILLEGAL_SASL_STATE })),

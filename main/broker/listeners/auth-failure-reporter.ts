@@ -1,5 +1,5 @@
-// Logs TLS and SASL authentication failures, and records those between nodes in the journal. A rejected peer retries
-// almost immediately, so identical failures are reported only once a minute.
+// Logs TLS and SASL authentication failures. Failures between nodes also appear in Highwater's event log. A rejected
+// peer retries almost immediately, so identical failures are reported only once a minute.
 
 import type { Journal } from '../../core/journal.ts';
 import type { Clock, NetworkError } from '../../runtime/runtime.ts';
@@ -35,8 +35,8 @@ export class AuthFailureReporter {
   }
 
   /**
-   * Logs an incoming connection that failed authentication. If `isForNodes` is true, the listener mainly serves other
-   * nodes, and the failure is also added to the journal.
+   * Logs an incoming connection that failed authentication. `isForNodes` is true for the controller listener, whose
+   * failures also appear in Highwater's event log.
    */
   incoming(listener: string, address: string, reason: string, isForNodes: boolean): void {
     if (!this.#shouldReport(`${listener} ${address} ${reason}`)) return;

@@ -12,8 +12,8 @@ const dayMs = 86_400_000;
 type Machine = { readonly disk: Disk; readonly network: Network; readonly clock: Clock };
 
 /**
- * The TLS contexts of one listener. `server` accepts connections, and `client` connects to other nodes with the same
- * certificate.
+ * The TLS contexts of one listener. `server` accepts connections, and `client` connects to other nodes. Both use the
+ * listener's certificate.
  */
 export type ListenerTlsContexts = { readonly server: ListenerTls; readonly client: ClientTlsContext };
 

@@ -26,8 +26,9 @@ export function appendInParts(
 }
 
 /**
- * Returns the end position of the batches from `start` on that fit into `bytesMax`, taking at least one batch. If it
- * reaches an incomplete last batch, it includes that batch regardless of size. Throws RecordsError on malformed bytes.
+ * Returns the end position of the part that begins at `start`. A part holds as many batches as fit into `bytesMax`, and
+ * at least one. An incomplete trailing batch is included regardless of its size. Throws RecordsError on malformed
+ * bytes.
  */
 function endOfPart(records: Buffer, start: number, bytesMax: number): number {
   let end = start;

@@ -90,7 +90,7 @@ export function appendResultForDuplicate(
   };
 }
 
-/** The result of an append that contained no complete batch. */
+/** The result of an append that contained no records. */
 export function emptyAppendResult(logEndOffset: Offset, logStartOffset: Offset): AppendResult {
   return {
     firstOffset: logEndOffset,

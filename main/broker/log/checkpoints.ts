@@ -96,7 +96,10 @@ export function replaceFile(disk: Disk, path: string, text: string): void {
   disk.rename(temporary, path);
 }
 
-/** Writes a new or empty file in place, without a sync. */
+/**
+ * Writes `text` directly to `path`, without a temporary file or a sync. An existing file is not truncated, so it must
+ * not be longer than `text`.
+ */
 export function writeNewFile(disk: Disk, path: string, text: string): void {
   const file = disk.open(path, 'create');
   try {

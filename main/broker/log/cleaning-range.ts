@@ -8,14 +8,14 @@ import type { Segment } from './segment.ts';
 export type CleaningRange = {
   /** The first offset that has not been compacted: where the previous pass ended, or else the log start offset. */
   readonly firstDirtyOffset: Offset;
-  /** Base offset of the first segment that may not be cleaned. */
+  /** Base offset of the first segment that must not be compacted yet. */
   readonly firstUncleanableOffset: Offset;
   readonly cleanableBytes: number;
   /** Cleanable bytes divided by the sum of clean and cleanable bytes. */
   readonly dirtyRatio: number;
   /**
-   * True if the first batch of an uncompacted segment is older than `max.compaction.lag.ms`. The log must then be
-   * compacted regardless of its dirty ratio.
+   * True if the first batch of an uncompacted segment, other than the active one, is older than
+   * `max.compaction.lag.ms`. The log must then be compacted regardless of its dirty ratio.
    */
   readonly isOverdue: boolean;
 };

@@ -151,7 +151,8 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
       for (let count = 0; count < stopAfter && !isDone; count++) {
         const step = steps.next();
         isDone = step.done === true;
-        // Wait for the step's disk sync, except after the last step, so that the crash interrupts that sync.
+        // A compaction step may start a disk sync. Wait for each sync except that of the final step, which the crash
+        // must interrupt.
         if (step.value instanceof Promise && count + 1 < stopAfter) await world.settle(step.value);
       }
       log.abandon();

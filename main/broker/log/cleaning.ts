@@ -269,9 +269,8 @@ export function groupSegmentsBySize(segments: readonly Segment[], config: LogCon
 type Piece = { readonly start: number; end: number };
 
 /**
- * Walks a segment in chunks. Each yielded chunk has only its start position: the caller must pass it to `visitPiece`,
- * which reads it and sets its end. The next chunk starts there. Throws RecordsError if the file ends in the middle of a
- * batch.
+ * Yields consecutive byte ranges of a segment. The caller must pass each range to `visitPiece`, which reads the batches
+ * and sets `end`, where the next range starts. Throws RecordsError if the file ends in the middle of a batch.
  */
 function* piecesOf(segment: Segment, start: number): Generator<Piece, void, undefined> {
   let position = start;

@@ -1,5 +1,5 @@
-// Tests the deferred writes of a new log's index files and of `leader-epoch-checkpoint`. Although deferred, an epoch
-// must be in the checkpoint before the recovery point passes its first record.
+// Tests the deferred writes of a new log's index files and of `leader-epoch-checkpoint`. The checkpoint must list an
+// epoch before the recovery point moves past that epoch's first record.
 
 import { expect, test } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
@@ -50,7 +50,7 @@ test('recovery reports no repair when the broker was killed before a new log’s
   expect(again.read(0, 1000, 'log-end', true).sizeBytes).toBeGreaterThan(0);
 });
 
-test('a clean shutdown writes the deferred files immediately', () => {
+test("a clean shutdown immediately creates a new log's index files and leader-epoch-checkpoint", () => {
   const { disk, clock } = newWorld();
   openTestLog({ disk, clock }).close();
   expect(disk.list('/data/t-0').sort()).toEqual(

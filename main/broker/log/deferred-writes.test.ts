@@ -23,7 +23,7 @@ test('deferred writes run after one second, including those added after the queu
   }
 });
 
-test('deferred writes wait until a burst of new logs has ended', async () => {
+test('postpones queued file writes while new ones keep arriving in bulk', async () => {
   const { world, add, written } = setUp();
   for (let step = 0; step < 30; step++) {
     add(100);

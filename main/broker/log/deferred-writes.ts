@@ -9,8 +9,8 @@ const delayMs = 1000;
 const writesPerIteration = 16;
 const pauseMs = 20;
 /**
- * If the queue grows by at least this many writes within `delayMs`, logs are probably being created in bulk. The writes
- * are then postponed again, so that they do not slow down the log creation.
+ * Queued file writes normally start after `delayMs`. If at least this many more arrive during that time, logs are
+ * probably being created in bulk, and the delay restarts so that the writes do not slow that down.
  */
 const burstSizeMin = 500;
 
@@ -37,8 +37,8 @@ export class DeferredWriteQueue {
   }
 
   /**
-   * Starts the queued writes after `delayMs`, or waits again if a burst of new writes arrived meanwhile. The waiting
-   * always ends: each repeat requires the queue to grow, and the number of logs limits its size.
+   * Starts the queued writes after `delayMs`, or waits again if a burst of new writes arrived meanwhile. The wait
+   * cannot repeat forever, because each log has at most one entry in the queue.
    */
   #delay(): void {
     const countBefore = this.#waiting.size;

@@ -58,8 +58,8 @@ export function choosePartitionDirectoryName(disk: Disk, parent: string, topic: 
   if (!disk.exists(joinPath(parent, plain))) return plain;
   const taken = new Set(disk.list(parent));
   for (let name = plain, digits = String(partition).length; ;) {
-    // Use the name unless it collides with a directory whose name differs only in letter case. An exact match is this
-    // log's own directory, left behind by a crash or a disk failure.
+    // Use the name unless it collides with a directory whose name differs only in letter case. A directory with exactly
+    // this name is reused, because it is this log's own, left behind by a crash or a disk failure.
     if (taken.has(name) || !disk.exists(joinPath(parent, name))) return name;
     digits += 1;
     name = `${topic}-${String(partition).padStart(digits, '0')}`;

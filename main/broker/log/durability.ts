@@ -1,10 +1,11 @@
-// Tracks a log's recovery point: the offset below which all records are synced to disk, along with their topic id and
-// leader epochs.
+// Tracks a log's recovery point: the offset below which all records are synced to disk. The log's topic id and the
+// leader epochs of those records are on disk too.
 //
-// After an unclean shutdown, recovery trusts everything below the recovery point and validates the rest. A recovery
-// point that is too low only makes recovery slower, but one that is too high would let partially written batches be
-// served as valid. A flush therefore advances the recovery point only after the segments and the directory are synced,
-// and only if no batches were removed during that sync. A truncation lowers the recovery point immediately.
+// After an unclean shutdown, recovery trusts everything below the recovery point and validates the rest. A value that
+// is too low only slows recovery, but one that is too high would let partially written batches be served.
+//
+// A flush therefore advances the recovery point only after the segments and the directory are synced. Removing batches
+// during the sync cancels that advance. A truncation lowers the recovery point immediately.
 
 import { maxOffset, minOffset, type Offset } from '../../core/ids.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
@@ -80,8 +81,8 @@ export class RecoveryPointTracker {
    * followed by newly appended ones. The old batch would still have a valid checksum, so the replica would diverge
    * undetected.
    *
-   * Syncing only the truncated segment is not enough, because a power loss could then still lose the end of the
-   * previous segment.
+   * Earlier unsynced segments are flushed too. Otherwise a power loss could keep the truncated segment but lose the end
+   * of the previous one, leaving a gap.
    */
   syncPendingTruncation(logEndOffset: Offset): void {
     if (this.#options.marks.hasTruncation) this.flush(logEndOffset);
@@ -178,8 +179,8 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * Stops background syncs from continuing or advancing the recovery point. Called when the log is closed without a
-   * flush.
+   * Cancels background syncs, so that they no longer advance the recovery point. Called when the log is closed without
+   * a flush.
    */
   abandon(): void {
     this.#isClosed = true;

@@ -95,7 +95,8 @@ export class IndexFile {
   /** Extends the file with zeros to its maximum size, like Kafka's memory-mapped indexes. */
   preallocate(): void {
     if (this.#isPreallocated) return;
-    // Read `count` before extending the file, because the entry count is derived from the file's size on first use.
+    // Read `count` before extending the file. It is computed lazily from the file, which is cheaper without the zero
+    // padding.
     const bytes = Math.max(this.maxEntries, this.count) * this.entryBytes;
     const file = this.#fileForWrite();
     if (file.size() < bytes) file.truncate(bytes);

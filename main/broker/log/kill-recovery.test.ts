@@ -49,8 +49,8 @@ function dyingDisk(disk: Disk, changesMax: number): Disk {
 }
 
 /**
- * Seeds below 60 use large segments, to test recovery's header-only scan. The other seeds use small segments, to test
- * that recovery skips rolled segments.
+ * After a kill, recovery skips rolled segments, and reads only the batch headers of a large segment, apart from its
+ * tail. Seeds below 60 use large segments, and the others use small ones, to cover both shortcuts.
  */
 const settingsOf = (seed: number) => ({
   'internal.segment.bytes': seed < 60 ? '150000' : '30000',
@@ -220,8 +220,8 @@ test('after a kill, the next flush also syncs the rolled segments that recovery 
   first.flush();
   // Delay the sync after each roll, so that it is unfinished at the kill.
   world.disk(3).syncDelayMs = 1000;
-  // Use large values, so that the batch headers are a small part of the log. The test expects recovery to read few
-  // bytes, but scanning the headers of small batches would read them all.
+  // Use large values, because the test expects recovery to read few bytes. With small batches, scanning the batch
+  // headers would read the whole file.
   for (let count = 0; count < 1000; count++) append(first, ['v'.repeat(3000)]);
   expect(first.segments).toHaveLength(4);
 

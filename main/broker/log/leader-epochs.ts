@@ -41,8 +41,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Returns the offset at which `epoch` ends, together with the newest known epoch that is at most `epoch` (or `epoch`
-   * itself if all known epochs are newer). Returns null if `epoch` is negative or newer than every known epoch.
+   * Returns the offset at which `epoch` ends, as OffsetForLeaderEpoch does. If the log lacks that epoch, the result
+   * names the closest earlier one, if any. Returns null if `epoch` is negative or newer than all known epochs.
    */
   endOffsetFor(epoch: number, logEndOffset: Offset): EpochEndOffset | null {
     if (epoch < 0) return null;
@@ -66,8 +66,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Drops the epoch history below `startOffset`, the new log start offset. The oldest remaining epoch is moved to start
-   * there. Returns true if anything changed.
+   * Drops the epoch history below `startOffset`, the new log start offset. The epoch that contains that offset is moved
+   * to start there. Returns true if anything changed.
    */
   truncateFromStart(startOffset: number): boolean {
     const index = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);

@@ -11,7 +11,7 @@ import type { PartitionLog } from './partition-log.ts';
 
 /** The maximum number of chunks that one call to `step` compacts before control returns to the event loop. */
 const piecesPerStepMax = 8;
-/** How often the cleaner checks whether the disk sync that a compaction pass is waiting for has finished. */
+/** How often the cleaner polls while a compaction pass waits for a disk sync. */
 const syncPollMs = 20;
 
 /** The cleaner's dynamic settings, which are read again on every step. */
@@ -142,8 +142,8 @@ export class LogCleaner {
   }
 
   /**
-   * Applies retention to compacted logs. Logs with `cleanup.policy=compact` alone are included, because segments below
-   * the log start offset are deleted under any policy.
+   * Applies retention to compacted logs, even those without the `delete` policy, because segments below the log start
+   * offset are deleted under any policy.
    */
   #deleteOldSegments(logs: readonly PartitionLog[], nowMs: number): void {
     for (const log of logs) {

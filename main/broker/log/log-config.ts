@@ -1,5 +1,5 @@
-// The settings that a partition log uses, with Kafka's defaults. Most are topic settings, named after Kafka's in camel
-// case. main/broker/metadata validates the values, so an invalid value here is a bug.
+// The settings that a partition log uses, with Kafka's defaults. Most are topic settings: `segment.bytes` becomes
+// `segmentBytes`, for example. The values are validated in main/broker/metadata, so an invalid value here is a bug.
 
 import { isTrueSetting } from '../../core/boolean-setting.ts';
 import { AssertionFailure } from '../../core/assert.ts';
@@ -39,7 +39,7 @@ export type LogConfig = {
   readonly messageTimestampAfterMaxMs: number;
   readonly minInsyncReplicas: number;
   readonly uncleanLeaderElectionEnable: boolean;
-  // `producer.id.expiration.ms`. Unlike the fields above, this one and the next are broker settings.
+  // `producer.id.expiration.ms`, which is a broker setting rather than a topic setting.
   readonly producerIdExpirationMs: number;
   readonly transactionPartitionVerificationEnable: boolean;
 };
@@ -146,7 +146,8 @@ export function logConfigFromSettings(
 
 /**
  * Parses a setting and clamps it to the safe integer range, so Long.MAX_VALUE becomes `infiniteDurationMs`. The
- * `message.timestamp.*.max.ms` settings are not clamped, because their maximum must allow any 64-bit timestamp.
+ * `message.timestamp.*.max.ms` limits are not clamped, because that would reject extreme timestamps that Long.MAX_VALUE
+ * allows.
  */
 function numberOf(name: string, value: string): number {
   const number = Number(value);

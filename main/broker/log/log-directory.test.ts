@@ -85,7 +85,7 @@ test('a clean shutdown stores the broker epoch in .kafka_cleanshutdown, which th
   expect(second.exists('/node-3/.kafka_cleanshutdown')).toBe(false);
 });
 
-test("logs, high watermarks and log start offsets survive a restart through Kafka's checkpoint files", () => {
+test("restores records, high watermarks and log start offsets after a restart, using Kafka's checkpoint files", () => {
   const disk = newDisk();
   format(disk);
   const directory = open(disk);
@@ -107,7 +107,7 @@ test("logs, high watermarks and log start offsets survive a restart through Kafk
   expect(again.logs.size).toBe(2);
 });
 
-test('a busy error while removing a deleted log is retried and does not fail the log directory', async () => {
+test('retries removing a deleted log whose files are in use, without failing the log directory', async () => {
   const disk = newDisk();
   format(disk);
   const clock = createManualClock();
@@ -239,7 +239,7 @@ test('maintain deletes expired segments and returns the time of its next run', (
   expect(log).toMatchObject({ logStartOffset: 1, sizeBytes: 0 });
 });
 
-test('maintain compacts logs and records the progress in cleaner-offset-checkpoint', async () => {
+test('periodic maintenance compacts logs and records the progress in cleaner-offset-checkpoint', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(3);
   format(disk);
@@ -278,7 +278,7 @@ test('createLog repairs a partially written partition.metadata with the given to
   expect(Buffer.from(world.runtimeFor(3).disk.readFile(path)).toString()).toContain(topicId);
 });
 
-test('the first append makes the topic id survive a power loss', () => {
+test('a new log that has been appended to keeps its topic id after a power loss', () => {
   const world = new SimulatedWorld({ seed: 15 });
   format(world.runtimeFor(3).disk);
   append(open(world.runtimeFor(3).disk).createLog('t', toPartitionId(0), topicId), ['a']);
@@ -289,7 +289,7 @@ test('the first append makes the topic id survive a power loss', () => {
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
 });
 
-test('the first append to any new log syncs the topic ids of all new logs together', () => {
+test('several new logs that have been appended to all keep their topic ids after a power loss', () => {
   const world = new SimulatedWorld({ seed: 16 });
   format(world.runtimeFor(3).disk);
   const directory = open(world.runtimeFor(3).disk);
@@ -329,7 +329,7 @@ test('a log that was empty at a clean shutdown keeps its topic id through an app
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
 });
 
-test('raising the log start offset syncs the topic id before advancing the recovery point', () => {
+test('a new log keeps its topic id after a power loss once its log start offset was raised', () => {
   const world = new SimulatedWorld({ seed: 13 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
@@ -401,15 +401,15 @@ test('topics that differ only in case get separate directories on a case-insensi
   expect([held('Orders'), held('orders'), held('ORDERS')]).toEqual([['0:a'], ['0:b', '1:c'], ['0:d']]);
   second.deleteLog('Orders', partition);
   expect(held('orders')).toEqual(['0:b', '1:c']);
-  // Deleting `Orders` freed the directory name `Orders-0`, so this topic gets the suffix `-0` instead of `-00` or
-  // `-000`.
+  // Directory names that collide by letter case get a zero-padded partition number. `Orders-0` is deleted now, so this
+  // topic needs no padding.
   second.createLog('oRDERS', partition, toTopicId('GGGGGGGGGGGGGGGGGGGGGG'));
   expect(partitions()).toContain('oRDERS-0');
   second.close(1);
   expect(open(world.runtimeFor(3).disk).logs.size).toBe(3);
 });
 
-test('promoting a future log avoids a case-insensitive directory name collision by using orders-00 instead of orders-0', () => {
+test('promotes a future log to orders-00 when Orders-0 already exists on a case-insensitive file system', () => {
   const world = new SimulatedWorld({ seed: 22 });
   const partition = toPartitionId(0);
   world.disk(3).ignoresCase = true;

@@ -194,8 +194,8 @@ export class LogDirectory {
 
   /**
    * Whether the named log is missing records below its checkpointed high watermark. This can happen even after a clean
-   * shutdown. On a slow disk, the shutdown skips syncing the partition directories, so a later power loss can remove a
-   * new segment or a whole new log.
+   * shutdown: to finish quickly on a slow disk, the shutdown may skip syncing partition directories. A later power loss
+   * can then remove a new segment or a whole new log.
    */
   #endsBelowHighWatermark(name: string): boolean {
     const log = this.#logs.get(name) ?? this.#futures.get(name);
@@ -320,8 +320,8 @@ export class LogDirectory {
   }
 
   /**
-   * Removes the checkpoint entries left by a deleted log with the same name. A new log must not inherit them: after a
-   * restart, the old recovery point would skip its recovery and the old log start offset would hide its records.
+   * Removes the checkpoint entries left by a deleted log with the same name. Otherwise, after a restart, the new log's
+   * unsynced records would be trusted below the old recovery point, and hidden below the old log start offset.
    */
   #purgeCheckpointEntries(name: string): void {
     this.#highWatermarks.delete(name);

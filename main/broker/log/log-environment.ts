@@ -9,8 +9,8 @@ import type { TailCache } from './tail-cache.ts';
 import type { TopicIdFile } from './topic-id-file.ts';
 
 /**
- * Resources shared between logs. `topicIds` belongs to one log directory, and the others can be shared by the whole
- * node.
+ * Resources shared between partition logs, such as the file pool and the cache of recent batches. All except `topicIds`
+ * can also be shared across log directories.
  */
 export type SharedLogResources = SegmentEnvironment & {
   readonly tailCache: TailCache;

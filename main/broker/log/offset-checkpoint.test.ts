@@ -44,8 +44,8 @@ test('writeNow supersedes a background write in progress', async () => {
   world.disk(node).syncDelayMs = 1500;
   const renewal = checkpoint.write();
   expect(checkpoint.mayContain('t-0')).toBe(true);
-  // Simulate a truncation, which lowers the checkpointed offset to 3. The background write still in progress must not
-  // restore 9, or recovery would trust unsynced records after a crash.
+  // Simulate a truncation that lowers the offset from 9 to 3 while 9 is still being written in the background. If that
+  // write replaced the file, recovery would trust unsynced records after a crash.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 3 };
   checkpoint.writeNow();
   await world.runFor(5000);

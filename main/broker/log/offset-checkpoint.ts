@@ -51,7 +51,6 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
       return offsets;
     } catch (error) {
       if (!(error instanceof DamagedCheckpointError)) throw error;
-      // Treat a damaged checkpoint like a missing one.
       return new Map();
     }
   }

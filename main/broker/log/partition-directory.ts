@@ -1,11 +1,12 @@
 // Manages the metadata files of a partition directory (partition.metadata and leader-epoch-checkpoint) and the delayed
 // removal of deleted files.
 //
-// Unlike Kafka, this class writes partition.metadata and leader-epoch-checkpoint without a sync, so that creating or
-// electing thousands of partitions does not block on the disk. The class tracks which files and directory entries are
-// unsynced, and RecoveryPointTracker syncs them before advancing the recovery point. Otherwise a power loss could keep
-// records but lose their leader epochs or their segments' directory entries. The topic id must be durable even earlier,
-// before the first append (see `syncTopicId`).
+// Unlike Kafka, this class writes both files without a sync, so that creating thousands of partitions, or electing
+// their leaders, does not block on the disk.
+//
+// RecoveryPointTracker must sync both files and the directory before it advances the recovery point, or a power loss
+// could lose the leader epochs or segment files of flushed records. The topic id must be durable even earlier, before
+// the first append (see `syncTopicId`).
 
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -26,7 +27,10 @@ import type { EpochEntry } from './log-types.ts';
 import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-names.ts';
 import type { TopicIdFile } from './topic-id-file.ts';
 
-/** An object whose files, such as a new segment's indexes, are not created until `completeFiles` is called. */
+/**
+ * An object that creates some of its files later, when `completeFiles` is called. For example, a new segment creates
+ * its index files this way.
+ */
 export type DeferredFileOwner = { completeFiles(): void };
 
 /** The delay before retrying the removal of a file that another program has open. */
@@ -58,14 +62,14 @@ export class PartitionDirectory implements DeferredWriter {
    */
   #changeCount = 0;
   /**
-   * Tracks which metadata files need a sync. The value is 0 for a synced file, and otherwise `#changeCount` at the time
-   * of the file's last write.
+   * For each metadata file, the `#changeCount` of its last unsynced write, or 0 if the file is synced. A count is
+   * stored instead of a flag so that a background sync can detect a newer write.
    */
   readonly #unsyncedFiles: Record<MetadataFileName, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;
   /**
-   * Tracks whether the directory entries need a sync. The value is null if they are synced, and otherwise
-   * `#changeCount` at the time of their last change.
+   * The `#changeCount` at which a file in the directory was last created, renamed or removed, or null if the directory
+   * has been synced since.
    */
   #unsyncedNames: number | null = 0;
   #isParentUnsynced: boolean;
@@ -168,7 +172,7 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   writeEpochs(entries: readonly EpochEntry[]): void {
-    // If leader-epoch-checkpoint has no entries yet, overwrite it in place, since a crash cannot lose any. The usual
+    // An empty leader-epoch-checkpoint has nothing to lose in a crash, so overwrite it in place. The usual
     // write-and-rename would make the file system flush immediately.
     const isFirst = this.#storedEpochs?.length === 0;
     this.#deferredEpochs = null;
@@ -178,8 +182,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Schedules a write of leader-epoch-checkpoint. `sync` and `syncNow` perform a pending write first, so the file
-   * always covers the records below the recovery point.
+   * Schedules a write of leader-epoch-checkpoint. `sync` and `syncNow` perform a pending write first, so the file holds
+   * the leader epochs of all records below the recovery point.
    */
   deferEpochWrite(entries: () => readonly EpochEntry[]): void {
     this.#deferredEpochs = entries;
@@ -292,7 +296,7 @@ export class PartitionDirectory implements DeferredWriter {
 
   /**
    * Starts removing the files queued by `removeLater` whose delay has passed. Returns the time at which the next
-   * removal is due.
+   * removal is due, or Infinity if none is queued.
    */
   removeDue(nowMs: number): number {
     let nextMs = Number.POSITIVE_INFINITY;

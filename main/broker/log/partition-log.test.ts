@@ -569,7 +569,8 @@ describe('damaged files', () => {
     const expected = fill(first, 30);
     const second = first.segments[1]?.baseOffset ?? 0;
     first.close();
-    // Corrupt the second batch's length, in a segment that is not recovered after a clean shutdown.
+    // Corrupt the second batch's length. The shutdown was clean, so opening the log skips recovery and does not notice
+    // the damage.
     corrupt(disk, `${path}.log`, (bytes) => {
       const size = bytes.readInt32BE(8) + 12;
       bytes.writeInt32BE(-5, size + 8);

@@ -156,8 +156,8 @@ export class PartitionLog implements BackgroundErrorListener {
 
   /**
    * Sets the topic id and rewrites partition.metadata, if a power loss damaged that file and left the log without an
-   * id. Call this before the first flush: startup tolerates a damaged partition.metadata only in a log that was never
-   * flushed.
+   * id. Call this before the first flush. Once the log has been flushed, a damaged partition.metadata is an error at
+   * the next start.
    */
   adoptTopicId(topicId: TopicId): void {
     this.#topicId ??= this.#directory.openTopicId(this.name, topicId, true);
@@ -236,8 +236,10 @@ export class PartitionLog implements BackgroundErrorListener {
 
   /**
    * Appends fetched batches unchanged, stopping before the first one whose epoch is above `leaderEpoch`. Returns null
-   * if no batch was appended. Throws UnexpectedAppendOffsetError if the batches overlap existing records or end below
-   * the log end offset.
+   * if no batch was appended.
+   *
+   * Throws UnexpectedAppendOffsetError if the first batch starts below the log end offset, unless this log is empty and
+   * starts inside the fetched data.
    */
   appendAsFollower(records: Buffer, leaderEpoch: LeaderEpoch | null = null): AppendResult | null {
     this.#requireUsable();
@@ -377,8 +379,8 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   /**
-   * Call this before raising the recovery point without a flush. Startup assumes that partition.metadata is intact
-   * whenever the recovery point is above 0, so the file must be synced first.
+   * Call this before raising the recovery point. A recovery point above 0 tells the next start that partition.metadata
+   * is intact, so the file must be synced before the recovery point first leaves 0.
    */
   #syncMetadataIfNeverFlushed(): void {
     if (this.recoveryPoint === 0 && this.#directory.isUnsynced) this.#directory.syncNow();
@@ -513,7 +515,7 @@ export class PartitionLog implements BackgroundErrorListener {
       createCleaned: (baseOffset) => this.#lifecycle.createCleaned(baseOffset),
       replace: (cleaned, sources) => {
         // Evict the compacted range from the tail cache. Compaction removes aborted transactions from the transaction
-        // index, so read_committed consumers would mistake their cached records for committed ones.
+        // index, so any aborted records left in the cache would look committed to read_committed consumers.
         this.#tail.dropBefore(this.#segments.active.baseOffset);
         return this.#lifecycle.replace(cleaned, sources);
       },

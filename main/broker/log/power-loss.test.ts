@@ -54,7 +54,7 @@ const seeds = Array.from({ length: 100 }, (_, seed) => seed);
 describe.each([
   { stop: 'with no earlier restart', isKilled: false },
   { stop: 'after an earlier kill and restart', isKilled: true },
-])('log recovery from a power loss $stop', ({ isKilled }) => {
+])('a power loss ($stop) leaves no gaps or stale batches in the recovered log', ({ isKilled }) => {
   test('recovery never mixes batches removed by a truncation with batches appended after the truncation', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed);
@@ -114,7 +114,7 @@ test('records truncated by recovery do not reappear after a second power loss', 
   }
 });
 
-test('recovery keeps the records that follow an offset gap replicated from the leader', () => {
+test('when replicated batches have gaps between their offsets, recovery keeps the records after each gap', () => {
   const { world, open } = machine(0, twoPagesPerSegment);
   const log = open();
   for (const offset of [0, 1, 7, 8, 20]) {
@@ -131,7 +131,7 @@ test('recovery keeps the records that follow an offset gap replicated from the l
   expect(offsetsOf(open())).toEqual([0, 1, 7, 8, 20]);
 });
 
-test('recovery does not mistake records compacted away at the end of an unflushed segment for data loss', () => {
+test('recovery keeps later segments when compaction has removed the last record of an unflushed segment', () => {
   const { open } = machine(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
   const log = open();
   for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [record('.'.repeat(3000), startMs, key)]);
@@ -141,7 +141,7 @@ test('recovery does not mistake records compacted away at the end of an unflushe
   expect(readLogContents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);
 });
 
-test('a flush leaves no hidden marker files in the partition directory after segment rolls and a truncation', () => {
+test('after segment rolls, a truncation and a flush, the partition directory contains no hidden files', () => {
   const { world, open, write } = machine(0, twoPagesPerSegment);
   const log = open();
   write(log, 'a', 6);

@@ -64,8 +64,10 @@ export function findDuplicateBatch(entry: ProducerEntry, batch: RecordBatch): Ba
 
 /**
  * A pending transaction verification (KIP-890), in which the coordinator confirms that the producer added this
- * partition to its transaction. `lowestSequence` is the lowest sequence number among the waiting batches. That batch
- * must be appended first, so higher numbers are rejected until then.
+ * partition to its transaction.
+ *
+ * `lowestSequence` is the lowest sequence number among the batches waiting for it. Batches with a higher number are
+ * rejected, so that they cannot be appended out of order.
  */
 export type VerificationState = {
   readonly guard: { readonly producerId: number };
@@ -218,8 +220,7 @@ export class ProducerAppendValidator {
       // A new producer epoch must start at sequence number 0. This check exempts an unknown producer, because its state
       // may have expired or been deleted.
       if (sequence === 0 || known === -1) return;
-      // This is Kafka's error message verbatim, including its missing space, because client libraries and runbooks
-      // match on the text.
+      // This is Kafka's error message verbatim, including its missing space, because tools may match on the text.
       throw outOfOrder(
         `Invalid sequence number for new epoch of ${location.replace(' at', 'at')}: ${producerEpoch} (request epoch), ` +
           `${sequence} (seq. number), ${known} (current producer epoch)`,

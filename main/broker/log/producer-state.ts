@@ -45,8 +45,8 @@ export class ProducerState {
   }
 
   /**
-   * Returns a producer's epoch and last data offset, from which compaction identifies the batch that it must keep.
-   * Returns null if the producer is unknown.
+   * Returns a producer's epoch and the offset of its last data record, or null if the producer is unknown. Compaction
+   * uses these to keep each producer's last batch, from which the producer state can be rebuilt.
    */
   lastRecordOf(producerId: number): { readonly lastDataOffset: number; readonly producerEpoch: number } | null {
     const entry = this.#producers.get(producerId);
@@ -78,7 +78,10 @@ export class ProducerState {
     return new ProducerAppendValidator(current, this.#verifications.get(producerId) ?? null, options);
   }
 
-  /** Applies the changes of an append that was written. */
+  /**
+   * Updates the producer's sequence numbers, epoch and open transaction from `append`. Call this once the batches are
+   * in the log.
+   */
   update(append: ProducerAppendValidator): void {
     const { updated } = append;
     const entry = this.#producers.get(updated.producerId);

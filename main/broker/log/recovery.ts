@@ -66,7 +66,7 @@ export function loadLog(options: RecoveryOptions, found: LogStateBeforeRecovery)
   return new Recovery(options, found).load();
 }
 
-/** Records recovery's repairs, if there were any, as a `log.recovered` journal event. */
+/** Writes a `log.recovered` journal event if recovery repaired anything. */
 export function reportRecovery(
   journal: Journal | undefined,
   { topic, partition }: { readonly topic: string; readonly partition: PartitionId },
@@ -106,8 +106,8 @@ class Recovery {
     const { hadCleanShutdown, logStartOffset } = this.#options;
     const { epochs } = this.#preloaded;
     const checkpointed = epochs.entries.slice();
-    // This must precede `#loadSegments`, which recovers segments with a missing index and must not check their batches
-    // against stale epochs.
+    // After a crash, the checkpointed leader epochs above the recovery point may be wrong. Discard them before
+    // `#loadSegments`, which may validate batches against the epochs.
     this.#forgetUncertainEpochs();
     if (hadCleanShutdown) this.#marks.clear();
     this.#loadSegments(this.#names);
@@ -139,8 +139,8 @@ class Recovery {
   }
 
   /**
-   * Updates the marker files that record unsynced segment rolls and truncations (see UnsyncedChangeMarkers). Removes
-   * the markers of rolls that are synced or were undone, and adds a marker if recovery truncated the log.
+   * Updates the hidden files that flag unsynced segment rolls and truncations (see UnsyncedChangeMarkers) to match the
+   * recovered log.
    */
   #updateMarkers(active: Segment): void {
     const { environment, directory, recoveryPoint } = this.#options;
@@ -186,8 +186,8 @@ class Recovery {
     }
     return names.filter((name) => {
       if (!name.endsWith(swapSuffix)) return false;
-      // A `.swap` file is valid only if the preceding renames from `.cleaned` all finished. A leftover `.cleaned` file
-      // with the same or a lower offset shows that they did not.
+      // Compaction renames its output files from `.cleaned` to `.swap`. If a `.cleaned` file remains at or below this
+      // file's offset, that renaming was interrupted, so this `.swap` file must be discarded.
       const isFinished = (parseFileNameOffset(name) ?? 0) < firstCleaned;
       if (!isFinished) this.#remove(name);
       return isFinished;
@@ -288,8 +288,10 @@ class Recovery {
 
   /**
    * Whether `segment` lost its last batches in a power loss. An offset gap before `next` is no proof, because
-   * compaction also leaves gaps. Instead, each segment roll leaves a marker file with the segment's end offset until
-   * the segment is synced.
+   * compaction also leaves gaps.
+   *
+   * Each roll therefore stores the segment's end offset in a marker file until the segment is synced. If the segment
+   * now ends before that offset, it lost batches.
    */
   #hasLostEnd(segment: Segment, next: Segment | undefined): boolean {
     if (next === undefined) return false;
@@ -297,12 +299,12 @@ class Recovery {
   }
 
   /**
-   * Returns the index of the first segment that recovery must read.
+   * Returns the index of the first segment that recovery must read. If the machine has not lost power, rolled segments
+   * that were fully written are skipped.
    *
-   * If the machine has not lost power, fully written rolled segments are skipped. A segment counts as fully written if
-   * its last batch agrees with leader-epoch-checkpoint and a producer snapshot exists at its end offset. That snapshot
-   * exists only while the segment's indexes are complete: a roll writes the snapshot after the indexes, and recovery
-   * deletes the snapshot before rebuilding the indexes.
+   * A producer snapshot at a segment's end offset proves that the segment's indexes are complete, because a roll writes
+   * the snapshot after them and recovery deletes it before rebuilding them. The segment's last batch must also agree
+   * with leader-epoch-checkpoint.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
@@ -344,8 +346,8 @@ class Recovery {
    */
   #recoverSegment(segment: Segment): number {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
-    // `hasKeptPower` lets recovery skip most checksums. Turn it off after a clean shutdown, when a segment needs
-    // recovery only if something outside the broker damaged its files.
+    // If the process died but the machine kept power, only the last write can be incomplete, so most checksums can be
+    // skipped. Damage found after a clean shutdown came from outside the broker and could be anywhere.
     const hasKeptPower = !hadCleanShutdown && this.#options.hasKeptPower === true;
     const producers = this.#newProducers();
     this.#rebuild(producers, this.#options.logStartOffset, segment.baseOffset, false);
@@ -384,8 +386,8 @@ class Recovery {
   }
 
   /**
-   * Returns the log end offset, or null if no segments remain. If the whole log ends before the log start offset, all
-   * segments are deleted.
+   * Returns the log end offset, or null if no segments remain. If the checkpointed log start offset lies beyond the end
+   * of the last segment, this method deletes all segments.
    */
   #endOfSegments(): Offset | null {
     const { logStartOffset } = this.#options;
@@ -481,8 +483,8 @@ function replayProducers(segment: Segment, producers: ProducerSnapshots, logEndO
       return true;
     });
   } catch (error) {
-    // Stop replaying this segment at a malformed batch, which consumers cannot read either. Recovery does not remove
-    // such a batch if it lies in a part of the log that was synced.
+    // Stop replaying this segment at a malformed batch, which consumers cannot read either. Such a batch can still
+    // exist here, because recovery normally does not check segments that were already synced.
     if (!(error instanceof RecordsError)) throw error;
   }
 }

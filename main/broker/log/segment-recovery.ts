@@ -16,16 +16,19 @@ const checkedTailBytes = 64 * 1024;
 export type SegmentRecoveryOptions = {
   /** True if the machine has not lost power, so only the last write can be incomplete. */
   readonly hasKeptPower: boolean;
-  /** True for the active segment. Recovery leaves it unsealed and defers rewriting its offset and time index files. */
+  /**
+   * True for the active segment. Recovery then defers rewriting the offset and time index files, and does not finalize
+   * them as it does for a rolled segment.
+   */
   readonly isActive: boolean;
   /** Called for each valid batch. If it throws RecordsError, the segment is truncated before that batch. */
   readonly onBatch: (batch: RecordBatch) => void;
 };
 
 /**
- * Whether a rolled segment ends with a complete batch whose leader epoch matches leader-epoch-checkpoint. The
- * checkpoint is always rewritten as a whole, so if it has that epoch, it also has the segment's earlier epochs. Do not
- * rely on this after a power loss, which can revert the checkpoint and the batches independently.
+ * Whether a rolled segment ends with a complete batch whose leader epoch matches leader-epoch-checkpoint. Checking the
+ * last batch is enough, because every write of the checkpoint includes all earlier epochs. Do not rely on this after a
+ * power loss, which can revert the checkpoint and the batches independently.
  */
 export function lastBatchMatchesEpochCheckpoint(
   segment: Segment,

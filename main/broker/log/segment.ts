@@ -41,7 +41,10 @@ export type SegmentEnvironment = {
   readonly clock: Clock;
   /** Returns a uniform random number in [0, 1), which staggers the rolls of partitions that were created together. */
   readonly jitter: () => number;
-  /** Whether to preallocate index files. False in simulations, where preallocated files would use real memory. */
+  /**
+   * Whether to preallocate index files. Many tests turn this off, because preallocated files use real memory on a
+   * simulated disk.
+   */
   readonly preallocateIndexes: boolean;
 };
 
@@ -255,7 +258,10 @@ export class Segment {
     return toOffset(nextOffset);
   }
 
-  /** Whether the headers after the last index entry show complete batches up to the end of the file. */
+  /**
+   * Whether the `.log` file ends with a complete batch. Only the batch headers from the last offset index entry on are
+   * checked.
+   */
   get endsWithCompleteBatch(): boolean {
     return this.#tail().endPosition === this.#sizeBytes;
   }
@@ -433,8 +439,8 @@ export class Segment {
   }
 
   /**
-   * Creates the index files that `createLogFile` left out. If preallocation is enabled, also preallocates them once the
-   * segment has been written to. Appends do not depend on either step.
+   * Creates the index files that `createLogFile` left out. If the segment has been appended to and preallocation is
+   * enabled, also grows the index files to their full size. Appends do not depend on either step.
    */
   completeFiles(): void {
     if (this.#lacksIndexFiles) {
@@ -483,8 +489,8 @@ export class Segment {
   }
 
   /**
-   * Sets the modification time of the `.log` file and the offset and time indexes. Compaction uses this method to
-   * preserve the time of its last source segment. Retention falls back to that time if no record has a timestamp.
+   * Sets the modification time of the `.log` file and the offset and time indexes. A compacted segment must keep the
+   * time of the last segment that it replaces, because retention uses that time if no record has a timestamp.
    */
   setModifiedMs(ms: number): void {
     const { disk } = this.#environment.pool;

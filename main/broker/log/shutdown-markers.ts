@@ -2,8 +2,8 @@
 // can trust:
 // - After a kill without a power loss, every completed write is intact, because it is still in the page cache.
 // - After a power loss, only the data below the recovery points can be trusted.
-// - After a clean shutdown, all records are synced. A slow disk may have left other files, such as indexes, unsynced.
-// The affected logs are listed in `.highwater-logs-to-recover` and are recovered at the next start.
+// - After a clean shutdown, all records are synced. To save time on a slow disk, the shutdown may skip syncing
+//   rebuildable files such as indexes. It lists those logs in `.highwater-logs-to-recover`.
 //
 // A lost marker only causes a more thorough recovery. A stale marker is dangerous, because it would make recovery skip
 // torn data.
@@ -15,8 +15,8 @@ const cleanShutdownName = '.kafka_cleanshutdown';
 /** The file that identifies the machine's current boot. The next start checks it to detect a reboot or power loss. */
 const powerMarkName = '.highwater-power-mark';
 /**
- * The file that lists the logs to recover at the next start, one name per line. A shutdown on a slow disk lists each
- * log whose indexes, producer snapshot and leader epochs it had no time to sync.
+ * The file that names the logs that need recovery after a clean shutdown, one per line. To shut down faster on a slow
+ * disk, the broker syncs only the records of these logs and skips their rebuildable files.
  */
 const logsToRecoverName = '.highwater-logs-to-recover';
 
@@ -51,9 +51,8 @@ export class ShutdownMarkers {
   }
 
   /**
-   * Writes the file that lets the next start detect whether the machine lost power. Without a power loss, recovery
-   * skips most checks, so call this only after all logs are recovered. Otherwise a restart during recovery could trust
-   * damaged logs.
+   * Records the machine's current boot. A later start in the same boot knows that no power was lost, and skips most
+   * recovery checks. Call this only after all logs are recovered, or that start could trust damaged logs.
    */
   markPower(): void {
     this.#disk.markPower(this.#powerMark);
@@ -61,16 +60,16 @@ export class ShutdownMarkers {
 
   /** Writes the clean shutdown marker. Call it only after all logs are closed and their records are synced. */
   noteCleanShutdown(brokerEpoch: number, logsToRecover: readonly string[]): void {
-    // Sync the list of logs to recover before writing the clean shutdown marker. If only the marker survived a power
-    // loss, the next start would trust the unsynced files of those logs.
+    // Write `.highwater-logs-to-recover` durably before the clean shutdown marker. If only the marker survived a power
+    // loss, the next start would trust files that were never synced.
     if (logsToRecover.length > 0)
       this.#disk.writeFileAtomic(joinPath(this.#path, logsToRecoverName), Buffer.from(logsToRecover.join('\n')));
     this.#disk.writeFileAtomic(
       joinPath(this.#path, cleanShutdownName),
       Buffer.from(JSON.stringify({ version: 0, brokerEpoch })),
     );
-    // If some logs need recovery, keep the file that identifies the current boot. If the machine has not rebooted by
-    // the next start, their recovery can skip most checksums.
+    // Keep the record of the current boot if some logs still need recovery. Unless the machine reboots, the unsynced
+    // files stay intact in the page cache, so the next start can skip most checksums.
     if (logsToRecover.length === 0) this.#disk.remove(this.#powerMark);
   }
 
@@ -104,8 +103,8 @@ function takeCleanShutdown(disk: Disk, path: string): number | null {
 }
 
 /**
- * Reads and deletes the list of logs to recover. Delete the clean shutdown marker first. Otherwise a crash could leave
- * the marker without the list, and the next start would trust the unsynced files of the listed logs.
+ * Reads and deletes `.highwater-logs-to-recover`. The clean shutdown marker must already be deleted: if a crash left
+ * only that marker, the next start would treat every log as fully synced.
  */
 function takeLogsToRecover(disk: Disk, path: string): Set<string> {
   const list = joinPath(path, logsToRecoverName);

@@ -20,8 +20,8 @@ function open(world: SimulatedWorld) {
 }
 
 /**
- * Creates logs with records of two leader epochs, then returns their directory. One log has rolled, and another has
- * been truncated back to its first epoch.
+ * Creates a log directory with `logCount` logs, each written in leader epochs 0 and 3. Log t-1 has rolled a segment,
+ * and t-2 is truncated back to epoch 0.
  */
 function createDirectory(seed: number, syncDelayMs: number) {
   const world = new SimulatedWorld({ seed, wallStartMs: startMs });
@@ -64,7 +64,7 @@ test('on a fast disk, a clean shutdown syncs every file, so no log needs recover
 });
 
 test.each(['restart', 'power loss', 'torn power loss'])(
-  'a clean shutdown on a slow disk keeps every record, epoch and producer across a %s',
+  'records, leader epochs and producer state survive a clean shutdown on a slow disk followed by a %s',
   async (event) => {
     for (let seed = 1; seed <= 10; seed++) {
       const { world, directory } = createDirectory(seed, slowSyncMs);
@@ -85,7 +85,7 @@ test.each(['restart', 'power loss', 'torn power loss'])(
   },
 );
 
-test('files left unsynced by one shutdown are still recovered after a second shutdown and a power loss', async () => {
+test('no data is lost when a shutdown on a slow disk is followed by a second shutdown and a power loss', async () => {
   for (let seed = 1; seed <= 10; seed++) {
     const { world, directory } = createDirectory(seed, slowSyncMs);
     const before = describeLogs(directory);
@@ -108,7 +108,7 @@ test('a record that is appended between the sync and the close survives a power 
 });
 
 test.each(['', '/00000000000000000000.log'])(
-  "a shutdown counts as unclean if a partly synced log's directory or segment (t-5%s) is missing at startup",
+  'treats a clean shutdown on a slow disk as unclean if the path t-5%s is missing at startup',
   async (file) => {
     const { world, directory } = createDirectory(1, slowSyncMs);
     await stop(world, directory);

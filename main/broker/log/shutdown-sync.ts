@@ -1,9 +1,10 @@
 // Syncs the logs of a directory for a clean shutdown, without blocking.
 //
-// A log can have eight files and directories to sync, but only `.log` files hold records. Recovery can rebuild the
-// indexes, the producer snapshot and the leader epochs. On a disk that takes 20 ms per sync, as on a Mac, syncing
-// everything would take a minute for a few hundred replicas. The records are therefore synced first. The other files
-// are synced for all logs only if the disk proved to be fast.
+// A log can have eight files and directories to sync, but only `.log` files hold records. On a disk that takes 20 ms
+// per sync, as on a Mac, syncing everything would take a minute for a few hundred replicas.
+//
+// The records are therefore synced first. If that was fast, the other files are synced too. Otherwise they get only a
+// short time limit, and recovery rebuilds the ones left unsynced.
 
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -14,8 +15,8 @@ import type { PartitionLog } from './partition-log.ts';
  */
 const concurrentLogsMax = 256;
 /**
- * The disk counts as slow if syncing the records takes longer than this. With many unsynced logs, the limit rises to
- * `slowPerLogMs` per log.
+ * The disk counts as slow if syncing the records takes longer than both `slowTotalMs` and `slowPerLogMs` times the
+ * number of unsynced logs.
  */
 const slowTotalMs = 1000;
 const slowPerLogMs = 2;

@@ -7,7 +7,7 @@ function batch(baseOffset: number): Buffer {
 }
 
 describe('TailCache', () => {
-  test("truncating in the middle of a cache entry clears the log's cache instead of leaving a gap", () => {
+  test("truncating in the middle of a cache entry also drops the log's earlier cache entries", () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(Buffer.concat([batch(1), batch(2), batch(3)]), 1, 4);
@@ -29,7 +29,7 @@ describe('TailCache', () => {
     expect(Buffer.concat(held)).toEqual(batch(0));
   });
 
-  test("a follower append, which is not cached, clears the log's cache instead of leaving a gap", () => {
+  test("an append as follower is not cached and drops the log's earlier cache entries", () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(batch(1), 1, 2, true);
@@ -40,7 +40,7 @@ describe('TailCache', () => {
     expect(Buffer.concat(held)).toEqual(batch(2));
   });
 
-  test('batches from one request frame are cached without copying, and the frame is counted once', () => {
+  test('batches from one request frame are cached without copying, and the frame counts once toward the memory limit', () => {
     const budget = 1024 * 1024;
     const cache = new TailCache(budget);
     const tails = [cache.newTail(), cache.newTail(), cache.newTail(), cache.newTail()];

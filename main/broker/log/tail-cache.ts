@@ -26,8 +26,8 @@ const retentionRatioMax = 2;
  */
 const slabBytes = 64 * 1024;
 /**
- * The size of the largest request frame, as a fraction of the cache size, that a large append may keep in memory to
- * avoid a copy. The whole frame is retained even if the append is only a small part of it.
+ * Caching a large append without a copy keeps its whole request frame in memory. That is acceptable if the frame is at
+ * most this fraction of the cache size.
  */
 const frameFractionMax = 1 / 4;
 /** The maximum length of the eviction queue. A longer queue is compacted and cut to at most half this length. */
@@ -77,7 +77,10 @@ export class TailCache {
     while (this.#queue.length - this.#head > queueEntriesMax / 2) this.#dropOldest();
   }
 
-  /** Called by LogTailCache to release an entry. The entry stays in the queue until eviction reaches and skips it. */
+  /**
+   * Frees an entry's records and stops counting them against the memory limit. The entry is only marked as dropped, and
+   * is removed from the eviction queue later.
+   */
   forget(entry: TailEntry): void {
     entry.isDropped = true;
     this.#bytes -= entry.heldBytes + entryOverheadBytes;
@@ -87,13 +90,12 @@ export class TailCache {
   /**
    * Returns the buffer to cache for `records`, and the bytes to count against the cache's limit.
    *
-   * Records are usually copied if they would otherwise keep a much larger request frame in memory. Small copies go into
-   * 64 KB buffers (slabs) that the cache owns. Entries are evicted in order, so each slab is soon freed as a whole.
-   * With Node's shared buffer pool instead of slabs, the cache retained eight times its size limit.
+   * `records` is a slice of a request frame, so caching it as is keeps the whole frame in memory. If that would waste
+   * too much memory, the records are copied. Small copies go into 64 KB buffers (slabs) that the cache owns, because
+   * slices of Node's shared buffer pool retained eight times the cache's limit.
    *
-   * One request frame often holds the batches of several partitions. If the previous entry already keeps the same frame
-   * in memory, the records are neither copied nor counted again. Copying them took a tenth of the CPU time under
-   * produce load.
+   * If the previous entry already keeps the same frame in memory, the records are neither copied nor counted again.
+   * This saves about a tenth of the CPU time under produce load.
    */
   retain(records: Buffer): Pick<TailEntry, 'records' | 'heldBytes'> {
     const { length } = records;

@@ -14,7 +14,7 @@ function begin(): SimulatedWorld {
   return world;
 }
 
-test('only the ids added before a sync survive a power loss', () => {
+test('a power loss keeps only the topic ids that were added before the last sync', () => {
   const world = begin();
   const notes = new TopicIdFile(world.runtimeFor(1).disk, '/node');
   notes.note('orders-0', first);
@@ -44,7 +44,7 @@ test('the last id for a name wins, and a partially written line is ignored', () 
   expect(new TopicIdFile(disk, '/node').find('orders-1')).toBe(third);
 });
 
-test('trim removes the lines of deleted logs once there are many', () => {
+test('trim removes deleted partitions from the topic id file once it has over 10,000 obsolete entries', () => {
   const { disk } = begin().runtimeFor(1);
   const notes = new TopicIdFile(disk, '/node');
   for (let index = 0; index < 10_002; index++) notes.note(`orders-${index}`, first);
@@ -53,7 +53,7 @@ test('trim removes the lines of deleted logs once there are many', () => {
   expect(Buffer.from(disk.readFile(file)).toString()).toBe(`orders-7 ${first}\n`);
 });
 
-test('trim removes the lines of a deleted topic even if its name was reused', () => {
+test("trim removes a deleted topic's id from the file even if a new topic has the same name", () => {
   const { disk } = begin().runtimeFor(1);
   disk.writeFileAtomic(file, Buffer.from(`orders-7 ${second}\n`.repeat(10_001) + `orders-7 ${first}\n`));
   new TopicIdFile(disk, '/node').trim(() => true);

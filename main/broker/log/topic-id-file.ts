@@ -16,7 +16,7 @@ const staleLinesMax = 10_000;
 export class TopicIdFile {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** The synced ids, keyed by partition name. */
+  /** The topic ids that are already on disk, keyed by partition name. */
   readonly #synced = new Map<string, TopicId>();
   readonly #waiting = new Map<string, TopicId>();
   /**
@@ -40,7 +40,7 @@ export class TopicIdFile {
     return this.#waiting.get(name) ?? this.#synced.get(name) ?? null;
   }
 
-  /** Queues a log's topic id. `syncIfQueued` writes it to the file. */
+  /** Adds a log's topic id in memory. The id is not on disk until `syncIfQueued` writes it. */
   note(name: string, id: TopicId): void {
     if (this.#synced.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
   }

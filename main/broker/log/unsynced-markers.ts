@@ -9,9 +9,8 @@ import { joinPath } from './segment-names.ts';
  * The name prefix of an empty file that exists while a rolled segment is not yet synced. The rest of the name is that
  * segment's end offset.
  *
- * If the segment ends before that offset after a crash, recovery knows that it lost batches and was not merely
- * compacted. The file is created before the next segment, and a journaling file system preserves that order in a power
- * loss.
+ * A segment that falls short of this offset has lost batches in a crash, and was not merely compacted. The file is
+ * created before the next segment, and a journaling file system preserves that order in a power loss.
  */
 const rollPrefix = '.highwater-unsynced-to-';
 const truncationMarkerName = '.highwater-unsynced-cut';
@@ -57,8 +56,8 @@ export class UnsyncedChangeMarkers {
   }
 
   /**
-   * Deletes the `.highwater-unsynced-to-<end offset>` files whose offset is in the range (from, to]. Called when the
-   * rolled segments that they represent no longer need a sync.
+   * Deletes the marker files of the rolled segments whose end offset is in the range (from, to]. Call this once those
+   * segments no longer need a sync.
    */
   removeEnds(from: number, to: number = Number.POSITIVE_INFINITY): void {
     for (const end of this.#ends) {
@@ -69,8 +68,8 @@ export class UnsyncedChangeMarkers {
   }
 
   /**
-   * Deletes the `.highwater-unsynced-*` files that a completed sync has made obsolete: the one for a truncation, and
-   * those for segment rolls up to `endOffset`. Do not call this method if the log was truncated after the sync started.
+   * Deletes the marker files that flag a truncation, or a segment roll up to `endOffset`, as not yet synced. Do not
+   * call this if the log was truncated after the sync started, because that truncation is still unsynced.
    */
   noteSynced(endOffset: number): void {
     this.removeEnds(0, endOffset);

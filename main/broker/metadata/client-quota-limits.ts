@@ -4,7 +4,7 @@ import { quotaEntityKey, type ClientQuotasImage, type QuotaEntity } from './sett
 
 export type QuotaClientIdentity = { readonly principal: string; readonly clientId: string | null };
 
-/** A quota limit. `sharedBy` is a key that is equal for all clients whose usage counts against this limit together. */
+/** A quota limit. Clients with the same `sharedBy` key share the limit. */
 export type QuotaLimit = { readonly bound: number; readonly sharedBy: string };
 
 const principalPrefix = 'User:';

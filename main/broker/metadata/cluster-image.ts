@@ -24,8 +24,8 @@ export type SupportedFeature = {
 export type BrokerRegistration = {
   readonly id: number;
   /**
-   * The broker epoch. It is the metadata log offset of the broker's registration record, so it increases with every
-   * registration.
+   * The broker epoch. It is the metadata log offset at which this run of the broker first registered, so it increases
+   * with every restart.
    */
   readonly epoch: number;
   /** An id that is unique to each run of the broker process. */

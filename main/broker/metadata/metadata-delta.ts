@@ -41,8 +41,8 @@ class MapDraft<K, V> {
   readonly changed = new Set<K>();
 
   /**
-   * With `startsEmpty`, this map starts with no entries and every key of `before` counts as changed. This option is
-   * used to load a snapshot.
+   * `before` is the map to start from. With `startsEmpty`, which is used to load a snapshot, its entries are all
+   * dropped and their keys are marked as changed.
    */
   constructor(before: ReadonlyMap<K, V>, startsEmpty: boolean) {
     this.#before = before;

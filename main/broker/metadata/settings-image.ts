@@ -14,7 +14,7 @@ export const elrFeature = 'eligible.leader.replicas.version';
 export type FeaturesImage = {
   /** Null until the first metadata.version record is replayed. */
   readonly metadataVersion: number | null;
-  /** The finalized levels of all other features. Features at level 0 are omitted. */
+  /** The finalized level of each feature except metadata.version. Features at level 0 are omitted. */
   readonly finalized: ReadonlyMap<string, number>;
 };
 

@@ -49,7 +49,10 @@ type MutableTopicChange = {
   topic: TopicImage;
   readonly before: TopicImage | null;
   readonly partitions: Map<number, PartitionRegistration>;
-  /** A mutable reference to the map in `topic.partitions`. It must not be modified after the delta is applied. */
+  /**
+   * The same map as `topic.partitions`, typed as writable for use during replay. It becomes part of the immutable
+   * image, so it must not change after `apply`.
+   */
   readonly all: Map<number, PartitionRegistration>;
 };
 

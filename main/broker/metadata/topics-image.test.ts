@@ -8,12 +8,12 @@ const kafka = {
   lost: 'AAAAAAAAAAAAAAAAAAAAAg',
 };
 
-test('a replica without a directory is recorded with the id that Kafka uses for it', () => {
+test("unassignedDirectoryId equals Kafka's DirectoryId.UNASSIGNED", () => {
   expect(unassignedDirectoryId).toBe(kafka.unassigned);
 });
 
 test.each([[[]], [['pF2tQ0w4S0eTq3n0mJ7xYA']]])(
-  'only a lost directory is offline among the reserved ids (%j)',
+  'directory id LOST counts as offline, MIGRATING and UNASSIGNED as online (registered directories: %j)',
   (online) => {
     expect(isDirectoryOnline(kafka.migrating, online)).toBe(true);
     expect(isDirectoryOnline(kafka.unassigned, online)).toBe(true);

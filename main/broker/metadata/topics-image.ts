@@ -118,8 +118,8 @@ function changedList(change: readonly number[] | null, before: readonly number[]
 function mergedDirectories(before: PartitionRegistration, change: PartitionChangeRecord): readonly string[] {
   if (change.directories !== null) return sharedDirectories(change.directories);
   if (change.replicas === null) return before.directories;
-  // The record changes the replicas without listing their directories, so keep the directory of each replica that
-  // remains.
+  // `change` lists new replicas but no directories. Each replica that stays keeps its directory, and an added replica
+  // is unassigned.
   return sharedDirectories(
     change.replicas.map((replica) => replicaDirectoryId(before, replica) ?? unassignedDirectoryId),
   );

@@ -51,7 +51,7 @@ export class MBeanSampleCollector {
     );
   }
 
-  /** Adds the Value of a Yammer gauge. */
+  /** Collects a sample for the `Value` attribute of a Yammer gauge MBean. */
   gauge(bean: MBeanDomainAndType, name: string, value: number, keys: MetricLabels = {}): void {
     this.#add('gauge', `${prefix(bean)}_${name}`, () => beanHelp(bean, name, 'Value'), keys, value);
   }
@@ -82,7 +82,10 @@ export class MBeanSampleCollector {
     this.#add(type, `${prefix(bean)}_${attribute}`, help, keys, value);
   }
 
-  /** Adds a sample that has no MBean. It is dropped if its name is already used with a different type. */
+  /**
+   * Adds a Prometheus sample that corresponds to no Kafka MBean. One name cannot be both a counter and a gauge, so a
+   * sample that conflicts with an earlier one is dropped.
+   */
   other(type: PrometheusMetricType, name: string, help: string, value: number, labels: MetricLabels = {}): void {
     this.#add(type, name, () => help, labels, value);
   }

@@ -1,5 +1,5 @@
 // Metrics of the metadata quorum and the metadata image: the KafkaController, raft-metrics and broker-metadata-metrics
-// MBeans. As in Kafka, every node exports them, including standby controllers.
+// MBeans. As in Kafka, standby controllers export them too.
 
 import { isBrokerActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';

@@ -18,7 +18,7 @@ const rateIdleMsMax = 3_600_000;
  * the oldest ones.
  */
 const rateCountMax = 10_000;
-/** The number of muted connections at which `mute` starts to remove expired entries. */
+/** Once `#mutedUntil` holds this many connections, those that are no longer muted are removed from it. */
 const mutedCountToTidy = 1000;
 
 export class ClientQuotas {

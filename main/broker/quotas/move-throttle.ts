@@ -10,8 +10,8 @@ import type { Clock } from '../../runtime/runtime.ts';
 
 const settingName = 'replica.alter.log.dirs.io.max.bytes.per.second';
 /**
- * The maximum time that a move waits before checking the limit again, so that a raised or removed limit takes effect
- * promptly.
+ * The longest pause of a throttled move between log directories. The rate limit is then read again, so that a raised or
+ * removed limit takes effect promptly.
  */
 const waitMsMax = 1000;
 

@@ -1,5 +1,6 @@
-// Throttled replication (KIP-73). Out-of-sync replicas that are listed in their topic's config share one rate limit.
-// In-sync replicas are never throttled. A broker has one throttle for its leader side and one for its follower side.
+// Throttled replication (KIP-73). A replica is throttled if it is out of sync and its topic lists it in
+// `leader.replication.throttled.replicas` or `follower.replication.throttled.replicas`. Each broker has one rate limit
+// for all such traffic as leader, and another as follower.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListSetting, parseNumberSetting } from '../metadata/configs/config-definition.ts';

@@ -15,15 +15,15 @@ const syncsPerElection = 2;
 const syncsPerRequest = 2.5;
 const syncsPerFetch = 2.5;
 /**
- * The timeouts are based on the slowest of this many recent disk syncs, so one slow sync is enough to extend them. An
- * idle cluster syncs only every five seconds, and could lose its leader before a second slow sync confirmed the first.
+ * The quorum timeouts are based on the slowest of this many recent disk syncs. A single slow sync must be enough to
+ * extend them, because an idle cluster syncs rarely and could lose its leader in the meantime.
  */
 const syncsRemembered = 8;
 /** Sync times are capped at this value. A slower disk is considered broken. */
 const syncMsMax = 4000;
 /**
- * A busy machine handles messages late. A timeout must allow for this many such delays: one on the leader, one on the
- * follower and one as a margin.
+ * A timeout must cover this many scheduling delays (messages handled late on a busy machine): one on the leader, one on
+ * the follower and one as a margin.
  */
 const delaysPerTimeout = 3;
 /**
@@ -68,8 +68,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   get fetchTimeoutMs(): number {
-    // An idle leader holds a Fetch before it responds. Allow half the configured fetch timeout for that wait, in
-    // addition to any scheduling delays.
+    // When the fetch timeout is extended for scheduling delays, it must also cover the long poll of an idle leader.
+    // Half the configured timeout is reserved for that.
     return this.#adapt(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
   }
 
@@ -91,8 +91,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   /**
-   * Records the duration of a disk sync. Slow syncs extend the quorum timeouts. Returns the new fetch timeout and the
-   * delays behind it if it changed enough to report, otherwise null.
+   * Records the duration of a disk sync, from which the quorum timeouts are derived. Returns the measurements and the
+   * new fetch timeout if that timeout has changed significantly, otherwise null.
    */
   noteSync(tookMs: number): QuorumTimeoutChange | null {
     this.#recent.push(Math.min(tookMs, syncMsMax));
@@ -102,8 +102,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   /**
-   * Records that a message or timer was handled `ms` late. Returns the new fetch timeout and its causes if the change
-   * is large enough to report, otherwise null.
+   * Records that a message or timer was handled `ms` late. Repeated delays extend the quorum timeouts. Returns the
+   * measurements and the new fetch timeout if that timeout has changed significantly, otherwise null.
    */
   noteSchedulingDelay(ms: number, nowMs: number): QuorumTimeoutChange | null {
     if (ms >= waitMsMin) this.#waits.push({ ms: Math.min(ms, waitMsMax), atMs: nowMs });

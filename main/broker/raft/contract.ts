@@ -44,7 +44,7 @@ export type Voter = {
   readonly port: number;
   /** The voter's directory id. Absent or the zero UUID if unknown, as for the voters in `controller.quorum.voters`. */
   readonly directoryId?: string;
-  /** The endpoints of all the voter's listeners. Absent for the voters in `controller.quorum.voters`. */
+  /** One endpoint per listener of this voter. Absent for the voters in `controller.quorum.voters`. */
   readonly endpoints?: readonly Endpoint[];
   /** The kraft.version range that the voter supports. */
   readonly kraftVersions?: { readonly min: number; readonly max: number };
@@ -189,7 +189,10 @@ export type RaftNodeOptions<R> = {
    * address, the node cannot add itself as a voter.
    */
   readonly endpoint?: { readonly host: string; readonly port: number };
-  /** Nodes that are asked for the current leader, in addition to the voters (`controller.quorum.bootstrap.servers`). */
+  /**
+   * The addresses in `controller.quorum.bootstrap.servers`. This node contacts them, as well as the voters, to find the
+   * leader.
+   */
   readonly bootstrapServers?: readonly { readonly host: string; readonly port: number }[];
   /** `controller.quorum.auto.join.enable`: the node adds itself as a voter once it has caught up. */
   readonly autoJoins?: boolean;

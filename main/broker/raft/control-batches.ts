@@ -109,7 +109,9 @@ export function buildSnapshotFooterBatch(headerFields: ControlBatchHeaderFields)
 type Found<T> = { readonly offset: number; readonly value: T };
 
 export type ControlBatchContents = {
-  /** The timestamp from a snapshot header, or null if the batch is not one. */
+  /**
+   * The last contained log timestamp from a snapshot header record, or null if the control batch has no such record.
+   */
   readonly lastContainedLogTimestampMs: number | null;
   readonly kraftVersion: Found<number> | null;
   readonly voters: Found<VotersRecord> | null;

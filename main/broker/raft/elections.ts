@@ -36,7 +36,9 @@ export class ElectionHandler {
    * Vote requests record no further event.
    */
   #journaledRequests: { readonly role: ProspectiveRole | CandidateRole; readonly voters: Set<number> } | null = null;
-  /** The last vote response journaled for each candidate. */
+  /**
+   * The last vote response that was recorded as a diagnostic event, for each candidate. Used to skip repeated events.
+   */
   readonly #journaledResponses = new Map<number, { readonly text: string; readonly atMs: number }>();
 
   constructor(core: QuorumCore) {
@@ -68,8 +70,8 @@ export class ElectionHandler {
   }
 
   /**
-   * Rejects a candidate that has the node id, but not the directory id, of the candidate that this node already voted
-   * for. It is a different replica, so granting the request would be a second vote in this epoch.
+   * Rejects the vote if this node already voted for the same node id with a different directory id. The two are
+   * different replicas, so granting the request would be a second vote in this epoch.
    */
   #directoryMismatchRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
     const { role, votedDirectory } = this.#core;
@@ -117,8 +119,8 @@ export class ElectionHandler {
   }
 
   /**
-   * Handles BeginQuorumEpoch, in which a leader announces its epoch. If this node is in a pre-vote and the request
-   * comes from its previous leader, it abandons the pre-vote and follows that leader again.
+   * Handles BeginQuorumEpoch, in which a leader announces its epoch. A node that started a pre-vote because this same
+   * leader seemed dead abandons the pre-vote and follows the leader again.
    */
   onBeginEpoch(token: ReplyToken, request: BeginEpochRequest): void {
     const error = this.#voterRequestError(request.epoch, request.leader, request);
@@ -185,8 +187,9 @@ export class ElectionHandler {
   }
 
   /**
-   * Counts a vote or pre-vote response from the current epoch. A prospective node counts only pre-votes. A candidate
-   * counts only binding votes: a voter may grant any number of pre-votes, so counting them could elect two leaders.
+   * Counts a vote or pre-vote response from the current epoch. A prospective node counts only pre-votes, and a
+   * candidate only real votes. A voter may grant pre-votes to several nodes, so counting pre-votes as votes could elect
+   * two leaders.
    */
   onVoteResponse(from: number, request: QuorumRequest, response: QuorumVoteResponse): void {
     const role = this.#core.role;

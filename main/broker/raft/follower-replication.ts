@@ -1,13 +1,14 @@
 // Replication on followers and observers: fetching, truncating, downloading a snapshot and discovering the leader. No
 // I/O.
 //
-// Replication is pull-based, and the fetch offset doubles as the acknowledgement: the leader counts every earlier
-// record as stored on this node. A follower therefore never fetches while a flush is in progress. Otherwise the leader
-// could commit records that a power loss then removes from the majority.
+// The fetch offset doubles as the acknowledgement: the leader counts every earlier record as durable on this node. A
+// follower therefore flushes its log before each fetch. Otherwise the leader could commit unflushed records, which a
+// power loss could then remove.
 //
-// When the logs diverge, the leader returns the end offset of the closest matching epoch, and the follower truncates
-// and fetches again until the logs match. Truncation never goes below the high watermark. The follower's high watermark
-// is the leader's, capped at the locally synced offset.
+// When the logs diverge, the follower truncates to the end of the closest matching epoch and fetches again, until the
+// logs match. Truncation never goes below the high watermark.
+//
+// The follower's high watermark is the leader's, capped at the locally synced offset.
 
 import { assert, assertDefined } from '../../core/assert.ts';
 import type { VoterChangeHandler } from './voter-changes.ts';
@@ -68,7 +69,8 @@ export class FollowerReplication {
   #truncateTo(endOffset: number): void {
     this.#assertKeepsCommitted(endOffset);
     if (endOffset >= this.#core.log.endOffset) {
-      // There is nothing to truncate, so the same fetch would get the same response. Back off before retrying.
+      // The leader reported a divergence, but there is nothing to truncate. The log is unchanged, so an immediate retry
+      // would get the same response. Back off first.
       if (this.#core.role.leader !== null) {
         this.#core.onFailed(this.#core.role.leader);
       }

@@ -10,8 +10,8 @@ import type { CommittedBatch, LeaderAndEpoch, RaftListener, RecordCodec } from '
 import type { MetadataLog } from './metadata-log.ts';
 
 /**
- * The maximum log bytes that one `deliver` call reads for each RaftListener. A long log takes several calls, which
- * keeps the event loop responsive.
+ * The log bytes that one `deliver` call reads for each RaftListener, unless a single batch is larger. A long log takes
+ * several calls, which keeps the event loop responsive.
  */
 const roundBytesMax = 64 * 1024;
 
@@ -83,7 +83,6 @@ export class RaftListenerDispatcher<R> {
     const snapshotId = snapshots.latest;
     const isBehindLog = subscription.nextOffset < this.#log.startOffset || subscription.nextOffset === 0;
     if (snapshotId !== null && isBehindLog && snapshotId.offset > subscription.nextOffset) {
-      // Do not deliver a snapshot that ends above the high watermark.
       if (snapshotId.offset > highWatermark) return;
       subscription.listener.onSnapshot(snapshots.reader(snapshotId, this.#codec));
       subscription.nextOffset = snapshotId.offset;
@@ -133,8 +132,8 @@ export class RaftListenerDispatcher<R> {
   #announce(subscription: Subscription<R>, status: QuorumLeaderStatus): void {
     const { announced } = subscription;
     if (announced !== null && announced.leaderId === status.leaderId && announced.epoch === status.epoch) return;
-    // A new leader's listener must first receive the leader-change record, and with it all records of earlier epochs.
-    // Only then is it notified of the leadership.
+    // If this node has become leader, hold back `onLeaderChange` until the subscriber has received the leader-change
+    // record, and with it all records of earlier epochs.
     if (status.epochStartOffset !== null && subscription.nextOffset <= status.epochStartOffset) return;
     const leaderId = status.leaderId === null ? null : toBrokerId(status.leaderId);
     subscription.announced = { leaderId, epoch: toLeaderEpoch(status.epoch) };

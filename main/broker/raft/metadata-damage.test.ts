@@ -71,8 +71,8 @@ test('a flipped bit in a snapshot either causes a startup error naming the file 
     try {
       const group = startOn(new Map(files).set(name, corrupted));
       const { listener } = await group.waitForLeader();
-      // Startup can succeed if the flipped bit is in a batch's base offset or leader epoch, which the checksum does not
-      // cover. Loading a snapshot ignores both fields, so the records must be intact.
+      // Startup succeeds if the flipped bit is in a field that the checksum does not cover, such as a batch's base
+      // offset. Check that the records are then intact.
       expect([...listener.records.values()].slice(0, 2)).toEqual(['one'.repeat(30), 'two'.repeat(30)]);
     } catch (caught) {
       error = caught;

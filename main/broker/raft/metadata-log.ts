@@ -109,9 +109,9 @@ export class MetadataLog implements ReadonlyMetadataLog {
     if (found === null) return { offset: this.endOffset, epoch: this.lastEpoch };
     const { epoch: foundEpoch, endOffset: offset } = found;
     const earliest = this.snapshots.earliest;
-    // For an epoch older than all of its entries, the log echoes the requested epoch, which may not be the epoch of any
-    // record. If the returned offset is the end of the earliest snapshot, use that snapshot's id, which has the epoch
-    // of the record before the offset.
+    // If `epoch` predates the log, the lookup returns `epoch` unchanged, even if no record ever had it. When the result
+    // points at the end of the earliest snapshot, return that snapshot's id, which has the true epoch of the last
+    // record.
     if (earliest !== null && offset === earliest.offset && foundEpoch === epoch) return earliest;
     return { offset, epoch: foundEpoch };
   }
@@ -184,8 +184,8 @@ export class MetadataLog implements ReadonlyMetadataLog {
     history.clear();
     const latest = this.latestSnapshotId;
     if (latest !== null) {
-      // Add the snapshot's voters to the history at the snapshot's last offset, which is its exclusive end offset minus
-      // 1. For the bootstrap checkpoint, whose end offset is 0, that gives -1.
+      // Add the snapshot's voters at the snapshot's last offset, one below its exclusive end offset. For the bootstrap
+      // checkpoint, whose end offset is 0, that gives -1.
       replayVoterRecords(this.snapshots.readAll(latest), history, listenerName, latest.offset - 1);
     }
     let offset = Math.max(this.startOffset, latest?.offset ?? 0);

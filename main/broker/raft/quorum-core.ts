@@ -225,7 +225,8 @@ export class QuorumCore {
     this.enter(new Leader({ epoch, selfKey, voterSet, epochStartOffset, grantingVoters, nowMs, timeouts, ownVoter }));
     this.lostElections = 0;
     this.record({ kind: 'quorum.leaderElected', epoch, leader: self });
-    // No flush is started here. RaftNode reports back after it appends this record, and that report starts the flush.
+    // No flush is started here. After appending this record, RaftNode sends the state machine an `appended` input,
+    // which starts the flush.
     this.emit({ type: 'appendLeaderChange', epoch, leader: self, voters, grantingVoters });
   }
 
@@ -294,7 +295,10 @@ export class QuorumCore {
     if (role.name === 'follower') role.restartFetchTimeout(this.nowMs);
   }
 
-  /** Journals added and removed voter ids. A change of only a directory id or endpoint is not journaled. */
+  /**
+   * Logs a `quorum.votersChanged` event if voter ids were added or removed. A change of only a directory id or endpoint
+   * is not logged.
+   */
   private recordVoters(before: VoterSet, after: VoterSet): void {
     const added = after.ids.filter((id) => !before.has(id));
     const removed = before.ids.filter((id) => !after.has(id));
@@ -391,9 +395,9 @@ export class QuorumCore {
   }
 
   /**
-   * Returns the first election deadline of a new node. The wait can be short, because a new cluster has no leader to
-   * discover. If the node joins an existing quorum, an early election is harmless: its log is behind, so the voters
-   * reject its pre-vote requests.
+   * Returns the time at which a node with no stored state starts its first election. This can be soon, because a new
+   * cluster has no leader to discover. If a quorum already exists, starting early is harmless: the voters reject the
+   * pre-votes of a node with an empty log.
    */
   firstElectionDeadline(): number {
     if (!this.isVoter) return Infinity;
@@ -429,8 +433,8 @@ export class QuorumCore {
   }
 
   /**
-   * Returns a getter for the fetch timeout plus a random jitter. Without jitter, all followers of a failed leader would
-   * start an election at the same time.
+   * Returns a function that gives the current fetch timeout, which can change at run time, plus a jitter that is drawn
+   * once. Without jitter, all followers of a failed leader would start an election at the same time.
    */
   newFetchTimeout(): () => number {
     const { timeouts } = this;
@@ -454,9 +458,9 @@ export class QuorumCore {
   }
 
   /**
-   * Queues an effect. If the epoch, leader or vote has changed, a `persist` effect is queued first, so that other nodes
-   * never observe election state that this node could forget in a crash. Journal entries need no `persist`, because
-   * they are only diagnostic.
+   * Queues an action, such as sending a request, for RaftNode to perform. If the epoch, leader or vote has changed, a
+   * `persist` action is queued first, so that other nodes never see election state that this node could forget in a
+   * crash. Diagnostic events (`journal`) do not trigger this.
    */
   emit(effect: QuorumEffect): void {
     if (effect.type !== 'persist' && effect.type !== 'journal') this.persist();
@@ -483,8 +487,8 @@ export class QuorumCore {
   }
 
   onFailed(id: number): void {
-    // An unattached node sends requests to find the leader. Back off longer in that role, so that node `id` has time to
-    // learn who the leader is.
+    // An unattached node sends requests only to find the leader. Wait longer before the retry in that role, so that the
+    // peer has time to learn who the leader is.
     const pauseMs = this.role.name === 'unattached' ? this.electionRetryMs : this.timeouts.retryBackoffMs;
     this.peers.pause(id, this.nowMs + pauseMs);
     this.noteUnreachable(id);

@@ -53,7 +53,7 @@ export class QuorumScenarioRunner {
   #nowMs = 0;
   #lastToken = 0;
   #randomFraction = 0;
-  /** When false, a flush completes only on the `flushed` command. */
+  /** When false, a flush stays pending until the scenario file reaches a `flushed` line. */
   #isDiskQuick = true;
   #pendingFlush: { flush: number; endOffset: number } | null = null;
   #persisted: ElectionState | null = null;
@@ -61,7 +61,10 @@ export class QuorumScenarioRunner {
   #voters: number[] = [];
   readonly #correlations = new Map<string, number>();
 
-  /** Runs one command and returns its effects as lines of text. */
+  /**
+   * Runs one line of a scenario file, such as `at 1000`, and returns what the state machine did in response, as lines
+   * of text.
+   */
   play(line: string): string[] {
     const [command = '', ...words] = line.trim().split(/\s+/);
     const args: Arguments = new Map(words.map((word) => [word.split('=')[0] ?? '', word.split('=')[1] ?? 'yes']));

@@ -64,8 +64,8 @@ export type QuorumFetchRequest = {
   readonly lastFetchedEpoch: number;
   /**
    * The high watermark known to the replica, or -1 if it knows none. The leader responds without waiting if its own
-   * high watermark is higher. In Fetch versions before 18, the field defaults to a value that no high watermark
-   * exceeds.
+   * high watermark is higher. Fetch versions before 18 lack the field, and its default is so large that it never
+   * triggers an early response.
    */
   readonly highWatermark: number;
   readonly maxWaitMs: number;
@@ -84,8 +84,8 @@ export type QuorumFetchSnapshotRequest = {
 export type AddVoterRequest = {
   readonly api: 'addVoter';
   /**
-   * The voter to add, with its directory id and endpoints. The leader queries its supported kraft.version range
-   * separately.
+   * The voter to add, with its directory id and endpoints. The leader sends that node an ApiVersions request to learn
+   * which kraft.version range it supports.
    */
   readonly voter: Voter;
   /** Whether to delay the response until the new voter set is committed. */

@@ -296,8 +296,8 @@ export class QuorumStateMachine {
     if (request.api === 'apiVersions') this.#changes.onVersions(to, null);
   }
 
-  // `#sendDueRequests` sends the requests that are due in the current role. It runs in every `step` call, so it also
-  // retries failed requests.
+  // Sends the requests that are due in the current role. This runs in every `step` call, so it also retries failed
+  // requests.
 
   #sendDueRequests(): void {
     const { role } = this.#core;

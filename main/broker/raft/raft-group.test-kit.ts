@@ -50,8 +50,8 @@ export type RaftGroupOptions = {
   /** Called when a node stops on a fatal error. If unset, such an error fails the test. */
   readonly onFailure?: (nodeId: number, error: unknown) => void;
   /**
-   * Set if the disks hold records from an earlier simulation run. `checkState` then skips the records covered by the
-   * last snapshot that a node loaded.
+   * Set if the test did not write the log that the nodes start with, e.g. one written by Kafka. `checkState` then
+   * ignores records below the snapshot that a node loaded.
    */
   readonly isContinued?: boolean;
 };
@@ -122,7 +122,7 @@ export class RecordingListener implements RaftListener<string> {
     this.isShutDown = true;
   }
 
-  /** Returns the listener's records in the form for a snapshot, each prefixed with its original offset. */
+  /** Formats each received record as `<offset> <record>`, to be stored in a snapshot. */
   snapshotRecords(): string[] {
     return [...this.records].map(([offset, record]) => `${offset} ${record}`);
   }
@@ -313,7 +313,9 @@ export class RaftGroup {
     return best;
   }
 
-  /** Waits until every running node follows the same leader, and that leader's listener knows of its leadership. */
+  /**
+   * Waits until all running nodes agree on a leader, and the leader's `RaftListener` has been notified of the election.
+   */
   async waitForLeader(timeoutMs = 30_000): Promise<RaftGroupMember> {
     await this.world.runUntil(() => this.#settledLeader() !== null, timeoutMs);
     const leader = this.#settledLeader();
@@ -478,7 +480,10 @@ export function withRequestDefaults<Q, P>(api: Api<Q, P>, body: Encodable<Q>, ve
   return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
 }
 
-/** Makes a member write a snapshot of the records that its listener has received, if there are any. */
+/**
+ * Makes a Raft node write a snapshot of the committed records that it has delivered so far. Does nothing if there are
+ * none.
+ */
 export function writeMemberSnapshot({ node, listener }: RaftGroupMember): void {
   if (listener.nextOffset === 0) return;
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());

@@ -1,4 +1,4 @@
-// RaftNodes in a simulated world: elections, replication, restarts, snapshots.
+// Tests `RaftNode` elections, replication, restarts and snapshots, with a simulated clock, disk and network.
 
 import { describe, expect, it } from 'vitest';
 import { NodeStoppedError } from '../../runtime/simulated/node-life.ts';
@@ -53,7 +53,7 @@ describe('a quorum of three', () => {
     expect(group.world.nowMs - startMs).toBeLessThan(12);
   });
 
-  it("reports the leader's check-quorum deadline, not the deadline of a parked fetch", async () => {
+  it("a leader's `report()` returns its check-quorum deadline and ignores fetch deadlines", async () => {
     const group = new RaftGroup({ seed: 5, voterCount: 3, delayMaxMs: 1 });
     group.startAll();
     const leader = await group.waitForLeader();
@@ -309,7 +309,7 @@ describe('a metadata log at kraft.version 1', () => {
 });
 
 describe('the journal', () => {
-  it('records one vote request per voter and election, even if the request is retried', async () => {
+  it('logs one `quorum.voteAsked` event per voter in each election, even if the request is retried', async () => {
     const group = new RaftGroup({ seed: 21, voterCount: 3 });
     group.startAll();
     await group.world.runUntil(() => group.leader !== null);

@@ -294,8 +294,8 @@ export class RaftNode<R> {
     this.#log.close();
   }
 
-  // Queues an input and, unless a step is already running, processes the queue. Effects may produce further inputs,
-  // which must wait until the current step's effects are done.
+  // Queues an event for the quorum state machine and processes the queue, unless an outer call is already doing so.
+  // Each event, including the writes and sends that it causes, is handled before the next one.
 
   #handleInput(input: QuorumInput): void {
     this.#inputs.push(input);
@@ -359,8 +359,8 @@ export class RaftNode<R> {
   }
 
   /**
-   * Notifies the quorum of new records in the next event-loop iteration. All appends until then share one flush and one
-   * response to each waiting fetch.
+   * Waits one event-loop iteration, then notifies the quorum of the new records. All appends until then share one flush
+   * and one response to each waiting fetch.
    */
   #appendedSoon(): void {
     if (this.#isAppendedDue) return;
@@ -514,7 +514,7 @@ export class RaftNode<R> {
     const { clock } = this.#options.runtime;
     const dueMs = clock.monotonicMs() + (request.api === 'fetch' ? request.maxWaitMs : 0);
     sendRaftRequest(this.#options.transport, this.#wire, voter, request)
-      // Connection failures, timeouts and malformed responses all become a `failed` input, and the quorum retries.
+      // Report connection errors, timeouts and malformed responses alike to the state machine as a failed request.
       .catch(() => null)
       .then((response) => {
         if (this.#isClosed) return;

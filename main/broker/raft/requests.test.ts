@@ -155,7 +155,7 @@ describe('DescribeQuorum', () => {
     });
   });
 
-  it('returns UNKNOWN_TOPIC_OR_PARTITION for any other topic', async () => {
+  it('returns UNKNOWN_TOPIC_OR_PARTITION for a topic other than __cluster_metadata', async () => {
     const { leader } = await settled();
     const other = { topics: [{ topicName: 'other', partitions: [{ partitionIndex: 0 }] }] };
     const response = leader.node.requests.describeQuorum(withRequestDefaults(describeQuorumApi, other), 2);
@@ -174,7 +174,7 @@ describe('voter changes', () => {
       kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
     });
 
-  it('the leader accepts UpdateRaftVoter only from a voter, in the current epoch and with the controller listener', async () => {
+  it('rejects UpdateRaftVoter for an unknown voter, a wrong listener name or an old epoch, and on a follower', async () => {
     const { leader, follower, epoch } = await settled();
     const { requests } = leader.node;
     expect(requests.updateRaftVoter(update(epoch, 2))).toMatchObject({ errorCode: ErrorCode.NONE });

@@ -40,16 +40,16 @@ export class RaftResponseValidator {
   }
 
   /**
-   * An epoch has at most one leader. If the response names a different leader for the current epoch, either switches to
-   * that leader (see below) or returns a description of the conflict. Returns null if there is no conflict to report.
+   * Returns a description of the conflict if the response names a different leader for the current epoch than the one
+   * this node knows. Returns null if there is no conflict, or if this node resolves it by following the named leader.
    */
   #findLeaderConflict(from: number, epoch: number, leader: number | null): string | null {
     const { role } = this.#core;
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // Until this node has fetched from its leader, the leader id that it holds may have come from a corrupted response.
-    // Switch to the leader named in the new response, provided that the sender is either the old or the new leader.
+    // This node may have learned its leader from a corrupted response, and no successful fetch confirms that leader.
+    // Follow the newly named leader instead if it sent this response itself, or if the supposed leader did.
     const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;
     if (isLeaderUnconfirmed && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);

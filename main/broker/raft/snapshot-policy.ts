@@ -4,7 +4,8 @@
 export type SnapshotLimits = {
   readonly recordBytesBetweenSnapshotsMax: number;
   /**
-   * New records make a snapshot due once this much time has passed since the last one. 0 disables time-based snapshots.
+   * Time after the last snapshot at which the next one is due, provided that there are new records. 0 disables
+   * time-based snapshots.
    */
   readonly snapshotIntervalMaxMs: number;
 };

@@ -1,5 +1,5 @@
-// Dynamic voters (KIP-853) in a simulated world: adding, removing, replacing and updating voters in a running quorum,
-// Kafka's error messages for rejected changes, and seeded runs with random faults.
+// Tests dynamic voters (KIP-853) on a simulated network: adding, removing, replacing and updating voters in a running
+// quorum, Kafka's error messages for rejected changes, and seeded runs with random faults.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -133,8 +133,8 @@ describe('a quorum at kraft.version 1', () => {
     group.kill(away);
     const removal = remove(group, leader, nodeId);
     const offset = group.append(leader, 'b');
-    // The leader and one follower now have the new records. The leader stopped counting as a voter when it appended its
-    // own removal, so nothing is committed until the other follower is back.
+    // The leader stopped counting as a voter when it appended its own removal. Only one of the two remaining voters is
+    // running, so record 'b' cannot be committed.
     await group.world.runFor(1000);
     for (const { listener } of group.members.values()) expect(listener.nextOffset).toBeLessThan(offset);
     group.start(away);
@@ -144,7 +144,7 @@ describe('a quorum at kraft.version 1', () => {
     expect(votersOf(group.member(away))).not.toContain(nodeId);
   });
 
-  it('elects a leader even if a removed voter is the only node with the record of its removal', async () => {
+  it('elects a new leader after the old one crashes before replicating its own removal', async () => {
     const { group, leader } = await settled({ seed: 20, observerCount: 0 });
     const { nodeId } = leader.node;
     const [gone = 0, stays = 0] = [1, 2, 3].filter((id) => id !== nodeId);
@@ -469,8 +469,7 @@ describe('voter changes under random faults', () => {
     await group.world.runFor(group.config.requestTimeoutMs);
     const leader = await group.waitForLeader();
     const voters = votersOf(leader);
-    // Remove node 5 if it is a voter, and otherwise add it. If node 5 is the only voter, add node 1 instead, because
-    // the last voter cannot be removed.
+    // Pick a voter change that is valid for the current voter set.
     const added = voters.includes(5) ? 1 : 5;
     const change = voters.length > 1 && added === 1 ? remove(group, leader, 5) : add(group, leader, added);
     expect(await awaitResponse(group, change)).toEqual({ ...done, errorMessage: null });

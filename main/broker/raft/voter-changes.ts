@@ -37,8 +37,8 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Starts adding a voter by querying the versions that it supports. Other voter changes are rejected until this one is
-   * committed, fails or times out.
+   * Starts adding a voter by querying the versions that it supports. Other voter changes are rejected while this one is
+   * pending.
    */
   onAddVoter(token: ReplyToken, request: AddVoterRequest): void {
     const ready = this.#readyToChange('adding');
@@ -62,8 +62,8 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Sends one ApiVersions request to the node that is being added. If another request to that node is in flight, a
-   * later step tries again.
+   * Sends ApiVersions to the node that is being added, unless it was already sent. If another request to that node is
+   * in flight, nothing is sent until a later call.
    */
   requestVersions(role: Leader): void {
     const { pendingChange: pending } = role;
@@ -72,9 +72,9 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Continues an AddRaftVoter request once the new voter has responded to ApiVersions. `response` is null if it was
-   * unreachable. Appends the voters record if the new voter supports the current kraft.version and has caught up. A
-   * lagging voter could stall commits, because it would enlarge the majority without acknowledging records.
+   * Continues an AddRaftVoter request with the new voter's ApiVersions response, which is null if the voter was
+   * unreachable. Appends the voters record if the voter supports the current kraft.version and has caught up. It must
+   * have caught up because it counts towards the majority at once and could otherwise stall commits.
    */
   onVersions(from: number, response: KraftVersionsResponse | null): void {
     const { role, nowMs } = this.#core;

@@ -58,7 +58,7 @@ export class VoterSet {
     return new VoterSet(this.voters.filter((other) => other.id !== id));
   }
 
-  /** Returns the set with the voter's entry replaced, or null if no voter has its id and directory id. */
+  /** Returns the set with the voter's entry replaced, or null if the replica is not a voter in this set. */
   withUpdatedVoter(voter: Voter): VoterSet | null {
     const { id, directoryId = null } = voter;
     if (!this.isVoter({ id, directoryId })) return null;

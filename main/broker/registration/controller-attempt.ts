@@ -63,8 +63,8 @@ export function attemptControllerRequest<Q, P>(
 }
 
 /**
- * Waits for the outcome of a request, but gives up `formerLeaderTimeoutMs` after a new controller is elected. The old
- * controller may be frozen or unreachable, and would then never respond.
+ * Waits for the outcome of a request. Once a new controller is elected, waits at most `formerLeaderTimeoutMs` longer,
+ * because the old controller may be frozen or unreachable and never respond.
  */
 function untilControllerChanges<P>(
   { clock, activeController }: ControllerRequestAttemptOptions,

@@ -30,7 +30,7 @@ export type BrokerLifecycleOptions = {
   readonly directories: readonly string[];
   /** The ids of the cordoned directories, or null if the metadata version does not support cordoning. */
   readonly cordonedDirectories: () => readonly string[] | null;
-  /** The broker epoch at the last clean shutdown, or -1 if the last shutdown was not clean. */
+  /** The broker epoch at the last shutdown if that shutdown was clean. Otherwise -1, as on the first start. */
   readonly previousBrokerEpoch: number;
   /**
    * `broker.heartbeat.interval.ms`. The next two fields are `broker.session.timeout.ms` and
@@ -235,8 +235,8 @@ export class BrokerLifecycle {
       // The cordoned directories are a dynamic config, which is unknown until the broker has caught up.
       cordonedLogDirs: this.#isCaughtUp ? this.#options.cordonedDirectories() : null,
     };
-    // Time out after half the session timeout, so that another heartbeat can be sent before the session expires. The
-    // timeout is never shorter than one heartbeat interval.
+    // Wait for the response for half a session, so that another heartbeat can be sent before the session expires, but
+    // for at least one heartbeat interval.
     const timeoutMs = Math.max(sessionTimeoutMs / 2, heartbeatIntervalMs);
     const sentMs = this.#options.clock.monotonicMs();
     const response = await channel.send(brokerHeartbeatApi, request, { timeoutMs }).catch(() => null);

@@ -5,8 +5,8 @@ import type { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { LeaderAndEpoch, RaftListener } from '../raft/contract.ts';
 
 /**
- * A raft listener that must be registered after the metadata loader. `whenCaughtUp` resolves the first time that the
- * node catches up.
+ * Resolves `whenCaughtUp` once the metadata loader has reached the high watermark. Register this raft listener after
+ * the loader, so that the loader has applied each batch before the check runs.
  */
 export class MetadataCatchUpListener<R> implements RaftListener<R> {
   readonly whenCaughtUp: Promise<void>;

@@ -18,8 +18,8 @@ export function createMetadataSnapshotListener(
 ): RaftListener<MetadataRecord> {
   return {
     onCommit() {
-      // While a metadata transaction is open, the image has the last offset of the batch that began the transaction,
-      // but lacks that batch's withheld records. A snapshot at that offset would lose them.
+      // The loader keeps a transaction's records out of the image until the transaction ends, but the image's offset
+      // may already be past some of them. A snapshot taken now would lose those records.
       if (loader.isInTransaction) return;
       const reason = raft.snapshotDue();
       if (reason === null) return;

@@ -29,7 +29,7 @@ it('the lease stays valid while heartbeats are acknowledged', async () => {
   }
 });
 
-it('an expired lease becomes valid again only after a full session timeout of acknowledged heartbeats', async () => {
+it('after a lease expires, renewing it takes effect only one session timeout later', async () => {
   const { world, lease } = await create();
   lease.renew(world.nowMs);
   await world.runFor(1500);

@@ -11,8 +11,8 @@ export class SessionLease {
   readonly #sessionTimeoutMs: number;
   #endMs: number | null = null;
   /**
-   * `isHeld` is false until this time. Renewing an expired lease sets it one session timeout ahead: leadership may have
-   * moved while the lease was expired, and the broker needs time to read that change from the metadata log.
+   * The end of the one-session-timeout wait that follows the renewal of an expired lease. `isHeld` is false during the
+   * wait, because leadership may have moved and the broker needs time to read that change from the metadata log.
    */
   #invalidUntilMs = 0;
 

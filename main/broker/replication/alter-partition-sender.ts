@@ -22,7 +22,7 @@ import type { IsrState } from './in-sync-replicas.ts';
 export type IsrChangeProposer = {
   readonly topicId: TopicId;
   readonly partition: PartitionId;
-  /** Whether the proposal is still the partition's current ISR state. */
+  /** Whether the partition is still waiting for the outcome of this proposal. */
   isProposing(proposal: IsrState): boolean;
   /** Applies the controller's response. Returns false if the proposal must be sent again. */
   alterPartitionDone(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean;

@@ -49,7 +49,7 @@ export function failedAppendOutcome(
   return { errorCode, errorMessage, baseOffset: -1, logAppendTimeMs: -1, logStartOffset, recordErrors: noRecordErrors };
 }
 
-/** Appends to all targets in order and returns their outcomes in the same order. */
+/** Appends a request's records to each of its partitions, and returns one outcome per partition, in request order. */
 export class LeaderAppender {
   private readonly clock: Clock;
   private readonly deadlines: DeadlineQueue;

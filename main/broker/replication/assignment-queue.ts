@@ -11,8 +11,8 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { AssignmentChanges } from './contract.ts';
 
 /**
- * The number of partition changes in one chunk. The queue can yield to the event loop only between chunks, and each
- * change creates up to six files.
+ * The number of replica changes applied in one go, without yielding to the event loop. It is small because each change
+ * may create several files.
  */
 export const replicaChangesPerChunk = 4;
 /**
@@ -23,7 +23,7 @@ export const replicaChangesPerLoopIteration = 48;
 
 export type ReplicaAssignmentQueueOptions = {
   readonly clock: Clock;
-  /** Applies some replica changes to this broker. `hasMore` is true if further changes may follow. */
+  /** Applies a batch of replica changes to this broker. `hasMore` is true if further batches may follow. */
   readonly apply: (changes: AssignmentChanges, hasMore: boolean) => void;
   /**
    * Whether a topic's changes must bypass the queue. True for internal topics, because a coordinator needs their
@@ -52,7 +52,10 @@ export class ReplicaAssignmentQueue {
     return this.#removed.size + this.#changed.size === 0;
   }
 
-  /** Queues the changes. A small set is applied synchronously if the queue is empty. */
+  /**
+   * Queues the replica changes of one metadata update. If the queue is empty and there are at most
+   * `replicaChangesPerLoopIteration` changes, applies them synchronously instead.
+   */
   enqueue(changes: AssignmentChanges): void {
     const { apply, isUrgent } = this.#options;
     if (this.isDone && changes.removed.length + changes.changed.length <= replicaChangesPerLoopIteration)
@@ -99,7 +102,8 @@ export class ReplicaAssignmentQueue {
   }
 
   /**
-   * Applies one chunk. Removals come first, because a new topic may reuse the name and directories of a deleted one.
+   * Applies the next few queued replica changes. Removals come first, because a new topic may reuse the name and
+   * directories of a deleted one.
    */
   #applyChunk(): void {
     const removed = takeFrom(this.#removed, replicaChangesPerChunk);

@@ -191,7 +191,7 @@ describe('a consumer fetch', () => {
     expect(old.nodeEndpoints).toMatchObject([{ nodeId: 2, host: '127.0.0.1', port: 9002, rack: 'rack-2' }]);
   });
 
-  test('may read committed data from a follower from version 11 on', async () => {
+  test('may read committed data from a follower with Fetch version 11 or later', async () => {
     const cluster = new ReplicationTestCluster({ seed: 5 });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a']));
@@ -215,7 +215,7 @@ describe('a consumer fetch', () => {
 });
 
 describe('idle follower fetches', () => {
-  test('the long polls of idle followers complete at the same time, within their maxWaitMs', async () => {
+  test('the long polls of two idle followers complete together even if they started at different times', async () => {
     const cluster = new ReplicationTestCluster({ seed: 12 });
     await cluster.createTopic();
     const respondedMs: number[] = [];

@@ -236,8 +236,8 @@ export class FetchRequestHandler {
     while (entry !== null) {
       const remaining = Math.max(0, bytesMax - bytes);
       const following: FetchSessionEntry | null = entry.nextReady;
-      // Stop an incremental fetch once the response size limit is reached. The unread partitions stay at the front of
-      // the ready queue for the next fetch.
+      // Stop an incremental fetch at the response size limit. The session's next fetch starts with the partitions that
+      // were not reached.
       if (!isFullFetch && remaining === 0 && bytes > 0) break;
       const fetched = this.readEntry(entry, fetch, remaining, bytes === 0, isFirstRead, nowMs);
       bytes += fetched.sizeBytes;
@@ -370,7 +370,10 @@ export class FetchRequestHandler {
     wait.deadline = this.deadlines.schedule(soonMs, () => this.finish(wait));
   }
 
-  /** Whether the changed partitions now satisfy `minBytes` or require an immediate response. */
+  /**
+   * Whether a parked fetch can be completed, because it now has `minBytes` or needs an immediate response. Only the
+   * partitions that changed since the last check are inspected.
+   */
   private isEnough(wait: FetchWait): boolean {
     if (wait.isUrgent) return true;
     const { fetch } = wait;
@@ -486,8 +489,8 @@ function requiresImmediateResponse(fetched: FetchedPartition): boolean {
 }
 
 /**
- * Whether the partition has readable records at the fetch offset. Such a partition must stay queued for the session's
- * next fetch, because only new records would queue it again.
+ * Whether the partition has readable records at the fetch offset. If so, the session's next fetch must read it again,
+ * even if no new records arrive.
  */
 function hasUnsent({ partition, fetchOffset }: FetchSessionEntry, fetch: FetchParameters): boolean {
   return partition !== null && !partition.isClosed && fetchOffset < readableEndOffset(partition, fetch.limit);

@@ -173,7 +173,7 @@ export class FetchSession {
     for (const entry of this.entries()) entry.watch();
   }
 
-  /** Detaches all entries from their partitions when the session or the sessionless fetch ends. */
+  /** Stops watching this session's partitions for changes. */
   unwatchAll(): void {
     for (const entry of this.entries()) this.leave(entry);
   }
@@ -207,9 +207,9 @@ export class FetchSession {
 
   private leave(entry: FetchSessionEntry): void {
     entry.unwatch();
-    // The partition is leaving the session. Give the follower's progress its own copy of the last fetch time, so that
-    // later fetches in this session do not count for this partition. Also prevent that last fetch from adding the
-    // follower to the ISR, because the replica may have gone offline since.
+    // All partitions of a session share one `contact` object, which holds the time of the last fetch. The leaving
+    // partition gets a copy, so that later fetches do not count for it. Its follower may have gone offline, so it must
+    // fetch the partition again before it can join the ISR.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

@@ -48,7 +48,7 @@ describe('follower progress', () => {
     expect(progress).toMatchObject({ logEndOffset: 10, lastCaughtUpMs: 500, brokerEpoch: 7 });
   });
 
-  test('lastCaughtUpMs becomes the time of the previous fetch once the follower has all records that existed then', () => {
+  test('a follower that reaches the log end seen at its previous fetch counts as caught up as of that fetch', () => {
     const progress = follower(2, -1, -Infinity);
     updateFollowerProgress(progress, 5, 0, 10, 500, 7);
     expect(progress.lastCaughtUpMs).toBe(-Infinity);

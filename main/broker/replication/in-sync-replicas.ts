@@ -28,8 +28,8 @@ export type FollowerProgress = {
   brokerEpoch: number;
   contact: FollowerLastFetchTime | null;
   /**
-   * Only a fetch after this time can add the follower to the ISR. Earlier fetches have already been checked or are no
-   * longer trusted, for example because the follower was removed from the ISR since.
+   * The periodic ISR check tries to add this follower only if it has fetched after this time. This keeps an old fetch
+   * from putting a removed follower straight back into the ISR.
    */
   isrCheckedFetchMs: number;
 };
@@ -115,7 +115,8 @@ export function isCaughtUp(
 }
 
 /**
- * Whether the follower's last fetch is at most `pollAgeMaxMs` old and still needs to be checked for an ISR expansion.
+ * Whether the leader should check if this follower can join the ISR: its last fetch is newer than `isrCheckedFetchMs`
+ * and at most `pollAgeMaxMs` old.
  */
 export function hasRecentUncheckedFetch(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
@@ -127,8 +128,8 @@ export function requireRefetchBeforeIsrExpansion(follower: FollowerProgress): vo
 }
 
 /**
- * Ensures that a current ISR member that is later removed must send a new fetch to rejoin. Otherwise a fetch from
- * before its removal could add it back at once.
+ * Makes each ISR member need a new fetch to rejoin, should it be removed. Otherwise a fetch from before its removal
+ * could add it back at once.
  */
 export function requireRefetchFromIsrMembers(followers: readonly FollowerProgress[], state: IsrState): void {
   for (const follower of followers)

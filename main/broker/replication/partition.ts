@@ -115,7 +115,7 @@ export class Partition {
   readonly partition: PartitionId;
   readonly name: string;
   log: PartitionLog;
-  /** The counters of this partition's topic on this broker. */
+  /** The topic's traffic and request counters, shared by all of its partitions on this broker. */
   readonly counters: TopicCounters;
   role: ReplicaRole = { kind: 'unassigned' };
   leaderEpoch: LeaderEpoch = unknownLeaderEpoch;
@@ -344,9 +344,8 @@ export class Partition {
   }
 
   /**
-   * The periodic ISR check on a leader. It proposes removing members that lag, and adding idle followers that could not
-   * join earlier, for example because they were fenced. Adding a follower requires a recent fetch that has not already
-   * been considered, so an old fetch cannot bring back a follower that has died.
+   * The leader's periodic ISR check. It proposes removing followers that lag, and adding followers that are still
+   * fetching but could not join earlier, e.g. because they were fenced.
    *
    * Returns the milliseconds until the next check, or Infinity if none is needed.
    */
@@ -368,9 +367,8 @@ export class Partition {
     for (const follower of role.followers) {
       const isMember = role.inSync.inSync.includes(follower.brokerId);
       if (isMember && follower.logEndOffset === end) continue;
-      // A follower normally joins the ISR when the leader reads the partition for its fetch. An incremental fetch skips
-      // idle partitions, so `checkInSync` must add the follower instead. While a follower is fetching but outside the
-      // ISR, check again within `replica.fetch.wait.max.ms`.
+      // Check again soon if a follower outside the ISR has fetched recently. Its incremental fetches skip idle
+      // partitions, so for those only this check can add it to the ISR.
       const isPolling = follower.contact !== null && nowMs - follower.contact.lastFetchMs <= pollAgeMaxMs;
       againMs = Math.min(againMs, isPolling && !isMember ? replicaFetchWaitMaxMs : lagMaxMs / 2);
     }
@@ -436,8 +434,8 @@ export class Partition {
       case ErrorCode.INVALID_UPDATE_VERSION:
       case ErrorCode.INVALID_REQUEST:
       case ErrorCode.NEW_LEADER_ELECTED:
-        // The controller may have newer partition state, which may include the proposed ISR change. Keep the change
-        // pending until the controller's metadata arrives.
+        // After these errors, the leader cannot tell whether the controller's ISR includes the change. Keep the change
+        // pending, without retrying, until newer metadata arrives.
         return true;
       default:
         return false;
@@ -451,8 +449,8 @@ export class Partition {
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isIsrChangePending(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // Check eligibility first, because the next call uses up the follower's last fetch. A fenced follower, for example,
-    // can then still join the ISR on the basis of that fetch once it is unfenced.
+    // Return before marking the follower's last fetch as checked. The periodic ISR check then tries again, so a fenced
+    // follower can join as soon as it is unfenced.
     if (!this.isEligible(follower)) return;
     requireRefetchBeforeIsrExpansion(follower);
     const hasCaughtUp =

@@ -52,7 +52,7 @@ type SentRequest = { readonly number: number; readonly generation: number; reado
 const inFlightMax = 2;
 /** The maximum number of partitions from one Fetch response that are processed in one event-loop iteration. */
 const partitionsPerIteration = 256;
-/** The maximum pause of a throttled replica. The limit lets a raised quota take effect promptly. */
+/** The longest pause of a throttled replica. Pauses are kept short so that a raised quota takes effect promptly. */
 const throttlePauseMaxMs = 1000;
 /**
  * The first backoff after a failure, which doubles up to `replica.fetch.backoff.ms`. It is short because the usual
@@ -73,7 +73,8 @@ export type ReplicaFetcherOptions = {
   /** Called when a disk error prevents writing to a replica. */
   readonly onStorageError: (partition: Partition, error: DiskError) => void;
   /**
-   * Called after the fetcher may have changed a replica, so that consumer fetches waiting on that replica can complete.
+   * Called after the fetcher has handled an event such as a Fetch response, so that waiting consumer fetches can return
+   * any new records.
    */
   readonly afterEvent: () => void;
 };
@@ -95,8 +96,8 @@ export class ReplicaFetcher {
   private sessionId: number = noSessionId;
   private sessionEpoch = initialSessionEpoch;
   /**
-   * True if the leader declined to create a fetch session, so that every fetch is a full fetch. Full fetches then wait
-   * for records instead of returning at once, which avoids a busy loop.
+   * True if the leader declined to create a fetch session. A fetch that opens a session normally has a `maxWaitMs` of
+   * 0. After a refusal every fetch tries to open one, so it must long-poll to avoid a busy loop.
    */
   private wasRefusedSession = false;
   private inFlight = 0;
@@ -141,8 +142,8 @@ export class ReplicaFetcher {
 
   /**
    * Sends a fetch if none is in flight and the fetcher is not backing off. If partitions were added or removed, also
-   * interrupts the current long poll with a new fetch. A removal must reach the leader promptly, because the leader
-   * counts each fetch as progress on every partition in the session.
+   * interrupts the current long poll with a new fetch. Until the leader learns of a removal, it treats this broker as
+   * still replicating that partition.
    */
   fetchIfNeeded(): void {
     if (this.isClosed || this.pause !== null || this.readyCount === 0) return;
@@ -250,8 +251,8 @@ export class ReplicaFetcher {
     this.changed.clear();
     return {
       replicaState: { replicaId: nodeId, replicaEpoch: brokerEpoch() },
-      // Do not long-poll in the fetch that opens a session. Adding or removing a partition interrupts a long poll with
-      // a second fetch, which needs the session id from this fetch's response.
+      // Do not long-poll in the fetch that opens a session. Partition changes cannot be sent to the leader until the
+      // response brings the session id.
       maxWaitMs: sent.isFull && !this.wasRefusedSession ? 0 : config.replicaFetchWaitMaxMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
@@ -391,7 +392,8 @@ export class ReplicaFetcher {
           void this.searchOffset(entry);
           return;
         case ErrorCode.FENCED_LEADER_EPOCH:
-          // The leader has a newer epoch. The partition is added again when that epoch arrives in the metadata.
+          // The leader has a newer epoch. Stop fetching the partition until that epoch arrives in this broker's
+          // metadata.
           this.leaveReady(entry, 'fenced');
           return;
         default:
@@ -403,7 +405,8 @@ export class ReplicaFetcher {
         this.options.onStorageError(partition, error);
         return;
       }
-      // The records were corrupted or did not follow the log end, and were rejected. Fetch them again after a backoff.
+      // The local log rejected the records, e.g. because they were corrupted or started at the wrong offset. Fetch them
+      // again after a backoff.
       if (!isRefusedAppend(error)) throw error;
       this.delayEntry(entry);
     }
@@ -493,8 +496,8 @@ export class ReplicaFetcher {
       } else {
         const earliest = await this.listOffset(partition, epoch, -4);
         if (!isCurrent()) return;
-        // The local log end offset is within the leader's log, so there is nothing to truncate. Back off, because an
-        // immediate retry could return OFFSET_OUT_OF_RANGE again.
+        // The leader's offsets show that the fetch offset is in range after all, so there is nothing to truncate. Back
+        // off to avoid a busy loop if the error persists.
         if (earliest <= partition.log.logEndOffset) return this.delayEntry(entry);
         partition.truncateFullyAndStartAt(earliest);
       }

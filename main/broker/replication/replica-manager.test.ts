@@ -80,15 +80,14 @@ describe('replication', () => {
     expect(cluster.values(3)).toEqual(['a']);
   });
 
-  test('a follower that was removed from the ISR is not added back because of a fetch sent before the removal', async () => {
+  test("a fetch sent before a follower's removal from the ISR does not add the follower back", async () => {
     const cluster = await threeNodes(6);
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
     cluster.world.cutBoth(1, 2);
     cluster.world.cutBoth(1, 3);
     await cluster.world.settle(cluster.produce(1, ['b'], { acks: 1 }));
-    // Simulate one last fetch from each follower, at an offset that includes all committed records. The followers stay
-    // unreachable afterwards.
+    // Simulate one last fetch from each follower, at the high watermark. The followers stay unreachable afterwards.
     const leader = cluster.node(1).partition();
     await cluster.world.runFor(700);
     const { clock } = cluster.world.runtimeFor(1);
@@ -216,7 +215,7 @@ describe('replication', () => {
     cluster.world.isolate(1);
     cluster.world.heal(900, 1);
     cluster.world.heal(1, 900);
-    // The controller elects another leader, and the old leader (node 1) never receives that metadata.
+    // The controller elects another leader while the old leader (node 1) cannot receive metadata.
     const isolatedNode = cluster.node(1);
     isolatedNode.canReachController = false;
     cluster.controller.fence(toBrokerId(1));
@@ -248,8 +247,8 @@ describe('replication', () => {
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runUntil(() => !cluster.values(1).includes('stale'), 30_000);
-    // The follower's asynchronous fsync takes 3 s, so it must not have fetched the new record yet. A blocking fsync
-    // would fail this check, because it takes no simulated time.
+    // The follower must still be waiting for its 3 s fsync, and so lack the new record. The simulated disk delays only
+    // asynchronous syncs, so a follower that synced synchronously would fail this check.
     await cluster.world.runFor(2000);
     expect(cluster.values(1)).toEqual(['first']);
     await cluster.world.runUntil(() => cluster.values(1).length === 2, 30_000);
@@ -418,7 +417,7 @@ describe('CoordinatorPartitionAccess', () => {
 });
 
 describe('telemetry', () => {
-  test('the watchReports listener is called once for several changes between two reports', async () => {
+  test('the watchReports listener is called only once for two appends with no takeReports call between them', async () => {
     const cluster = new ReplicationTestCluster({ seed: 23 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
@@ -449,7 +448,7 @@ describe('telemetry', () => {
     expect(replicas.takeReports(100)).toEqual({ changed: [], removed: [`${testTopic}-0`] });
   });
 
-  test('takeReports returns at most the requested number of replicas and keeps the rest for later calls', async () => {
+  test('takeReports returns at most the requested number of replica reports and keeps the rest for later calls', async () => {
     const cluster = new ReplicationTestCluster({ seed: 25 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);

@@ -1,8 +1,8 @@
-// All partitions hosted by this broker, and the entry point of replication. ReplicaManager applies metadata changes,
-// serves appends and fetches, and runs one fetcher per leader broker.
+// ReplicaManager is the entry point of replication and owns all partitions hosted by this broker. It applies metadata
+// changes, serves appends and fetches, and runs one fetcher per leader broker.
 //
-// Each change is applied synchronously. Every operation that can change a partition finishes with `endEvent`, which
-// completes any waiting fetches that now have data.
+// Each change is applied synchronously. Waiting fetches are completed only by `endEvent`, so every operation that can
+// change a partition must call it last.
 //
 // A partition belongs to at most one fetcher, and leaves it before this broker becomes the partition's leader.
 // Otherwise fetched and produced records could be appended to the same log.
@@ -203,7 +203,8 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       if (partition !== undefined && directoryId !== undefined)
         this.directories.checkAssignment(partition, directoryId);
     }
-    // The ISR check inspects every lagging partition, so run it only once, after the last chunk of changes.
+    // The ISR check inspects every lagging partition, so run it only once, at the end of a metadata update that is
+    // applied in several calls.
     if (!hasMore) this.checkInSync();
     this.endEvent();
   }
@@ -393,7 +394,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     for (const partitions of this.hosted.values()) yield* partitions.values();
   }
 
-  /** Appends to all targets as the leader. Returns a promise only if acks=all has to wait. */
+  /** Appends each partition's records as its leader. Returns a promise only if acks=all has to wait. */
   appendRecords(
     targets: readonly PartitionAppendRequest[],
     appendOptions: AppendOptions,
@@ -602,8 +603,8 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
   }
 
   /**
-   * Calls `listener` when the set of changed, unreported replicas stops being empty. Removing a replica does not call
-   * it.
+   * Calls `listener` when a replica changes and no earlier change is still waiting for `takeReports`. Removing a
+   * replica does not call it.
    */
   watchReports(listener: () => void): void {
     this.reports.watch(listener);

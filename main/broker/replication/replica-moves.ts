@@ -73,8 +73,8 @@ export class ReplicaLogMover {
     move.timer?.cancel();
     this.#moves.delete(partition);
     if (move.state === 'copying') return;
-    // The controller may already have recorded the move's target as the replica's directory. Correct that by reporting
-    // the directory in which the replica stays.
+    // The controller may already have recorded the target directory of the cancelled move. Report the original
+    // directory again to correct that.
     const directory = this.#options.logs.directoryOf(partition.log);
     const { topicId, partition: index } = partition;
     if (directory !== null && !partition.isClosed) {

@@ -12,8 +12,8 @@ export class ReplicaChangeTracker {
   private readonly removedNames = new Set<string>();
 
   /**
-   * Calls `listener` when the set of changed, unreported replicas stops being empty. Removing a replica does not call
-   * it.
+   * Calls `listener` when a replica changes and no earlier change is still waiting for `take`. Removals do not trigger
+   * the listener.
    */
   watch(listener: () => void): void {
     this.onFirstChange = listener;

@@ -14,7 +14,7 @@ type Acknowledged = { readonly value: string; readonly offset: number };
 class Run {
   readonly cluster: ReplicationTestCluster;
   readonly acknowledged: Acknowledged[] = [];
-  /** The values seen below any leader's high watermark, by offset. */
+  /** The record values that consumers could have read so far, by offset. They must never change. */
   readonly read = new Map<number, string>();
   private readonly down = new Set<number>();
   private readonly cutOff = new Set<number>();

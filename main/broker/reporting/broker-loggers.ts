@@ -7,15 +7,15 @@ import { assertDefined } from '../../core/assert.ts';
 
 /** The Kafka logger name for each broker component. */
 export const loggerNames = {
-  /** Node startup and shutdown. */
+  /** The logger for node startup and shutdown. */
   node: 'kafka.server.KafkaRaftServer',
-  /** General broker messages. */
+  /** The logger for general broker messages. */
   broker: 'kafka.server.BrokerServer',
   /** Logs every request at DEBUG, and includes its body at TRACE. */
   requests: 'kafka.request.logger',
-  /** Authorization decisions. */
+  /** The logger for authorization decisions. */
   access: 'kafka.authorizer.logger',
-  /** Connection problems and other network events. */
+  /** The logger for connection problems and other network events. */
   network: 'org.apache.kafka.common.network.Selector',
   logs: 'kafka.log.LogManager',
   replicas: 'kafka.server.ReplicaManager',
@@ -37,7 +37,7 @@ export class BrokerLoggers extends LoggerRegistry {
     return assertDefined(this.get(loggerNames[part]), `the logger of ${part}`);
   }
 
-  /** Writes a journal event to its component's logger at DEBUG. */
+  /** Logs an event, such as an election or ISR change, at DEBUG. The event's kind selects the logger. */
   note(entry: JournalEntry): void {
     const logger = this.of(componentOf(entry.kind));
     if (!logger.isOn('DEBUG')) return;

@@ -41,9 +41,8 @@ export type TelemetrySources = {
 
 const idleIntervalMs = 2000;
 /**
- * A limit that applies separately to the events, the replicas and the topic partitions in one periodic report, so that
- * building a report is quick. The rest goes into the next report. The partition limit is approximate, because a topic
- * is never split across reports.
+ * One periodic report holds at most this many events, this many replicas and about this many topic partitions, so that
+ * it is quick to build. Any excess waits for the next report. A topic is never split across reports.
  */
 const perReportMax = 1000;
 /**
@@ -79,8 +78,8 @@ export class TelemetryReporter {
   }
 
   /**
-   * Schedules a report for the earliest time that `intervalMs` allows. Call it after a change that the UI shows, such
-   * as a new leader or offset. The call is cheap if a report is already due.
+   * Sends the next telemetry report as soon as `intervalMs` has passed since the last one. Call this after a change
+   * that the UI shows, such as a new leader or offset. Repeated calls are cheap.
    */
   reportSoon(): void {
     if (this.#dueMs - this.#clock.monotonicMs() > this.#intervalMs) {
@@ -145,8 +144,8 @@ export class TelemetryReporter {
   }
 
   /**
-   * Sends one report. Returns true if the report has at least one event, replica, group or topic, not counting
-   * removals.
+   * Sends one telemetry report. Returns true if it contains a new event or a changed replica, group or topic, which
+   * means that the broker is not idle.
    */
   #report(max: number): boolean {
     const { events, replicas, groups, quorum, counters, isActiveController, image } = this.#sources;
@@ -182,8 +181,8 @@ export class TelemetryReporter {
     max: number,
   ): { topics: TopicReport[]; removedTopics: string[] } {
     if (!isController) return { topics: [], removedTopics: [] };
-    // A new active controller reports all topics and brokers, because the previous controller's last reports may have
-    // been lost.
+    // A node that has just become the active controller includes all topics and brokers in its telemetry, because the
+    // previous controller's last telemetry reports may have been lost.
     if (!this.#wasActiveController) {
       this.#brokersChanged = true;
       for (const name of image.topics.byName.keys()) this.#changedTopics.add(name);

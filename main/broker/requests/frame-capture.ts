@@ -34,8 +34,8 @@ export function captureFrame(
 }
 
 /**
- * Captures an encoded response. `records` lists the response's record sets. The encoder puts each large record set in a
- * chunk of its own, and only batch headers are captured from such a chunk.
+ * Makes a size-limited copy of an encoded response. `records` lists its record sets. The encoder emits large ones as
+ * separate buffers, and to save space only their batch headers are copied.
  */
 export function captureResponse({ chunks }: EncodedChunks, records: readonly Buffer[]): CapturedBytes {
   const capture = new FrameCapture();

@@ -26,6 +26,7 @@ function captureHeldFrame({ request, message, frame, frameBytes }: InterceptedMe
   if (message === 'request')
     return apisWithSensitiveRequests.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
   if (secretResponseApis.has(apiKey)) return null;
-  // Unlike a held request, a held response is always a complete frame, so a Fetch response can be decoded.
+  // A fault can pause a request before all its bytes have arrived. A paused response is always complete, so a Fetch
+  // response can be decoded.
   return apiKey === ApiKey.Fetch ? captureFetchResponse(frame, apiVersion) : capturePartialFrame(frame, frameBytes);
 }

@@ -158,7 +158,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
   for (const kept of [requests[0]?.outcome?.answer, held.type === 'message-held' ? held.frame : null]) {
     const bytes = Buffer.from(kept?.bytes ?? '', 'base64');
     expect(bytes.includes('a SCRAM key')).toBe(false);
-    // Only the records are left out. The batch header and the rest of the frame are captured.
+    // The captured frame lacks only the records. It still includes the batch header.
     expect(bytes.includes(batch.subarray(0, recordBatchOverheadBytes))).toBe(true);
     expect(kept?.size).toBe(frame.length);
     expect(kept?.gaps).toEqual([frame.indexOf('a SCRAM key') - 6, batch.length - recordBatchOverheadBytes]);
@@ -186,7 +186,7 @@ test('still counts unsupported requests after the limit on detailed error report
   expect(connections.get('one')).toMatchObject({ requests: 21, errors: 21, unreported: 1 });
 });
 
-test('after the limit on detailed reports is reached, still counts every request and reports failed ones in detail', async () => {
+test('when too many requests arrive to report each one, still counts them all and reports the failed one', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });
@@ -201,7 +201,7 @@ test('after the limit on detailed reports is reached, still counts every request
   expect(requests.map(({ correlationId }) => correlationId)).toContain(400);
 });
 
-test('stops reporting unless watch() is called again in time', async () => {
+test('stops reporting requests once the duration passed to watch() has elapsed', async () => {
   const { server, watch, requests, reports } = await watched();
   watch.watch(50, false);
   const client = await connectRawTcpClient(server.port);

@@ -1,6 +1,7 @@
-// Reports client requests to the supervisor for the request inspector. Requests are counted per connection, but only a
-// limited number per interval are reported in detail, so that neither clients nor the supervisor are slowed down.
-// Failed requests have a separate, additional limit. Reporting stops unless the supervisor keeps calling `watch`.
+// Reports client requests to the supervisor (the process that manages the brokers), for display in the UI's request
+// inspector. All are counted per connection, but only a limited number per interval are reported individually, so that
+// neither clients nor the supervisor are slowed down. Beyond that limit, a few more are reported if they fail.
+// Reporting stops unless the supervisor keeps calling `watch`.
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { RequestTap, RequestProgressCallbacks } from '../../wire/net/request-tap.ts';
@@ -17,8 +18,8 @@ import { collectErrorCodesAndRecordSets, type MessageScanResult } from './messag
 
 const intervalMs = 100;
 /**
- * The maximum number of requests that get a detailed report per interval, across all connections. The next two
- * constants are the limit per connection and an additional allowance for failed requests.
+ * The maximum number of requests, across all connections, that are reported individually in each `intervalMs` period.
+ * Further requests are only counted, except for up to `errorReportsMax` failed ones.
  */
 const detailedReportsMax = 100;
 const detailedReportsPerConnectionMax = 30;
@@ -50,7 +51,7 @@ export class RequestMonitor implements RequestTap {
   readonly #servers: readonly RpcServer[];
   readonly #send: (report: BrokerReport) => void;
   readonly #connections = new Map<string, Watched>();
-  /** The requests that were selected for a detailed report and have no response yet. */
+  /** The requests that are reported individually rather than only counted, and have no response yet. */
   readonly #inProgress = new Set<Trace>();
   #reports: ObservedRequestReport[] = [];
   #requestCount = 0;
@@ -68,8 +69,8 @@ export class RequestMonitor implements RequestTap {
   }
 
   /**
-   * Starts or extends reporting, until `forMs` from now. If `forMs` is 0, reporting stops. Requests from other brokers
-   * are included only if `withBrokers` is true.
+   * Reports this broker's incoming requests for the next `forMs`, or stops reporting if `forMs` is 0. Requests from
+   * other brokers are included only if `withBrokers` is true.
    */
   watch(forMs: number, withBrokers: boolean): void {
     if (forMs === 0) return this.stop();
@@ -180,8 +181,8 @@ export class RequestMonitor implements RequestTap {
   }
 
   /**
-   * Rate-limits the extra reports for failed requests. Returns true for the first `errorReportsMax` calls in each
-   * `intervalMs` period.
+   * Whether one more failed request may be reported individually. Returns true for the first `errorReportsMax` calls in
+   * each `intervalMs` period.
    */
   reserveErrorSlot(): boolean {
     return this.#errorsDescribed++ < errorReportsMax;

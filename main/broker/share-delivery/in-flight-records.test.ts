@@ -62,7 +62,7 @@ describe('acquiring records', () => {
     expect(records.nextFetchOffset).toBe(12);
   });
 
-  it('redelivers released records in whole batches, except in strict mode', () => {
+  it('redelivers released records in whole batches, unless the fetch has a strict record limit', () => {
     acquire('a', { count: 3 });
     settle('a', 0, 29, 'release');
     expect(acquire('b', { count: 3, recordsMax: 4, isStrict: true })).toEqual([
@@ -198,7 +198,7 @@ describe('acknowledgements', () => {
     expect(records.startOffset).toBe(1);
   });
 
-  it('redelivers failing records in smaller groups, and singly on the last attempt', () => {
+  it('redelivers fewer records at a time after repeated releases, and only one on the last attempt', () => {
     acquire('a', { size: 16 });
     const numbers: number[] = [];
     for (let delivery = 2; delivery <= limits.deliveryCountLimit; delivery++) {

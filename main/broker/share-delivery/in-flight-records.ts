@@ -25,8 +25,8 @@ type Range = RangeState & {
   readonly firstOffset: number;
   readonly lastOffset: number;
   /**
-   * The number of records that the range had when it was created. If the range is split, each part keeps this value.
-   * `throttledCount` uses it to decide how many failing records to redeliver at once.
+   * The number of records that the range had when it was created; splitting the range does not change it. After
+   * repeated failed deliveries, only a fraction of this count is redelivered at a time (see `throttledCount`).
    */
   readonly originalCount: number;
   readonly change: PendingShareStateWrite | null;
@@ -69,8 +69,8 @@ export type AcquireRequest = {
   readonly batches: readonly { readonly firstOffset: number; readonly lastOffset: number }[];
   readonly recordsMax: number;
   /**
-   * The request's BatchSize: the target number of records per acquired range in the response. As in Kafka, ranges are
-   * split only at batch boundaries. Ignored for redelivered records and if `isStrict` is true.
+   * The ShareFetch request's BatchSize: the target number of records per acquired range in the response. As in Kafka,
+   * ranges are split only at batch boundaries. It applies only to first deliveries without a strict record limit.
    */
   readonly recordsPerRange: number;
   /** If true, never acquire more than `recordsMax`. Otherwise the limit may be exceeded to complete a batch. */
@@ -88,8 +88,8 @@ const stateCodes: Readonly<Record<DeliveryState, number>> = {
 };
 const noMember = '';
 /**
- * Records that keep failing are redelivered in smaller groups, to isolate one that consumers cannot process. This
- * throttling starts at half the delivery count limit, but never before this many deliveries.
+ * The minimum number of failed deliveries before redelivery is throttled. Throttling redelivers fewer records at a
+ * time, to isolate one that consumers cannot process.
  */
 const throttledDeliveriesMin = 2;
 
@@ -189,7 +189,7 @@ export class InFlightRecords {
 
   /**
    * Acquires available records below `nextOffset`. Returns true if it reached records whose deliveries keep failing.
-   * Such records are redelivered in small groups on their own, so the caller must then acquire no more.
+   * The caller must then acquire no new records, because failing records are not delivered together with others.
    */
   #acquireInFlight(
     { memberId, lockedUntilMs, batches, isStrict }: AcquireRequest,
@@ -321,8 +321,8 @@ export class InFlightRecords {
   }
 
   /**
-   * Releases the records that a departed member has acquired, except those with a pending write. Records that have
-   * reached the delivery count limit are archived instead.
+   * Releases the records that a departed member has acquired, or archives them if they have reached the delivery count
+   * limit. Skips records whose state is being written to the share coordinator.
    */
   release(memberId: string, change: PendingShareStateWrite, deliveryCountLimit: number): PersistedOffsetRange[] {
     return this.#releaseMatching(deliveryCountLimit, change, (range) => range.memberId === memberId);
@@ -353,8 +353,8 @@ export class InFlightRecords {
   }
 
   /**
-   * Completes a pending write to the share coordinator. If the write failed, its ranges are rolled back to their
-   * previous state.
+   * Completes a pending write to the share coordinator. If the write failed, the records that it covered are rolled
+   * back to their previous state.
    */
   complete(change: PendingShareStateWrite, isStored: boolean, nowMs: number, deliveryCountLimit: number): void {
     this.#ranges = this.#ranges.map((range) => {
@@ -362,8 +362,8 @@ export class InFlightRecords {
       const { before } = range;
       const settled = { ...range, change: null, before: null };
       if (isStored || before === null) return settled;
-      // If the acquisition lock expired while the failed write was in progress, release the records instead of
-      // restoring the acquisition.
+      // The write to the share coordinator failed, so roll the records back. If their acquisition lock has expired in
+      // the meantime, release them rather than return them to the member.
       const isLockExpired = before.state === 'acquired' && before.lockedUntilMs <= nowMs;
       return {
         ...settled,
@@ -505,8 +505,8 @@ function storedOf({ firstOffset, lastOffset, state, deliveryCount }: Range): Per
 }
 
 /**
- * Converts a persisted state id to a DeliveryState. Locks do not survive a reload, so any state other than acknowledged
- * or archived becomes available.
+ * Converts a persisted state id to a DeliveryState. Acquisition locks are not persisted, so a record that is neither
+ * acknowledged nor archived is loaded as available.
  */
 function stateOf(code: number): DeliveryState {
   switch (code) {

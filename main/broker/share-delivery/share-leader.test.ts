@@ -82,7 +82,7 @@ it('a disconnected member’s waiting fetch acquires no records', async () => {
   expect(waiting.offsets).toEqual([0]);
 });
 
-it('a disconnected member’s records go to other members, not to the disconnected member’s waiting fetch', async () => {
+it('when a member disconnects during a fetch, its acquired records go to another member', async () => {
   const { cluster, world, leader, fetch } = await start();
   await world.settle(cluster.produce(1, ['a']), 1000);
   const first = fetch('gone');

@@ -68,8 +68,8 @@ export class SharePartitionManager {
 
   openSession(request: ShareSessionRequest): readonly ShareSessionPartition[] | number {
     const { groupId, memberId, epoch } = request;
-    // Epoch 0 opens a new share session, so the member has given up its old connection, even if that is still open
-    // here. Cancel the fetches that are still waiting in the member's old session.
+    // Epoch 0 opens a new share session. Cancel the fetches still waiting in the member's old session, because they
+    // would deliver records to a connection that the member has abandoned.
     const former = epoch === initialShareSessionEpoch ? this.sessions.partitionsOf(groupId, memberId) : [];
     for (const share of this.#sharesOf(groupId, former)) this.#reads.cancelFetches(share, memberId);
     return this.sessions.fetch(request);

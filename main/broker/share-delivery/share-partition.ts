@@ -148,8 +148,8 @@ export class SharePartition {
   /** Archives records of aborted transactions, which a read_committed group must not receive. */
   archiveAcquired(first: number, last: number): void {
     this.#records.archiveAcquired(first, last);
-    // No consumer will acknowledge the archived records, so advance the start offset now. The change need not be
-    // persisted, because a later leader also finds the abort marker in the log.
+    // No consumer will acknowledge these aborted records, so advance the start offset now. The change need not be
+    // persisted, because a later leader can tell from the log that the records were aborted.
     this.#records.advance();
   }
 
@@ -248,8 +248,8 @@ export class SharePartition {
     const stored = this.#records.expire(clock.monotonicMs(), this.#limits.deliveryCountLimit);
     this.#scheduleLockExpiry();
     if (stored.length === 0) return;
-    // The lock expiry is not rolled back if this write fails. That is safe, because locks are not persisted: at worst,
-    // the next leader delivers these records again.
+    // Persist the expired records' new state. A failed write is not rolled back: at worst, the next leader loads the
+    // older state and delivers these records again.
     void this.#write(stored).then(() => this.#records.advance());
     onProgress(this);
   }

@@ -29,7 +29,7 @@ export type ShareReadRequest = {
 };
 
 /**
- * A share fetch's result for one partition. A partition may have no result, for example while it is loading or at its
+ * A share fetch's result for one partition. The fetch may omit a partition, for example while it is loading or at its
  * limit of in-flight records.
  */
 export type ShareReadResult = {
@@ -140,7 +140,8 @@ export class ShareFetchReader {
       if ('result' in each) bytes += each.result.sizeBytes;
       else isUrgent = true;
     }
-    // With minBytes 0, do not wait for data. One partition that is able to acquire records is enough.
+    // With minBytes 0, respond without waiting for data, as long as at least one partition is loaded and able to
+    // deliver records.
     const isEnough = read.minBytes <= 0 ? free.length > 0 : bytes > 0 && bytes >= read.minBytes;
     if (!isLastAttempt && !isUrgent && !isEnough) return null;
     const rows: ShareReadResult[] = failed.map((partition) => ({ partition, ...nothing, ...failureOf(partition) }));

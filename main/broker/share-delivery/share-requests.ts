@@ -251,8 +251,8 @@ function parsedBatches(
 }
 
 /**
- * Builds an acknowledgement result without an error message. Kafka also sends no message if an acknowledgement fails
- * validation or authorization.
+ * Builds an acknowledgement result with a null `errorMessage`, as Kafka does when an acknowledgement fails validation
+ * or authorization.
  */
 function refused(errorCode: number): Outcome {
   return { errorCode, errorMessage: null };

@@ -96,8 +96,9 @@ export class ShareSessionCache {
 
   /**
    * Whether to include a partition in an incremental ShareFetch response. A partition with records or an error is
-   * always included. Any other partition is included once after it joins the session or recovers from an error, so call
-   * this only once per response.
+   * always included. Any other partition is included once after it joins the session or recovers from an error.
+   *
+   * This also marks the partition as reported, so call it only once per partition for each response.
    */
   includesInResponse(
     groupId: string,

@@ -99,13 +99,13 @@ test('error faults can be injected into every advertised API except the SASL and
   ).toEqual([]);
 });
 
-// A per-topic fault would need a share session or an existing group for these APIs, so the test injects only faults
-// that fail the whole request.
+// The APIs matched below reach per-topic errors only with a share session or an existing group. The test sets up
+// neither, so it injects only faults that fail the whole request.
 const needsSession = /^Share(Fetch|Acknowledge)$/;
 const needsGroup = /^(OffsetFetch|DescribeShareGroupOffsets)$/;
 
 test.each(advertised.filter(({ api }) => apisWithInjectableErrors.includes(api.name)))(
-  'every version of $api.name returns the injected error code, and the fault counts the failure',
+  'every version of $api.name returns the injected error code, and the broker reports one failed request',
   async ({ api, versions }) => {
     const max = api.key === ApiKey.AddPartitionsToTxn ? 3 : versions.max;
     const code = needsSession.test(api.name) ? ErrorCode.SHARE_SESSION_NOT_FOUND : errorCode;
@@ -138,8 +138,8 @@ test('a fault that fails only the response does not prevent the record from bein
 test('a fault ends after failing the configured number of requests, and the topic’s next fault takes over', async () => {
   const added = inject({ topic: 'orders', count: 2 }, { topic: 'orders', count: 1, errorCode: 7 });
   const codes = [await produce(['audit']), await produce(['orders'])];
-  // Whenever one fault changes, the supervisor resends all of them, possibly with outdated failure counts. That must
-  // not reset the counts.
+  // Apply the same faults again with `failed` still 0, as the supervisor may do when any fault changes. The broker must
+  // keep its own count of the requests that each fault has failed.
   faults.apply(added);
   for (let index = 0; index < 3; index++) codes.push(await produce(['orders']));
   expect(codes.flatMap((each) => Object.values(each))).toEqual([0, errorCode, errorCode, 7, 0]);
@@ -160,7 +160,7 @@ test('faults never affect requests from brokers or Highwater itself, and a fault
   expect(await produce(['orders'])).toEqual({ orders: 0 });
 });
 
-test('a fault applies to a topic that an incremental fetch omits, and the fetch session stays valid', async () => {
+test('injects a topic’s error into an incremental fetch that omits the topic, and keeps the session valid', async () => {
   const { sessionId } = await cluster.sendVersion(1, fetchApi, 12, { sessionEpoch: 0, topics: [fetched('orders')] });
   inject({ apiKey: ApiKey.Fetch, topic: 'orders', count: 1 });
   const next = (sessionEpoch: number) => cluster.sendVersion(1, fetchApi, 12, { sessionId, sessionEpoch });

@@ -18,7 +18,7 @@ async function clusterWithTopic(
   const created = await cluster.send(1, createTopicsApi, { topics, timeoutMs: 5000 });
   expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
   for (const id of cluster.ids) await cluster.until(id, 'orders', (partitions) => partitions.length === 6);
-  // Wait until every broker has reported its journal events.
+  // Wait for the brokers to report their events, from which `cluster.controllerId` finds the active controller.
   await cluster.world.runFor(500);
   return cluster;
 }
@@ -59,7 +59,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
   });
 
-  it('replaces a frozen controller node, which rejoins the ISRs after resuming', async () => {
+  it('when the active controller’s node freezes, leadership moves, and its broker rejoins the ISRs after resuming', async () => {
     const cluster = await clusterWithTopic(seed);
     const victim = cluster.controllerId;
     const [witness = 1] = others(cluster, victim);

@@ -183,7 +183,7 @@ describe('moving a replica between log directories', () => {
     },
   );
 
-  it('the former leader rejoins the ISR after the new leader’s empty log is moved', async () => {
+  it('the former leader rejoins the ISR after the new leader moves an empty replica to another log directory', async () => {
     const cluster = await start(4, 3, 1, 3);
     const { partitions } = await cluster.until(1, topic, (each) => each.length === 1);
     const former = partitions[0]?.leaderId ?? 0;
@@ -480,8 +480,8 @@ describe('a log directory failure', () => {
     const disk = cluster.world.disk(victim);
     disk.faultUnder = second;
     disk.fault = 'io';
-    // Force leader elections. No records are produced, so the first write to the failed directory is a leader epoch
-    // checkpoint.
+    // Force leader elections. A new leader writes its leader epoch checkpoint, which hits the disk fault even though no
+    // records are produced.
     cluster.world.kill(1);
     await cluster.until(victim, topic, (each) => each.every(({ leaderId }) => leaderId === 2 || leaderId === victim));
     await cluster.world.runFor(10_000);

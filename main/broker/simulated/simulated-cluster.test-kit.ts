@@ -50,7 +50,7 @@ export class SimulatedCluster {
   clusterId = 'simulated-cluster-id-1';
   /** Lets a test wrap each broker's runtime, for example to inject faults. */
   wrapRuntime: (runtime: Runtime) => Runtime = (runtime) => runtime;
-  /** Lets a test give each broker an ErrorFaultRegistry, which makes requests fail with chosen error codes. */
+  /** Lets a test give each broker an `InjectedErrorRegistry`, which makes requests fail with chosen error codes. */
   errorFaultsOf: (runtime: Runtime) => InjectedErrorRegistry | null = () => null;
   /** Called after every simulated event. Use it to check invariants. */
   afterEvent: () => void = () => undefined;

@@ -98,7 +98,7 @@ describe.each([1, 2] as const)('transaction version %i', (version) => {
   });
 
   it.each([1, 2, 3])(
-    'copies exactly once when brokers die while handling transaction requests (seed %i)',
+    'an application writes each record exactly once when brokers die while handling transaction requests (seed %i)',
     async (seed) => {
       const cluster = await clusterWithTopics(seed);
       const program = copier(cluster, version);
@@ -111,17 +111,20 @@ describe.each([1, 2] as const)('transaction version %i', (version) => {
     },
   );
 
-  it.each([1, 2])('copies exactly once when nodes die, freeze and are partitioned (seed %i)', async (seed) => {
-    const cluster = await clusterWithTopics(seed);
-    const { world } = cluster;
-    const program = copier(cluster, version);
-    let isDone = false;
-    const running = program.run().then(() => void (isDone = true));
-    for (let round = 0; !isDone && round < 12; round++) {
-      await world.runFor(50 + world.random.below(400));
-      await injectRandomFault(cluster);
-    }
-    await world.settle(running, 240_000);
-    await expectExactCopies(cluster, program);
-  });
+  it.each([1, 2])(
+    'an application writes each record exactly once when nodes die, freeze or are partitioned (seed %i)',
+    async (seed) => {
+      const cluster = await clusterWithTopics(seed);
+      const { world } = cluster;
+      const program = copier(cluster, version);
+      let isDone = false;
+      const running = program.run().then(() => void (isDone = true));
+      for (let round = 0; !isDone && round < 12; round++) {
+        await world.runFor(50 + world.random.below(400));
+        await injectRandomFault(cluster);
+      }
+      await world.settle(running, 240_000);
+      await expectExactCopies(cluster, program);
+    },
+  );
 });

@@ -3,7 +3,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { BrokerInspectionHandlers } from './broker-inspection.ts';
 
-test('broker.logTail returns whole lines, and splits a line that exceeds the response size', async () => {
+test('broker.logTail holds back an unfinished last line, and returns an oversized line in pieces', async () => {
   const runtime = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const path = '/broker.log';
   const long = 'x'.repeat(100_000);

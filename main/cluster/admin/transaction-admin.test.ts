@@ -118,7 +118,7 @@ test('fencing aborts the open transaction and rejects the producer’s further w
 test('an open transaction that no coordinator tracks is reported as hanging and can be aborted', async () => {
   await write(await begin(), 1);
   await cluster.world.runFor(5000);
-  // A transaction is not hanging as long as its coordinator has it open, however old it is.
+  // A transaction that is still open on its coordinator is not hanging, however old it is.
   expect(await settle(hanging(1000))).toEqual(nothing);
   await settle(admin.fence(transactionalId));
   await write(await begin(), 3, 11);

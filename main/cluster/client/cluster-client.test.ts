@@ -84,7 +84,7 @@ test('a full refresh keeps a cached leader whose epoch is newer than the epoch i
   expect(client.leaderOf('orders', 0)).toBe(2);
 });
 
-test('writes with acks=0 re-authenticate before the SASL session expires, so that none is dropped', async () => {
+test('re-authenticates before the SASL session expires, so that no acks=0 write is dropped', async () => {
   const login = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
   const settings = {
     'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',

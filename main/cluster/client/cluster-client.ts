@@ -23,12 +23,13 @@ export type ClusterClientOptions = {
   readonly clientId: string;
   readonly credentials?: SaslCredentials | null;
   /**
-   * Delays new logins after a broker has rejected the credentials. Clients with the same credentials should share one
-   * LoginGate. By default, each client has its own.
+   * Limits the login rate, and blocks logins for a while after a broker has rejected the credentials. Clients with the
+   * same credentials should share one LoginGate. By default, each client has its own.
    */
   readonly loginGate?: LoginGate;
   /**
-   * The maximum number of login attempts while the login fails for a transient reason. Attempts are one second apart.
+   * The maximum number of login attempts while the login fails for a transient reason. Attempts are at least one second
+   * apart.
    */
   readonly loginAttempts?: number;
   /**
@@ -172,10 +173,7 @@ export class ClusterClient {
     return response;
   }
 
-  /**
-   * Marks a broker as unresponsive, or as responsive again, after a health check. `send` fails immediately for an
-   * unresponsive broker.
-   */
+  /** Marks a broker as unresponsive, or as responsive again. `send` fails immediately for an unresponsive broker. */
   setUnresponsive(nodeId: number, isUnresponsive: boolean): void {
     if (!isUnresponsive) {
       this.#unresponsive.delete(nodeId);
@@ -340,7 +338,7 @@ export class ClusterClient {
 
   /**
    * Whether the cluster supports an API, judging by the broker that `sendToAny` would try first. Returns true if that
-   * is unknown because no connection to that broker is open.
+   * broker's API versions are unknown.
    */
   serves(api: Api): boolean {
     return this.#preferred === null || this.#connections.serves(this.#preferred, api);
@@ -396,8 +394,8 @@ export class ClusterClient {
   }
 
   /**
-   * Throws ClusterError if the latest Metadata response has a different cluster id than earlier ones. Call this before
-   * using a second client with the same bootstrap servers, because that client may not have noticed the change.
+   * Throws ClusterError if the latest Metadata response has a different cluster id than earlier ones. Call it before
+   * using another client with the same bootstrap servers, which could otherwise reach the wrong cluster unnoticed.
    */
   requireSameCluster(): void {
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;

@@ -6,7 +6,7 @@ test.each([
   ['already visible', 0, 0],
   ['visible after a delay', 5, 100],
   ['never visible', Infinity, 2000],
-])('pollUntil returns after the expected time if the change is %s', async (_name, failingChecks, tookMs) => {
+])('pollUntil returns as soon as a change is visible, or at its timeout (%s)', async (_name, failingChecks, tookMs) => {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock } = world.runtimeFor(1);
   const startMs = clock.monotonicMs();

@@ -9,8 +9,10 @@ const byNameVersionMax = 12;
 
 /**
  * Returns the topic id and the send options for a Fetch or Produce request. If the topic has no id, the options
- * restrict the request to versions that use topic names. For example, brokers with `inter.broker.protocol.version`
- * below 2.8 advertise newer versions but assign no topic ids.
+ * restrict the request to API versions that use topic names.
+ *
+ * Version negotiation alone is not enough: brokers with `inter.broker.protocol.version` below 2.8 advertise API
+ * versions that need topic ids, but assign no ids.
  */
 export function resolveTopicAddressing(
   client: ClusterClient,

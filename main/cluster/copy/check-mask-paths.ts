@@ -7,8 +7,8 @@ import { ClusterError } from '../cluster-error.ts';
 import type { SourceRecordChunk } from './source-reader.ts';
 
 /**
- * Checks that each field path in the masking `rules` occurs in at least one record, reading the topics round-robin
- * until all are found. Throws ClusterError if a path is never found, unless no record could be decoded at all.
+ * Reads the topics round-robin until each path in the masking `rules` has matched a field. Throws ClusterError if a
+ * path matches nothing. The check passes if there are no decodable records.
  */
 export async function requireMaskPathsMatchFields(
   rules: MaskRules,

@@ -3,7 +3,7 @@
 //
 // Before each write, the copy saves the state that it expects after the write as `pending`. A write adds at most one
 // batch to each partition, so after a crash the target partition's end offset shows whether the write happened. As a
-// result, no record is written twice, even if the source has been compacted in the meantime.
+// result, no record is written twice.
 
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
@@ -41,8 +41,8 @@ const topicState = v.object({
   lostOffsets: v.number(),
   changedSettings: settings,
   /**
-   * The original values of the target topic's configs that the copy changes temporarily. Null means that the topic had
-   * no override.
+   * The original values of the target topic's configs that are overridden while the copy runs. Null means that the
+   * topic had no value of its own.
    */
   settingsToRestore: v.record(v.string(), v.nullable(v.string())),
 });
@@ -61,7 +61,7 @@ export const restartCopyAdvice = 'delete the copy and start again';
 
 /**
  * Returns a hash of the options that must stay the same when a copy is resumed: the filter, the record count, the mask
- * rules and the secret.
+ * rules and the secret that masked values are derived from.
  */
 export function hashCopyOptions({ slice, masking }: CopyOptions): string {
   const rules = masking && [masking.rules.mode, masking.rules.paths.toSorted()];
@@ -100,8 +100,8 @@ export function reconcileTopicWithTarget(state: TopicCopyState, targetEnds: Read
     const [after, end = 0] = [pending.get(before.partition), targetEnds.get(before.partition)];
     if (end === after?.targetEnd) return after;
     if (end === before.targetEnd) return before;
-    // Accept records that other clients appended since the last run, but only if no write to this partition was
-    // pending. With a pending write, the end offset would no longer show whether that write succeeded.
+    // With no write pending, a higher end offset can only come from another producer, so continue after its records.
+    // With a write pending, it is an error, because there is no way to tell whether that write succeeded.
     if (after === undefined && end > before.targetEnd) return { ...before, targetEnd: end };
     throw new ClusterError(
       'CANNOT_RESUME',

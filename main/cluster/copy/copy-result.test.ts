@@ -19,7 +19,7 @@ test('warns about a topic’s unmasked values even if the keys were masked', () 
   ]);
 });
 
-test('does not warn about unmasked values if a topic’s mask rules cover only its keys', () => {
+test('does not warn about a topic’s unmasked values if no mask path targets those values', () => {
   const topics = [copiedTopic('users', ['key', 'users:value.email']), copiedTopic('orders', ['key'])];
   expect(warningsOf(['key', 'users:value.email'], ...topics)).toEqual([]);
 });

@@ -82,7 +82,7 @@ export type CopiedTopic = {
    * never contains record data.
    */
   readonly skipped: readonly { readonly reason: string; readonly count: number }[];
-  /** The field paths from the mask rules that matched a field in this topic. */
+  /** The paths in the mask rules for which a field was found in this topic. */
   readonly matchedPaths: readonly string[];
   /**
    * The topic configs that the copy changed permanently in the target, so that retention does not delete the copied

@@ -21,8 +21,8 @@ export type TargetConfigChanges = {
 
 const unlimitedMs = '9223372036854775807';
 /**
- * The target's `retention.ms` is made unlimited if a copied record would expire within this time, or within half of
- * `retention.ms`.
+ * The minimum time that a copied record must have left before it expires in the target. If it has less, the copy makes
+ * the topic's retention unlimited.
  */
 const remainingRetentionMsMin = 30 * 60_000;
 /**

@@ -168,7 +168,7 @@ function sizeOf({ record }: Entry): number {
 
 const totalSizeOf = (entries: readonly Entry[]): number => entries.reduce((sum, entry) => sum + sizeOf(entry), 0);
 
-/** Returns a partition's state after its entries have been written. */
+/** Returns a partition's copy state after the source records in `entries` have been written or skipped. */
 function advance(before: PartitionCopyState, entries: readonly Entry[]): PartitionCopyState {
   const last = entries.at(-1);
   if (last === undefined) return before;

@@ -83,16 +83,16 @@ async function suggestFixes(
   const reachableAddress = formatHostAndPort({ host: where.host, port: own === null ? broker.port : where.port });
   const line = `advertised.listeners=${listeners.replace(formatHostAndPort(broker), reachableAddress)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
-  // If a remote broker advertises a loopback address, it may be a Highwater cluster that was started without
-  // --advertise, so suggest that flag.
+  // Highwater's own brokers advertise a loopback address unless the cluster is started with --advertise. If a remote
+  // broker advertises loopback, suggest that flag.
   if (isLoopback(broker.host) && !isLoopback(address)) {
     fixes.push({
       where: 'the command line, if Highwater runs the cluster',
       line: `highwater up --advertise ${where.host}`,
     });
   }
-  // If the broker advertises a host name and its port is open on the bootstrap host, also suggest a hosts-file entry
-  // that maps the name to the bootstrap host.
+  // The advertised host name may just not resolve correctly on this machine. If the broker's port is open on the
+  // bootstrap host, suggest a hosts-file entry that maps the name to that host.
   const isOpenOnBootstrapHost = (await checker.tryConnect({ host: where.host, port: broker.port })) === null;
   if (isIP(broker.host) === 0 && broker.host !== 'localhost' && isOpenOnBootstrapHost) {
     fixes.push({ where: hostsFile, line: `${address} ${broker.host}` });
@@ -114,7 +114,6 @@ async function advertisedListeners(client: RpcClient, brokerId: number): Promise
     if (result?.errorCode !== ErrorCode.NONE) return null;
     return result.configs.find(({ name }) => name === 'advertised.listeners')?.value ?? null;
   } catch {
-    // Return null if the config cannot be read. The caller then derives its suggested fix from the Metadata response.
     return null;
   }
 }

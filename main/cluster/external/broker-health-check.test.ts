@@ -29,7 +29,7 @@ test('a broker with a slow first connection is not reported as unresponsive', as
   expect(healthCheck.lastResponseWallMs(1)).not.toBeNull();
 });
 
-test('a broker is reported as unresponsive within 5 s of freezing, or after 10 s without a first response', async () => {
+test('reports a frozen broker as unresponsive within 5 s, but allows 10 s for a broker’s first response', async () => {
   const state = { answers: true };
   const known = start(() => (state.answers ? 10 : null));
   await known.world.runFor(5000);

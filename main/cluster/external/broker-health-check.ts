@@ -25,7 +25,7 @@ const responseTimeoutMs = 3000;
  */
 const firstResponseTimeoutMs = 10_000;
 /**
- * The delay before retrying a health check that failed before its deadline. One such failure does not prove that the
+ * The delay before retrying a health check that failed without timing out. One such failure does not prove that the
  * broker is down, because connections close for many reasons.
  */
 const retryDelayMs = 200;
@@ -33,8 +33,8 @@ const retryDelayMs = 200;
 type BrokerHealth = {
   lastResponseWallMs: number | null;
   /**
-   * The monotonic start time of the first health check after the broker's last response, or null if none has started
-   * yet.
+   * The monotonic start time of the oldest unanswered health check, or null if there is none. Any response resets it to
+   * null.
    */
   unansweredSinceMs: number | null;
   misses: number;
@@ -56,7 +56,8 @@ export class BrokerHealthCheck {
       const wasUnresponsive = this.isUnresponsive(id);
       health.timer?.cancel();
       this.#healthByBroker.delete(id);
-      // Removing the broker has changed `isUnresponsive` to false, and no later health check will report that.
+      // A broker that is no longer monitored does not count as unresponsive. Report that change now, because no later
+      // health check will.
       if (wasUnresponsive) this.#options.onChange(id);
     }
     for (const id of brokerIds) {
@@ -80,7 +81,7 @@ export class BrokerHealthCheck {
     return (this.#healthByBroker.get(brokerId)?.misses ?? 0) >= missesMax;
   }
 
-  /** Returns when the broker last responded, or null if it never has. */
+  /** Returns the wall-clock time of the broker's last response, or null if it has never responded. */
   lastResponseWallMs(brokerId: number): number | null {
     return this.#healthByBroker.get(brokerId)?.lastResponseWallMs ?? null;
   }

@@ -204,7 +204,7 @@ test('min.insync.replicas is not fetched until a topic is under-replicated', asy
   watch.stop();
 });
 
-test('an unreachable controller is reported and does not lengthen the polling interval', async () => {
+test('reports an unreachable controller, and keeps the normal polling interval although controller requests are slow to fail', async () => {
   const { cluster, watch, page, client } = await watched(9);
   const { clock } = cluster.world.runtimeFor(200);
   const controllerSpy = vi.spyOn(client, 'sendViaBrokerToController').mockImplementation(async () => {

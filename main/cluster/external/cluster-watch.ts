@@ -67,8 +67,8 @@ export class ClusterWatcher {
   /** The state last published for each broker, as JSON. */
   readonly #published = new Map<number, string>();
   /**
-   * The number of times that any broker has become unresponsive. Slow polls normally lengthen the polling interval, but
-   * not if this count rose during the poll, because the poll probably waited for a timeout.
+   * The number of times that any broker has become unresponsive. If it rises during a poll, that poll probably waited
+   * for a timeout, so its duration is not used to set the polling interval.
    */
   #brokerFailureCount = 0;
   #failures = 0;
@@ -115,8 +115,8 @@ export class ClusterWatcher {
   }
 
   /**
-   * Reschedules the next poll and the health checks. Call this when a page opens, so that the shorter intervals apply
-   * immediately.
+   * Reschedules the next poll and the health checks. Both run more often while a page shows the cluster, so call this
+   * when a page opens.
    */
   reschedule(): void {
     if (this.#last !== null && !this.#isPolling) this.#schedulePoll();
@@ -203,8 +203,8 @@ export class ClusterWatcher {
       if (this.#isStopped) return;
       this.#applyObservation(observation);
       this.#failures = 0;
-      // Slow polls lengthen the polling interval. Do not count the first poll, which also opens the connections, or a
-      // poll that may have waited for a timeout.
+      // The polling interval grows with `#tookMs`, so record only a typical poll's duration. Skip the first poll, which
+      // also opens the connections, and any poll that may have waited for a timeout.
       const isRepresentative =
         this.#pollCount > 1 &&
         brokerFailureCount === this.#brokerFailureCount &&

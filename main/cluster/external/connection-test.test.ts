@@ -1,4 +1,4 @@
-// Runs the connection test against fake servers, most of which are misconfigured in one way.
+// Runs the connection test against fake servers, most of which have a deliberate misconfiguration.
 
 import { createServer, isIP, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
@@ -153,7 +153,7 @@ test('an unresolvable advertised name is reported with a corrected advertised.li
   ]);
 });
 
-test('suggests an /etc/hosts entry for an unresolvable advertised host if the bootstrap host has that port open', async () => {
+test('suggests an /etc/hosts entry for an unresolvable advertised host if the advertised port is open on the bootstrap host', async () => {
   const port = await broker((own) => [{ host: 'kafka-0.invalid', port: own.port }]);
   expect(lastOf(await run(port))?.fixes[1]).toEqual({
     where: '/etc/hosts of this machine',
@@ -197,7 +197,7 @@ test('detects a plaintext client on a TLS listener, and a TLS client on a plaint
   });
 });
 
-test('a trusted certificate is described, and untrusted or expired certificates are rejected with the reason', async () => {
+test('reports a trusted certificate’s subject, issuer and expiry, and rejects an untrusted or expired certificate', async () => {
   const { authority, expiredBroker } = await getTestCertificates();
   const trusting = { protocol: 'SSL' as const, tls: { ...noTls, trusted: authority.certificate } };
   const port = await broker(undefined, {});

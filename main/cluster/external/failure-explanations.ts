@@ -88,8 +88,8 @@ export function explainCertificateFailure(
 }
 
 /**
- * Explains a failed ApiVersions request. `isTls` is true if the client connected in plaintext but the server expects
- * TLS.
+ * Explains a failed ApiVersions request. `isTls` means that the listener turned out to require TLS, which the client
+ * did not use.
  */
 export function explainApiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): FailureExplanation {
   if (isTls) {

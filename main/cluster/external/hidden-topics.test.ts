@@ -3,7 +3,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { UnauthorizedTopicDetector } from './hidden-topics.ts';
 
-test('a topic that disappears from the topic list counts as hidden only if a Metadata request by name is denied', async () => {
+test('a topic that leaves the topic list is reported as unauthorized only if a Metadata request for it is denied', async () => {
   const refused = new Set(['payments']);
   const requested: string[] = [];
   const client = {

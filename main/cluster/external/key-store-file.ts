@@ -8,7 +8,10 @@ import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 export type KeyStorePem = {
-  /** The trusted certificates as PEM text. Each field of this type is null if the store has no such entry. */
+  /**
+   * The trusted certificates as PEM text, or null if the store has none. `chain` and `privateKey` are likewise null if
+   * they are missing.
+   */
   readonly trusted: string | null;
   readonly chain: string | null;
   readonly privateKey: string | null;

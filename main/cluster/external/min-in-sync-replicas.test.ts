@@ -6,7 +6,7 @@ test.each([
   [500, undefined],
   [501, 'requested for only 500 of 501 under-replicated topics'],
 ])(
-  'with %i under-replicated topics, the warning about skipped min.insync.replicas lookups is: %s',
+  'looks up min.insync.replicas for at most 500 under-replicated topics (with %i topics, the warning is: %s)',
   async (count, gap) => {
     const partitions = [
       { partition: 0, leader: 1, leaderEpoch: 0, partitionEpoch: 0, replicas: [1, 2], inSyncReplicas: [1] },

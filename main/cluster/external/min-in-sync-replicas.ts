@@ -10,8 +10,8 @@ import type { ClusterObservation } from './observation.ts';
 
 const setting = 'min.insync.replicas';
 /**
- * Limits how many topics a poll requests `min.insync.replicas` for, because one failed broker can leave thousands of
- * topics under-replicated.
+ * The maximum number of under-replicated topics whose config is fetched in one poll. A single failed broker can leave
+ * thousands of topics under-replicated.
  */
 const topicsMax = 500;
 

@@ -7,8 +7,8 @@ import { ClusterError } from '../cluster-error.ts';
 
 export class MissingDataReasons extends Map<string, string> {
   /**
-   * True if `fail` was called for a request that got no response. The poll may then have waited for a timeout, so its
-   * duration must not affect the polling interval.
+   * True if data is missing because a request got no response. The poll may then have waited for a timeout, so its
+   * duration is not used to set the polling interval.
    */
   hasUnansweredRequest = false;
 

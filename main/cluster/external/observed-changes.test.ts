@@ -1,4 +1,4 @@
-// Tests the events and broker reports that are derived from two consecutive polls of an external cluster.
+// Tests the events and the per-broker telemetry that are derived from two consecutive polls of an external cluster.
 
 import { expect, test } from 'vitest';
 import { deriveEventsBetweenPolls } from './observed-changes.ts';
@@ -83,7 +83,7 @@ test('a topic that the user is temporarily unauthorized to describe is reported 
   expect(deriveEventsBetweenPolls(hidden, buildObservation())).toEqual([]);
 });
 
-test('members joining and leaving produce events', () => {
+test('emits an event when a member joins or leaves a group', () => {
   expect(
     deriveEventsBetweenPolls(buildObservation({ members: ['m-1'] }), buildObservation({ members: ['m-2'] })),
   ).toMatchObject([
@@ -96,7 +96,7 @@ test('members joining and leaving produce events', () => {
   });
 });
 
-test('publishes every replica after the first poll, and only the leader replica after new records arrive', () => {
+test('broker telemetry lists every replica after the first poll, but only the leader after new records arrive', () => {
   const counted = new Map<number, number>();
   const first = buildBrokerReports(null, buildObservation(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([

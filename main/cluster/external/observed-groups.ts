@@ -28,8 +28,8 @@ type Listed = ListGroupsResponse['groups'][number];
 type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
 /**
- * The number of polls for which a group stays listed after its coordinator has left the cluster. This gives another
- * broker time to take over the group.
+ * How many polls of the cluster a group stays listed for after its coordinator has left. This gives another broker time
+ * to become the coordinator.
  */
 const orphanPollsMax = 15;
 
@@ -51,8 +51,8 @@ export class GroupObserver {
         continue;
       }
       groups.set(groupId, group);
-      // Count this poll toward `orphanPollsMax` only if the group's coordinator has left the cluster metadata. If the
-      // coordinator is merely unresponsive, the group stays listed.
+      // Count down to removing the group only if its coordinator has left the cluster metadata. If the coordinator is
+      // merely unresponsive, the group stays listed.
       if (!client.nodeIds.includes(group.coordinator)) this.#orphanPolls.set(groupId, polls);
     }
     this.#last = groups;

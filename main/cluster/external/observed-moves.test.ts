@@ -56,7 +56,7 @@ test('a reassignment that starts during a poll is shown by the next poll', async
   expect(await poll()).toEqual(moving);
 });
 
-test('a reassignment that is cancelled during a poll is shown until the broker’s metadata catches up', async () => {
+test('a cancelled reassignment is still shown as in progress until the broker’s metadata catches up', async () => {
   const { poll, move, keepMetadata } = await observed();
   await poll();
   await move([1, 4]);

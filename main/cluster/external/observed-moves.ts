@@ -1,6 +1,7 @@
-// Tracks the reassignments of an external cluster. A poll gets the replica lists from a broker and the reassignments
-// from the controller, so a reassignment can start or end between the two responses. To stay consistent, a reassignment
-// is shown only while its replicas match those in the broker's metadata.
+// Tracks the reassignments of an external cluster.
+//
+// Replica lists come from a broker and reassignments from the controller, so the two disagree if a reassignment starts
+// or ends between the responses. A reassignment is therefore shown only while both list the same replicas.
 
 import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
@@ -66,8 +67,9 @@ export class ReassignmentObserver {
 }
 
 function withMove(partition: Partition, reported: Move | undefined, earlier: Move | undefined): Partition {
-  // The controller may have dropped a reassignment that the broker's stale metadata still shows. So treat the previous
-  // poll's reassignment as unfinished while that metadata has one of its added replicas outside the ISR.
+  // The broker's metadata can lag behind the controller, and still contain the extra replicas of a reassignment that
+  // has ended. Fall back on the previous poll's reassignment while one of its added replicas is outside the ISR, so
+  // that the extra replicas are not shown as permanent.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
   const move = [reported, unfinished].find(
     (each) => each !== undefined && haveSameIds(each.replicas, partition.replicas),

@@ -14,7 +14,7 @@ type Partition = TopicReport['partitions'][number];
  */
 export type MessagesInByBroker = Map<number, number>;
 
-/** Builds one report per broker, and updates the record counts in `messagesIn`. */
+/** Builds each broker's telemetry from the changes between two polls, and updates the record counts in `messagesIn`. */
 export function buildBrokerReports(
   before: ClusterObservation | null,
   after: ClusterObservation,
@@ -39,8 +39,8 @@ export function buildBrokerReports(
       }
     }
   }
-  // Include the brokers that have left the cluster since the previous poll, because a group is removed through
-  // `removedGroups` in the report of its last coordinator.
+  // Also build telemetry for brokers that have left since the previous poll. A group's removal is listed in the
+  // telemetry of its last coordinator, which may be such a broker.
   const ids = [...new Set([...after.brokers.keys(), ...(before?.brokers.keys() ?? [])])];
   const registrations = [...after.brokers.values()].map(({ id, fenced }) => ({
     brokerId: id,
@@ -57,13 +57,14 @@ export function buildBrokerReports(
         replicas: replicas.get(id) ?? [],
         removedReplicas: removed.get(id) ?? [],
         quorum: null,
-        // If a leader returned no offsets at all, its record count is unknown, so omit the counter.
+        // `messagesIn` is estimated from the growth of high watermarks, so omit it for a leader that returned no
+        // offsets.
         counters: leading.has(id) && !reporting.has(id) ? {} : { messagesIn: messagesIn.get(id) ?? 0 },
         groups: changedGroups(before, after, id),
         removedGroups: [...(before?.groups ?? [])]
           .filter(([groupId, { coordinator }]) => coordinator === id && !after.groups.has(groupId))
           .map(([groupId]) => groupId),
-        // Topic changes concern the whole cluster, so only the first broker's report includes them.
+        // Topic changes concern the whole cluster, so include them in only one broker's telemetry.
         topics: index === 0 ? changedTopics(before, after) : [],
         removedTopics: index === 0 ? [...(before?.topics.keys() ?? [])].filter((name) => !after.topics.has(name)) : [],
         controllerBrokers: index === 0 ? registrations : null,

@@ -6,8 +6,8 @@ import type { QuorumDescription } from '../../contract/quorum-views.ts';
 type Replica = Pick<QuorumDescription['replicas'][number], 'id' | 'isVoter' | 'lastFetchMs'>;
 
 /**
- * A quorum node counts as unreachable if it has not fetched for this long. A healthy node fetches at least twice per
- * second, and Kafka's controller.quorum.fetch.timeout.ms defaults to 2 s.
+ * A quorum node counts as unreachable if it has not fetched for this long. The limit is generous, because a healthy
+ * node normally fetches at least twice per second.
  */
 const unreachableAfterMs = 5000;
 

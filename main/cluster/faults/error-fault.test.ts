@@ -17,7 +17,7 @@ test.each<[Partial<ErrorResponseFault>, string]>([
   [{ clientId: 'highwater-ui' }, "Highwater's own clients"],
   [{ count: 0 }, 'must be 1 to'],
   [{ count: 1.5 }, 'must be a whole number'],
-])('rejects an error fault with %j', (change, problem) => {
+])('refuses to inject an error response with %j', (change, problem) => {
   expect(findFaultValidationError({ ...fault, ...change })).toContain(problem);
 });
 

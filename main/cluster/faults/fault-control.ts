@@ -82,7 +82,7 @@ export class FaultControl {
   }
 
   async clear(faultId: string): Promise<void> {
-    // An `error` fault removes itself when it reaches its `count`, which the caller cannot foresee. Clearing it
+    // An `error` fault removes itself after `count` failed requests, which can happen at any moment. Clearing it
     // afterwards is therefore not an error.
     if (this.#usedUp.includes(faultId)) return;
     await this.#apply([this.#end(faultId, 'fault.clear').fault]);
@@ -132,8 +132,8 @@ export class FaultControl {
   onMessageHeld(report: HeldMessageReport): void {
     const { faultId, from, clientId, apiVersion, bytes } = report;
     const fault = this.#active.find(faultId)?.fault;
-    // Ignore the report if the fault has already been cleared. The broker releases the message as soon as it learns of
-    // that.
+    // The `hold` fault may have been cleared since the broker sent this report. Nothing is then left to do, because the
+    // broker releases the paused request or response when it receives the fault update.
     if (fault?.kind !== 'hold') return;
     const { clock, topicNames } = this.#options;
     const subject = formatHeldMessageResources(decodeHeldMessage(fault, report, topicNames()));
@@ -146,8 +146,8 @@ export class FaultControl {
   }
 
   /**
-   * Handles a broker's report that the client closed its connection while a `hold` fault was pausing its request or
-   * response.
+   * Handles a broker's report that a client or peer broker closed its connection while a `hold` fault was pausing its
+   * request or response.
    */
   onSenderDisconnected(faultId: string): void {
     const held = this.#active.find(faultId)?.held;
@@ -195,7 +195,7 @@ export class FaultControl {
   }
 
   /**
-   * Removes an active fault and records that in the journal. The caller must send the change to the brokers. Throws
+   * Removes an active fault and records a `fault.cleared` event. The caller must send the change to the brokers. Throws
    * ClusterError if no active fault has this id.
    */
   #end(faultId: string, cause: string, fate: 'message.released' | 'message.dropped' = 'message.released'): ActiveFault {

@@ -109,7 +109,7 @@ test.each([
   expect(() => new ActiveFaults(nodeClock(), () => brokerIds).add(fault)).toThrow(message);
 });
 
-test('ActiveFaults.check() rejects a list with an invalid fault, and never activates faults', () => {
+test('ActiveFaults.check() validates a list of faults without activating any of them', () => {
   const faults = new ActiveFaults(nodeClock(), () => brokerIds);
   const good: Fault = { kind: 'flap', brokerId: 1, peer: 2, direction: 'both', everyMs: 500 };
   expect(() => faults.check([good, { ...good, everyMs: 1 }])).toThrow('must be 10 to 600000, not 1');

@@ -31,7 +31,10 @@ export function faultsToApplyOnBroker(
     .reduce(withOwnFault, { ...noBrokerFaults, links: linksOf(brokerId, faults, brokerIds) });
 }
 
-/** Returns the brokers that take part in enforcing the fault. */
+/**
+ * Returns the brokers that must apply the fault: its own broker and, for a network fault, the brokers at the other ends
+ * of its links.
+ */
 export function listBrokersAffectedByFault(fault: Fault, brokerIds: readonly number[]): number[] {
   if (!isNetworkFault(fault)) return [fault.brokerId];
   return brokerIds.filter((id) => id === fault.brokerId || matchesFaultPeer(fault.peer, id));

@@ -62,8 +62,7 @@ function decodeEmbedded<T>(schema: Embedded<T>, bytes: Buffer): T | null {
   try {
     return schema.decode(new WireReader(bytes.subarray(2)), Math.min(bytes.readInt16BE(0), schema.versions.max));
   } catch {
-    // The subscription or assignment cannot be decoded, presumably because the client uses a custom format. The member
-    // is then shown without topics.
+    // The client presumably uses a custom format. The member is then shown without this subscription or assignment.
     return null;
   }
 }

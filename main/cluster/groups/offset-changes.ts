@@ -27,7 +27,7 @@ const offsetChange = v.object({
   offsets: v.array(changedOffset),
 });
 
-/** The schema of a cluster's stored offset changes, which are listed oldest first. */
+/** Validates the saved undo history, which lists the resets and deletions of group offsets, oldest first. */
 export const offsetChangesSchema = v.array(offsetChange);
 
 export type ChangedOffset = Readonly<v.InferOutput<typeof changedOffset>>;
@@ -52,11 +52,11 @@ export function appendOffsetChange(changes: readonly OffsetChange[], change: Off
 }
 
 type UndoPlan = {
-  /** The offsets to restore, excluding those that already have their old value. */
+  /** The offsets that the undo must restore. Offsets that are already the same as before the change are left out. */
   readonly offsets: readonly ChangedOffset[];
   /**
-   * The first partition to restore whose offset is no longer the one that the reset or deletion left behind, or null if
-   * there is none. `now` is its current offset, or null if it has none.
+   * An offset that was modified again after the change being undone, which blocks the undo, or null if there is none.
+   * `now` is the partition's current committed offset, or null if it has none.
    */
   readonly moved: { readonly offset: ChangedOffset; readonly now: number | null } | null;
 };

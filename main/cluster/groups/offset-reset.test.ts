@@ -28,7 +28,7 @@ it('out-of-range offsets are clamped to the log, as in kafka-consumer-groups', (
   expect(plan({ to: 'duration', durationMs: 5 }, { atTime: null })).toEqual([80, 30, 0]);
 });
 
-it('records deleted by retention count as neither skipped nor consumed again', () => {
+it('an offset reset does not count already deleted records as skipped or consumed again', () => {
   expect(plan({ to: 'latest' }, { committed: 4 })).toEqual([80, 70, 0]);
   expect(plan({ to: 'earliest' }, { committed: 4 })).toEqual([10, 0, 0]);
 });

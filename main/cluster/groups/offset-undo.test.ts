@@ -73,7 +73,7 @@ async function undo(): Promise<unknown> {
   return settle(admin['groups.undoOffsetChange']({ groupId, number: change?.number ?? -1 }));
 }
 
-test('a reset can be applied and undone even if the change cannot be saved to disk', async () => {
+test('an offset reset can be applied and undone even if the undo history cannot be saved to disk', async () => {
   isDiskFull = true;
   await settle(admin['groups.reset'](toStart));
   expect(await undo()).toEqual({ partitions: 3 });
@@ -120,7 +120,7 @@ test('undo is rejected after the group has committed new offsets', async () => {
   expect(await last()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'GROUP_MOVED_ON', message: problem });
   expect(await committed()).toEqual(['0: 0 -1 ', '1: 7 0 ', '2: 0 -1 ']);
-  // If the undo is blocked, the UI shows the offset change for only one hour.
+  // An offset reset that can no longer be undone is hidden once it is more than an hour old.
   stored = stored.map((change) => ({ ...change, wallMs: change.wallMs - 3_700_000 }));
   open();
   expect(await last()).toBeNull();

@@ -25,7 +25,10 @@ type OffsetUndoOptions = {
   membersOf(groupId: string): Promise<number>;
 };
 
-/** How long after an offset change the UI still shows that change if its undo is blocked. */
+/**
+ * An offset change that cannot be undone, for example because the group has members, is shown in the UI only up to this
+ * age.
+ */
 const blockedChangeShownMs = 3_600_000;
 
 export class OffsetUndo {
@@ -60,8 +63,8 @@ export class OffsetUndo {
       return { topic, topicId: client.topic(topic)?.topicId ?? '', partition, before: before ?? null, after };
     });
     const changes = this.#read();
-    // Each offset change is identified by a number. Derive it from the current time, so that it is never reused: an
-    // open page may still show an Undo button for a change that was already undone.
+    // The id of this offset change. It is based on the time so that ids are not reused. Otherwise a stale Undo button
+    // in the UI could undo a different change.
     const number = Math.max((changes.at(-1)?.number ?? 0) + 1, clock.wallMs());
     const { clusterId } = client;
     if (offsets.length > 0) {
@@ -89,8 +92,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Returns the group's newest offset change that can be undone. If none can, it falls back to a recent change whose
-   * undo is blocked (`problem` gives the reason), and then to null.
+   * Returns the group's newest offset change that can be undone, or else the newest one younger than
+   * `blockedChangeShownMs`, with the reason it cannot be undone in `problem`. Returns null if there is neither.
    */
   async last(groupId: string): Promise<OffsetChangeView | null> {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;

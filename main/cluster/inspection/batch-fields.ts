@@ -165,7 +165,8 @@ function readVarint(bytes: Buffer, start: number): { readonly value: bigint; rea
 export function previewBytesAsText(bytes: Buffer): string {
   const cut = bytes.subarray(0, textShownMax);
   const isTruncated = bytes.length > cut.length;
-  // In streaming mode, the decoder omits a character that the truncation has split, instead of marking it as invalid.
+  // The preview may end in the middle of a multi-byte character. With `stream: true`, TextDecoder omits that character
+  // instead of marking it as invalid.
   const text = isTruncated
     ? new TextDecoder('utf-8', { ignoreBOM: true }).decode(cut, { stream: true })
     : cut.toString('utf8');

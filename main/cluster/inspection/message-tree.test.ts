@@ -35,7 +35,7 @@ const at = (fields: readonly MessageField[], path: string): MessageField | undef
     } as MessageField);
 
 test.each([3, 9, 13])(
-  'a Produce v%i request is fully decoded although only the batch headers of large record sets were captured',
+  'decodes the fields of a Produce v%i request when large record sets are reduced to their batch headers',
   (version) => {
     const partition = (index: number, records: Buffer) => ({ index, records });
     const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
@@ -90,7 +90,7 @@ test('a decoded Fetch response shows record counts and error names', () => {
   expect(at(fields, 'responses/0/partitions/1/currentLeader/leaderId')?.value).toBe('3');
 });
 
-test('fields after a record set are decoded even if only the first 16 batch headers were captured', () => {
+test('decodes the fields that follow a record set that was cut to its first 16 batch headers', () => {
   const records = Buffer.concat(Array.from({ length: 40 }, (_, offset) => batchOf(1, 100, offset)));
   const partitions = [
     { partitionIndex: 1, highWatermark: 40, records },

@@ -69,7 +69,10 @@ class TreeReader {
   readonly #gaps: readonly number[];
   readonly #explain: FieldExplainer;
   recordCount = 0;
-  /** The number of frame bytes before the current position that were not captured. */
+  /**
+   * The broker keeps only a partial copy of a frame. This counts the bytes omitted from that copy up to the current
+   * position.
+   */
   #missing = 0;
   #count = 0;
 
@@ -98,7 +101,7 @@ class TreeReader {
     }
   }
 
-  /** The current position in the original frame. */
+  /** The current position in the frame as it was sent, counting the bytes omitted from the broker's partial copy. */
   get #at(): number {
     return this.#reader.position + this.#missing;
   }
@@ -118,8 +121,8 @@ class TreeReader {
 
   #array(into: List, name: string, element: Field['element'], version: number, flexible: boolean): void {
     const from = this.#at;
-    // Do not validate the array length against the remaining bytes, because the array's elements may not have been
-    // captured.
+    // Do not validate the array length against the remaining bytes. The broker truncates its copy of a large frame, so
+    // elements may be missing.
     const count = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();
     if (count < 0) return void this.#add(into, name, from, 'null');
     const words = count === 0 ? 'empty' : `${count}`;
@@ -180,8 +183,8 @@ class TreeReader {
   }
 
   /**
-   * Returns the record batch at the current position. Returns null if the batch is truncated, has a legacy format, or
-   * its header was not captured.
+   * Returns the record batch at the current position, or null unless its header is available, is in format v2 and
+   * describes a batch that ends by `end`.
    */
   #batchBefore(end: number): RecordBatch | null {
     const isMissing = this.#missingBetween(this.#at, this.#at + 1) > 0;
@@ -238,8 +241,8 @@ class TreeReader {
   }
 
   /**
-   * Advances to a position in the original frame, including past any bytes that the broker left out when it captured
-   * the frame. The position may lie within such a gap.
+   * Advances to `position` in the frame as it was sent. The skipped range may include bytes that the broker omitted
+   * from its copy of the frame.
    */
   #skipTo(position: number): void {
     const from = this.#at;

@@ -34,7 +34,7 @@ export class PartitionFiles {
   readonly exists: boolean;
   readonly #disk: Disk;
   readonly #logDir: string;
-  /** The text, such as `orders 0 `, with which this partition's line begins in a checkpoint file. */
+  /** The prefix of this partition's line in a checkpoint file, such as `orders 0 `. */
   readonly #checkpointPrefix: string;
 
   constructor(disk: Disk, logDir: string, topic: string, partition: number) {

@@ -50,7 +50,7 @@ test('the group is reported as stalled when one partition has not advanced for a
   expect(statuses.indexOf('stalled')).toBe(60);
 });
 
-test('time without unread records does not count towards the stall timeout', () => {
+test('the stall timeout starts only when the group has unread records', () => {
   expect(observe(400, (second) => [[5, second < 300 ? 5 : 6]]).indexOf('stalled')).toBe(360);
 });
 
@@ -64,7 +64,7 @@ test('a lagging group is reported as caught up once its lag is known to be only 
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();
 });
 
-test('an active group whose unread records were deleted is not reported as caught up before the next commit', () => {
+test('a group that missed deleted records has no status until its next commit', () => {
   const statuses = observe(90, (second) => [[second < 90 ? 100 : 1000, 1000, 1000]], { hasUnreadRecord: false });
   expect(new Set(statuses.slice(0, 90))).toEqual(new Set([null]));
   expect(statuses[90]).toBe('caught-up');

@@ -48,8 +48,8 @@ type UncommittedProgress = { readonly firstEndOffset: number; readonly waitingSi
 /**
  * A sample of a group's progress: its committed offsets and its lag, each summed over the partitions.
  *
- * Samples are taken right after a commit, or while the group has read everything. Between commits the lag grows even if
- * the group keeps up, which would distort the trend.
+ * Samples are taken only right after a commit, or when no partition has unread records. Between commits the lag grows
+ * even if the group keeps up, which would distort the trend.
  */
 type CommitPoint = { readonly atMs: number; readonly position: number; readonly lag: number };
 type LaggingPartition = { readonly partition: GroupPartitionView; readonly waitedMs: number };
@@ -76,17 +76,16 @@ export class GroupStatusTracker {
   #lagging: readonly LaggingPartition[] = [];
 
   /**
-   * The lagging partitions that have made no progress for a while. The caller should check whether they hold unread
-   * records or only transaction markers, because a group is reported as stalled only if an unread record is confirmed
-   * or the check fails.
+   * The lagging partitions that have made no progress for a while. The caller should check whether each has an unread
+   * record, because lag that consists only of transaction markers is not a stall.
    */
   get waitingPartitions(): readonly GroupPartitionView[] {
     return this.#lagging.filter(({ waitedMs }) => waitedMs >= stoppedAfterMs).map(({ partition }) => partition);
   }
 
   /**
-   * Whether the last observation is recent enough to be compared with a new one. If not, the caller starts a new
-   * tracker.
+   * Whether `observe` was last called recently enough for this tracker's history to be useful. If not, the caller
+   * replaces the tracker.
    */
   isCurrent(nowMs: number): boolean {
     return nowMs - (this.#observedAtMs ?? nowMs) <= observationGapMsMax;
@@ -103,8 +102,8 @@ export class GroupStatusTracker {
     const assigned = group.partitions.filter(({ memberId }) => memberId !== null);
     const partitions = assigned.length > 0 ? assigned : group.partitions;
     const hasCommitted = this.#trackPositions(group, nowMs, hasUnreadRecord);
-    // Skip share groups, which never commit offsets. For them, a missing offset only means that the broker did not
-    // report it.
+    // Skip share groups. They have start offsets instead of committed offsets, and a missing start offset only means
+    // that the broker did not report it.
     if (group.protocolType !== 'share') this.#trackUncommitted(assigned, nowMs);
     this.#trackMembers(group, hasCommitted, nowMs);
     this.#lagging = partitions.flatMap((partition) => {
@@ -149,14 +148,14 @@ export class GroupStatusTracker {
     const before = (ms: number): CommitPoint => this.#points.findLast(({ atMs }) => last.atMs - atMs >= ms) ?? oldest;
     const recent = before(caughtUpWithinMs);
     if (last.position >= recent.position + recent.lag) return 'caught-up';
-    // The group is catching up if its lag has fallen over the longer window (`trendMs`), or by more than 10% over the
-    // shorter one. The short window helps after a burst of writes, when the lag is shrinking but is still higher than
+    // The group is catching up if its lag is lower than it was `trendMs` ago. A drop of more than 10% since the
+    // `recent` sample also counts, because after a burst of writes the lag can be shrinking and still be higher than
     // before the burst.
     return last.lag < before(trendMs).lag || last.lag < 0.9 * recent.lag ? 'catching-up' : 'falling-behind';
   }
 
   /**
-   * Updates each partition's committed position, and the time since which it has had lag without advancing. Returns
+   * Updates each partition's position, and records when its unread records began waiting for the next commit. Returns
    * whether any position advanced.
    */
   #trackPositions(

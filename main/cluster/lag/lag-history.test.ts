@@ -43,7 +43,7 @@ test('with many groups, the lag history merges adjacent minutes but keeps peak v
   expect(new Set(points.map(({ lag }) => lag)).size).toBeLessThanOrEqual(30);
 });
 
-test('the serialized lag history stays within the size limit, and gives priority to watched groups', () => {
+test('when the lag history exceeds the size limit, serialization keeps the groups that the user watches', () => {
   const history = new LagHistory();
   for (let group = 0; group < 300; group++) history.add(`${group}`.padEnd(20_000, 'x'), 0, sample(1));
   history.add('billing', 0, sample(1, true));

@@ -49,8 +49,8 @@ export class LagHistory {
     const last = runs.at(-1);
     if (last !== undefined && endOf(last) > minute) {
       if (sample.lag <= last[2]) return;
-      // An entry covers a run of minutes with the same peak lag. The current minute has a new peak, so shorten the last
-      // entry by that minute. It is added again below with the new value.
+      // The current minute has a new peak lag. Remove that minute from the last history entry, so that the code below
+      // can add the minute again with the new value.
       last[1] -= 1;
       if (last[1] === 0) runs.pop();
     }
@@ -94,8 +94,8 @@ export class LagHistory {
     if (minute === this.#minute) return;
     this.#minute = minute;
     const oldest = minute - spanMinutes + 1;
-    // The number of history entries that each group may keep. Subtract 1 because the next lag sample may start a new
-    // entry.
+    // Divide the limit on history entries equally among the groups, leaving each group room for the entry that its next
+    // sample may add.
     const share = Math.floor(runsMax / Math.max(1, this.#groups.size)) - 1;
     for (const [groupId, stored] of this.#groups) {
       const runs = stored.filter((run) => endOf(run) > oldest && run[0] <= minute);

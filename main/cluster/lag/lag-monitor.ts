@@ -24,16 +24,15 @@ export type LagMonitorOptions = {
   readonly readingClient: ClusterClient;
   /** Where the lag history and the list of watched groups are stored. If null, they are kept in memory only. */
   readonly files: LagFileLocation | null;
-  /** Called after the monitor has changed the view. */
+  /** Called after the monitor has updated a group in the cluster view. */
   onViewChange(): void;
   onAlert(alert: GroupAlert): void;
 };
 
 const saveIntervalMs = 5 * 60_000;
 /**
- * The monitor fetches records to check whether a group's lag consists only of transaction markers. For a group without
- * members, the background check skips partitions whose lag exceeds this, because an abandoned group's records are
- * usually old and expensive for the broker to read.
+ * The largest lag at which a partition of a group without members is polled for unread records. A larger lag is
+ * unlikely to be only transaction markers, and an abandoned group's old records are expensive for the broker to read.
  */
 const markerLagMax = 10;
 
@@ -74,8 +73,8 @@ export class LagMonitor {
     if (this.#isStopped) return;
     const { clock, view, onViewChange } = this.#options;
     const nowMs = clock.monotonicMs();
-    // Determine a group's status only while its coordinator delivers fresh offsets. With stale offsets, the group would
-    // look stalled.
+    // A group would look stalled if its offsets were stale. So a group gets a status only if its coordinator is running
+    // and, for an external cluster, polling works.
     const isPolled = view.facts.external === null || view.facts.problem === null;
     const reporting = new Set(brokers.filter(({ process }) => isPolled && process === 'running').map(({ id }) => id));
     const isUnreported = new Set(view.facts.external?.gaps.map(({ what }) => what));
@@ -128,7 +127,8 @@ export class LagMonitor {
       this.#unsavedSinceMs ??= clock.monotonicMs();
     }
     const status = state.progress.observe(group, clock.monotonicMs(), (partition) => {
-      // If the lookup failed, assume that there is an unread record, so that the status depends on the offsets alone.
+      // If fetching the oldest unread record failed, assume that one exists. Otherwise a failing fetch would hide a
+      // stalled group.
       const unread = this.#unread.get(partition);
       return unread === null ? null : unread.kind !== 'none';
     });

@@ -58,7 +58,8 @@ export class LagStore {
   }
 
   /**
-   * Saves the lag history. A write failure must not interrupt a shutdown, so it is not thrown but reported by `view`.
+   * Saves the lag history. A write failure must not interrupt a shutdown, so the error is caught and later shown with
+   * the lag history.
    */
   save(): void {
     if (this.#files === null) return;

@@ -44,8 +44,8 @@ export class OldestUnreadRecordCache {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   /**
-   * Cached lookups of the oldest unread record, keyed by topic, partition and starting offset, in the order they were
-   * stored. Groups with the same position in a partition share one entry.
+   * The oldest unread record by topic, partition and group position. Groups at the same position share one entry. The
+   * map's insertion order is the eviction order.
    */
   readonly #results = new Map<string, { readonly result: UnreadRecordLookupResult; readonly expiresMs: number }>();
 
@@ -55,8 +55,8 @@ export class OldestUnreadRecordCache {
   }
 
   /**
-   * Returns the cached lookup of the group's oldest unread record in this partition, or null if there is no such
-   * lookup. A lookup that found no unread record is ignored once the log has grown.
+   * Returns the cached result for the group's position in this partition, or null if there is none. A result of kind
+   * `none` is ignored once the log has grown.
    */
   get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
     const result = this.#results.get(this.#searchFor(partition).key)?.result ?? null;

@@ -24,8 +24,8 @@ const margin = 1.25;
 const topicsMax = 100;
 
 /**
- * The initial, minimum and maximum byte limit of one round of fetches. The initial limit can be transferred in under
- * two seconds at 5 Mbit/s.
+ * The initial, minimum and maximum byte limit of one round of fetches. The initial 1 MiB takes under two seconds to
+ * transfer at 5 Mbit/s.
  */
 const roundBytes = { initial: 1_048_576, min: 32_768, max: 16 * 1_048_576 };
 const fastRoundMs = 500;
@@ -38,8 +38,8 @@ export class FetchSizePlanner {
   /**
    * Plans the byte limits of one round of fetches. `wanted` is the number of records to fetch from each partition.
    *
-   * `spareBytes` is a lower bound for the total limit, unless the link is too slow for it. Brokers return whole
-   * batches, so without it the first few partitions could use up a small limit and leave nothing for the others.
+   * `spareBytes` is how much the round may fetch even if the wanted records need less. Brokers return whole batches, so
+   * with a tight total limit the first few partitions would leave nothing for the others.
    */
   plan(topic: string, wanted: ReadonlyMap<number, number>, spareBytes: number): FetchPlan {
     const { recordBytes, batchBytes } = this.#topics.get(topic) ?? initialSizes;

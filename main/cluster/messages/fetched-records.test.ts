@@ -24,7 +24,7 @@ function setUp() {
   return { world, leftovers: new UnconsumedBatchCache(world.runtimeFor(1).clock) };
 }
 
-test('a committed transaction is still reported as committed when the cached batches start after an abort marker', () => {
+test("an aborted transaction before the cached batches does not mark the producer's next transaction as aborted", () => {
   const { leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(4));
   const kept = leftovers.take('log', 2) ?? expect.unreachable();

@@ -60,8 +60,8 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
     if (batch.isTransactional && batch.lastOffset >= lastStableOffset) return null;
     if (batch.lastOffset >= offset) continue;
     start = batch.endPosition;
-    // When skipping an abort marker, remove its transaction from the aborted list. Otherwise the next read would never
-    // see that transaction end, and would treat the producer's later transactions as aborted too.
+    // This transaction marker is dropped with the consumed batches, so remove its transaction from the cached aborted
+    // list too. Otherwise the read that uses the cache would treat the producer's later transactions as aborted.
     if (batch.isControl) {
       aborted = aborted.filter((each) => each.producerId !== batch.producerId || each.firstOffset > batch.lastOffset);
     }

@@ -131,7 +131,7 @@ test.each([
   },
 );
 
-test('paging through a topic fetches every record about once', async () => {
+test("paging through a topic fetches less than 1.5 times the topic's size", async () => {
   const { readMany, received } = await setUp({ partitions: 6, batches: 5, batchRecords: 100 });
   const { messages } = await readMany(Infinity);
   for (const partition of range(0, 6)) {
@@ -279,7 +279,7 @@ test('importing or copying records falls back to no compression if the cluster r
   expect(codecs).toEqual(['lz4', 'none', 'none']);
 });
 
-test('a scan for the latest values reports throttles and deleted ranges', async () => {
+test('a scan for the latest value of each key reports throttling and deleted offset ranges', async () => {
   const { handlers, settle, deleteBefore, limitRate } = await setUp();
   await deleteBefore(100);
   await limitRate(20_000);
@@ -294,7 +294,7 @@ test('a scan for the latest values reports throttles and deleted ranges', async 
   expect(warnings.throttledMs).toBeGreaterThan(0);
 });
 
-test('a seek by timestamp reports a partition whose leader fails, instead of starting at that partition’s log end', async () => {
+test('a seek by timestamp reports a partition as unanswered if its ListOffsets request fails', async () => {
   const { client, handlers, settle } = await setUp({ batches: 1 });
   const input = { topic, partitions: null, from: { kind: 'time', wallMs: 1 }, isolation: 'read_uncommitted' } as const;
   const locate = () => settle(handlers['messages.positions'](input));

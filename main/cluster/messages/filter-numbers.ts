@@ -30,10 +30,7 @@ class RepeatingDecimal extends JsonNumber {
  */
 const digitsMax = 1000;
 const magnitudeMax = 10n ** BigInt(digitsMax);
-/**
- * A quotient of very large integers, if it is a repeating decimal, is cut off after at least this many significant
- * digits.
- */
+/** The minimum number of significant digits kept when a division of big integers gives a repeating decimal. */
 const roundedDigits = 20;
 
 const onDoubles: Readonly<Record<ArithmeticOperator, (a: number, b: number) => number>> = {
@@ -99,9 +96,8 @@ function numericOf(fraction: Fraction): Numeric {
     const double = Number(text);
     return compareDecimalStrings(String(double), text) === 0 ? double : new JsonNumber(text);
   }
-  // The quotient is a repeating decimal and must be rounded. If both integers are safe, use floating-point division, so
-  // that the result equals a record field that an application computed with doubles. Otherwise divide as big integers,
-  // which keeps more digits.
+  // The quotient is a repeating decimal, so it must be approximated. Use floating-point division if the numerator and
+  // denominator are safe integers, so that the result equals what an application would compute with doubles.
   const [top, bottom] = [Number(numerator), Number(denominator)];
   const isSmall = Number.isSafeInteger(top) && Number.isSafeInteger(bottom);
   const text = isSmall ? String(top / bottom) : textAt(String(denominator).length + roundedDigits);

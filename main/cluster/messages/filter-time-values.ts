@@ -1,5 +1,5 @@
-// Compares the times and durations in filter expressions. An invalid comparison, such as a time with text that is not a
-// date, throws an error. The user then sees that the filter failed on the record, instead of the record being silently
+// Compares the times and durations in filter expressions. An invalid comparison, for example between a time and the
+// text "abc", throws. The user then sees that the filter failed on the record, instead of the record being silently
 // left out. Pure.
 
 import { compareDecimalStrings } from '../../serde/json/exact-number.ts';

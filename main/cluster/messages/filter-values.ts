@@ -57,8 +57,8 @@ function ordered(a: unknown, b: unknown, test: (sign: number) => boolean): boole
  * Whether `date` is before the start of `period`, which is a year or month such as "2026" or "2026-01". Returns null
  * for other operands.
  *
- * Use it only for `date < period` and `date >= period`. It compares strings, so it cannot tell a date inside the period
- * from a date after it.
+ * Use it only for `date < period` and `date >= period`. A test for "after the period" would also need the period's end,
+ * which this function does not compute.
  */
 function isBefore(date: unknown, period: unknown): boolean | null {
   if (!(date instanceof TimeValue) || typeof period !== 'string') return null;

@@ -1,5 +1,5 @@
-// Reads the first message of each partition. Callers use these messages to identify the application that wrote to a
-// topic before they write to the topic or delete it.
+// Reads the first message of each partition. Highwater uses these messages to check that a topic holds only its own
+// test data before it reuses or deletes the topic.
 
 import { ClusterError } from '../cluster-error.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';

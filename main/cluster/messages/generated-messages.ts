@@ -1,5 +1,5 @@
-// Produces generated test messages to a topic. Each request produces a fixed number of messages, so generation stops
-// when the client stops sending requests, for example because its page was closed.
+// Produces generated test messages to a topic. The UI drives this by sending repeated requests, each for a given number
+// of messages, so generation stops when the page is closed.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageEndpointOutputs } from '../../contract/endpoints/messages.ts';
@@ -21,7 +21,8 @@ export class GeneratedMessageProducer {
   readonly #producer: MessageProducer;
   readonly #clock: Clock;
   /**
-   * The most recently used message generator. It is cached because consecutive requests usually have the same `plan`.
+   * The most recently used message generator, with its settings (`plan`) as JSON. It is cached because consecutive
+   * requests usually have the same settings.
    */
   #last: { readonly plan: string; readonly make: (index: number) => GeneratedMessage } | null = null;
 

@@ -46,8 +46,8 @@ export function summarizeImport(
 }
 
 /**
- * Returns the error with which all records failed, or null if there is none. Errors that a single bad record can cause
- * are ignored, because later chunks of the import may still succeed.
+ * If all records failed with the same error, returns that error. Otherwise returns null. Also returns null if a single
+ * bad record could have caused the error, because the rest of the import may then still succeed.
  */
 function commonError(results: readonly RecordProduceResult[]): MessageEndpointOutputs['messages.import']['refusal'] {
   const [first] = results;

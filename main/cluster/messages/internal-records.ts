@@ -60,7 +60,7 @@ function decodeMemberBytes(name: string, bytes: Buffer): unknown {
       return schema.decode(reader, reader.int16());
     }
   } catch {
-    // The bytes belong to another protocol, so fall back to Base64.
+    // The bytes are not in the consumer protocol's format, so fall back to Base64.
   }
   return bytes.toString('base64');
 }

@@ -1,6 +1,7 @@
-// Finds the offsets at which the newest N records of a topic begin. They cannot be computed from the log end offsets,
-// because transaction markers, aborted records, compaction and the filter all leave offsets without a matching record.
-// The end of the topic is therefore scanned, and the scanned range is widened until it contains enough records.
+// Finds the offsets at which the newest N records of a topic begin, counting only records that match the user's filter.
+// Subtracting N from the log end would not work, because of transaction markers, aborted records, compaction and
+// filtered-out records. Instead, the end of the topic is scanned, and the range is widened until it contains enough
+// records.
 
 import { ClusterError } from '../cluster-error.ts';
 import { recordsPerReadMax } from '../../contract/endpoints/messages.ts';
@@ -40,16 +41,17 @@ export async function findRangeOfLastRecords(
       const start = starts.get(partition) ?? logStartOffset;
       if (start <= logStartOffset) return true;
       if (newest.length < count) return false;
-      // There is no need to scan this partition further back if any of these holds:
-      // - its scan covered fewer than `offsets` offsets, so it began at the cutoff time and all earlier records are
-      //   older
+      // Each partition's scan starts at a common cutoff time, but at most `offsets` offsets before its end. There is no
+      // need to scan this partition further back if any of these holds:
+      // - its scan is shorter than that limit, so it reached the cutoff time
       // - it already has `count` matches
       // - its oldest match is too old to be among the topic's newest records
       const own = found.get(partition) ?? [];
       return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
     });
-    // If the filter failed on some records and too few matched, return the whole topic. The caller's read then reports
-    // those failures. Otherwise a filter that always fails would look like one that matches nothing.
+    // If there are too few matches and some records could not be decoded or evaluated, return the full offset range, so
+    // that the caller's read reports those errors. Otherwise a filter that always throws would look like one that
+    // matches nothing.
     if (isComplete && hasFailures && newest.length < count) return { positions: tail.positions, until };
     if (isComplete) {
       return {

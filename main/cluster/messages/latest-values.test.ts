@@ -1,4 +1,4 @@
-// Compares the latest value per key with a plain replay of the records, against a simulated broker.
+// Tests the scan that finds the latest value of each key, against a simulated broker.
 
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
@@ -97,7 +97,7 @@ test('the scan returns the latest values of up to keysMax keys, and reports whet
   }
 });
 
-test('a scan returns no superseded value, either while it is incomplete or after records are deleted', async () => {
+test('a latest-value scan never returns a superseded value, even if records are deleted during the scan', async () => {
   const { cluster, start, step, finish } = await setUp([
     ['a', 'old'],
     ['a', 'new'],

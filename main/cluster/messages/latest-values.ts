@@ -1,10 +1,9 @@
-// Scans a topic for the latest value of each key, one range of offsets per request. The client accumulates the results
-// and repeats the request until every partition is at its end. It keeps only the keys that match the filter, so its
-// memory use does not grow with the topic's total number of keys.
+// Scans a topic for the latest value of each key, one range of offsets per request. The client repeats the request
+// until every partition is at its end. Only keys that match the filter are returned, so the client never has to hold
+// all keys of the topic.
 //
-// Each request reads its range twice. The first pass ignores the filter and finds the last record of each key in the
-// range. The second pass applies the filter to those records only. Both passes use read_committed to skip aborted
-// records.
+// Each request reads its range twice: first to find the last record of each key, then to apply the filter to those
+// records. Both passes use read_committed to skip aborted records.
 
 import { createHash } from 'node:crypto';
 import type { InputOf } from '../../contract/contract.ts';
@@ -60,8 +59,8 @@ export async function readLatestValues(
   const gaps = [...firstPass.gaps, ...found.gaps];
   rejectTruncation(input.topic, gaps);
 
-  // Whether more keys match than `keysMax` allows. If so, the remaining matches would be discarded anyway, so skip to
-  // the end of this request's offset range. Otherwise the next request continues where filtering stopped.
+  // Whether more keys match than `keysMax` allows. If so, the records that the filter has not reached yet are skipped,
+  // because their matches could not be returned. Otherwise the client's next request starts at those records.
   const isLimited = found.messages.length > remainingKeys;
   const reached = new Map(
     [...firstPass.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
@@ -82,8 +81,8 @@ export async function readLatestValues(
     failed: found.failed,
     failedReason: found.failedReason,
     undecoded: found.undecoded,
-    // Omit deleted offset ranges beyond the point where the next request continues, because that request will report
-    // them.
+    // The client's next request starts at `reached`. Omit gaps beyond that position, so that they are not reported
+    // twice.
     gaps: mergeGaps(gaps).filter(({ partition, toOffset }) => toOffset <= (reached.get(partition) ?? 0)),
     throttledMs: Math.max(firstPass.throttledMs, found.throttledMs),
   };
@@ -129,8 +128,8 @@ function rejectTruncation(topic: string, gaps: readonly MissedOffsetRange[]): vo
 }
 
 /**
- * Merges overlapping ranges of deleted offsets. A range is read twice, once to find each key's last record and once to
- * filter, so the same gap may be reported twice.
+ * Merges overlapping gaps (ranges of deleted offsets). The scan reads the log in two passes, and both may report the
+ * same gap.
  */
 function mergeGaps(gaps: readonly MissedOffsetRange[]): readonly MissedOffsetRange[] {
   const merged: MissedOffsetRange[] = [];

@@ -1,5 +1,5 @@
-// Copies records to a topic, for example to replay a dead-letter queue. Records are copied as bytes and in chunks, so
-// many large records never have to fit in memory together.
+// Copies records to a topic, for example to replay a dead-letter queue. Records are copied as raw bytes, in chunks that
+// bound the memory use.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type {
@@ -73,8 +73,8 @@ export async function copyMessages(
 }
 
 /**
- * Reads one record, and returns a read error instead of throwing it. An exception would discard the results of the
- * records that were already copied.
+ * Reads one record to copy. A ClusterError is returned instead of thrown, so that the caller can still report the
+ * records that it has already copied.
  */
 async function readStoredOrError(
   lookup: RecordLookup,

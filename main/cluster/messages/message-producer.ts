@@ -202,8 +202,9 @@ export class MessageProducer {
       mayBeWritten ||= attempt.kind === 'lost' || mayHaveAppended(code, result?.baseOffset ?? -1);
       const isProducerIdUnknown = identity !== null && producerSequenceErrorCodes.has(code);
       const isRecordError = perRecordErrorCodes.has(errorName(code));
-      // If the batch may have been written, retry only with a producer id and sequence number, so that the broker
-      // deduplicates it. If it was definitely not appended, retry only after a leader error.
+      // A batch that may have been written is safe to retry only if it has a producer id, which lets the broker
+      // deduplicate it. A batch that was definitely not written is retried only if the leader has changed or is
+      // unavailable.
       const mayRetry = mayBeWritten
         ? identity !== null && !isProducerIdUnknown && !isRecordError
         : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
@@ -227,8 +228,8 @@ export class MessageProducer {
         throw new BatchRejectedError(rejectionError(code, result?.errorMessage ?? null, where), new Map(recordErrors));
       }
       await pause(clock, retryMs);
-      // The metadata refresh fails if no broker is reachable. If the batch may have been written, keep retrying anyway,
-      // because throwing that error would report the batch as not written.
+      // Ignore a failed metadata refresh if the batch may have been written. Throwing here would wrongly report the
+      // batch as not written.
       await this.#client.refresh([topic]).catch((error: unknown) => {
         if (!mayBeWritten) throw error;
       });
@@ -350,7 +351,7 @@ function choosePartition(
   return key === null ? partitionWithoutKey() : partitionOfKey(key, partitions.length);
 }
 
-/** Decodes the Base64 fields of a record received from the page. */
+/** Decodes the Base64 fields of a record received from the UI. */
 export function decodeBase64RecordFields(record: InputOf<'messages.produceMany'>['records'][number]): OutgoingRecord {
   return {
     partition: record.partition,

@@ -66,8 +66,8 @@ export type RecordSelector = {
    */
   examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
   /**
-   * Returns whether the read should include this data record. Returns null if that is not known yet, because `examine`
-   * stopped at an earlier record.
+   * Returns whether the read should include this data record, or null if `examine` has not evaluated the filter for it
+   * yet.
    */
   selects(partition: number, offset: number, record: StoredRecord): boolean | null;
   collected(view: RawMessageView, record: StoredRecord): void;
@@ -140,8 +140,8 @@ export class MessageReader {
   }
 
   /**
-   * Like {@link read}, but returns the stored records instead of views. The records of each partition are in offset
-   * order.
+   * Like {@link read}, but returns the records as they are stored, not formatted for display. The records of each
+   * partition are in offset order.
    */
   async readRecords(
     input: MessageReadOptions,
@@ -188,8 +188,8 @@ export class MessageReader {
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
       const stalled = await this.#round(readState, requested, Math.ceil(waitMs));
       const elapsedMs = this.#clock.monotonicMs() - startedMs;
-      // Callers treat a response without progress as a failure. Until some partition's position has advanced, keep
-      // waiting for a throttled or slow broker, even beyond `readBudgetMs`.
+      // Callers treat a read in which no position advanced as a failure. So until one has advanced, keep waiting for a
+      // throttled or slow broker, even beyond `readBudgetMs`.
       const hasMoved = input.positions.some(({ partition, offset }) => positions.get(partition) !== offset);
       if (stalled.length > 0 && (hasMoved || readState.problems.size === 0)) {
         const pauseMs = stalled.length < requested.length ? 0 : this.#stallMs(stalled);
@@ -236,10 +236,9 @@ export class MessageReader {
         readState.throttledMs = Math.max(readState.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
-    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others.
-    //
-    // While the read may still fetch extra data (`spareBytes`), reserve a share for partitions that returned nothing,
-    // because a later fetch may reach them. After that, split the limit among the partitions that returned records.
+    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. Partitions
+    // that returned nothing in this round keep their share for a later round, until the read has used up its byte
+    // budget (`spareBytes`).
     const sharing = run.spareBytes > 0 ? partitions : responses.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.

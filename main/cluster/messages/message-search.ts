@@ -1,5 +1,5 @@
-// Reads, decodes and filters records for the UI, file export and the MCP server. Given an offset range, a filter and
-// decoder choices, it looks up the schemas that the records refer to, and counts the records that it cannot decode.
+// Reads, decodes and filters records for the UI, file export and the MCP server. It looks up the schemas that the
+// records refer to, and counts the records that cannot be decoded.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
@@ -57,8 +57,8 @@ export class MessageSearch {
         ? search
         : {
             isFiltering: true,
-            // Raise the limit on matches to `scanMax`. The search does not know which matches `isCandidate` will
-            // reject, so it would otherwise stop too early.
+            // A record must both match the filter and pass `isCandidate`. `examine` applies only the filter, so raise
+            // its limit on matches to `scanMax`. Otherwise it could stop before it reaches a candidate.
             examine: (pieces) => search.examine(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             collected: (view, record) => search.collected(view, record),
@@ -109,9 +109,9 @@ export class MessageSearch {
   }
 
   /**
-   * Returns the matching records at the read_committed isolation level, undecoded. The result's `unfiltered` is the
-   * number of records that were left out because the filter could not be evaluated on them. Throws FilterError if the
-   * expression is invalid.
+   * Returns the matching records at the read_committed isolation level, undecoded. The result also counts the records
+   * that were skipped because the filter could not be evaluated on them. Throws FilterError if the expression is
+   * invalid.
    */
   async committedRecords(
     input: Pick<MessageReadOptions, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
@@ -190,8 +190,8 @@ class Search implements RecordSelector {
       const { verdicts, missing, examined } = await this.#matcher.match(request);
       this.#verdicts = verdicts;
       if (missing !== null) await this.#cache.resolve(topic, this.#table, missing);
-      // If the very first record needed a schema that was not cached, no record was filtered. The schema has now been
-      // looked up, so try again instead of returning without progress.
+      // Matching stops at a record whose schema is not cached. If that was the very first record, try again now that
+      // the schema has been looked up, instead of returning without progress.
       if (missing === null || examined > 0) return;
     }
   }
@@ -214,8 +214,8 @@ class Search implements RecordSelector {
   }
 
   /**
-   * The number of records that the filter may have wrongly excluded because a schema lookup failed. If any lookup
-   * failed, every undecoded record is counted.
+   * An upper bound on the records that the filter wrongly excluded because their schema could not be fetched. It is 0
+   * if no schema lookup failed, and otherwise the number of records that could not be decoded.
    */
   get failedLookups(): number {
     const lookups = Object.values(this.#table).flatMap(({ known, others }) => [...known.values(), others]);

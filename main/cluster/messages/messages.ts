@@ -67,7 +67,7 @@ export class MessageEndpointHandlers {
     };
   }
 
-  /** Loads the module that generates test messages on first use, because it is rarely needed. */
+  /** Returns the producer of test messages. Its module is rarely needed, so it is imported lazily. */
   #generator(): Promise<GeneratedMessageProducer> {
     this.#generated ??= import('./generated-messages.ts').then(
       (module) => new module.GeneratedMessageProducer(this.#producer, this.#clock),
@@ -122,8 +122,8 @@ export class MessageEndpointHandlers {
       case 'time': {
         const partitions = bounds.map((bound) => bound.partition);
         const found = await this.#offsets(topic, partitions, from.wallMs, isolationLevel);
-        // If no record is that recent, start at the log end. A partition whose lookup failed is omitted instead, so
-        // that it is reported as unresolved and does not look fully read.
+        // If a partition has no record at or after the requested time, start at its log end. Omit a partition whose
+        // ListOffsets request failed, because at its log end it would look fully read.
         return at((bound) => {
           const offset = found.get(bound.partition) ?? -1;
           return offset < 0 ? bound.endOffset : offset;

@@ -45,7 +45,7 @@ test('a small topic is read from the start without any offset lookup', async () 
   });
 });
 
-test("with equal, missing or future timestamps, a read starts at most `count` offsets before each partition's end", async () => {
+test('selects at most `count` records per partition when timestamps are equal, missing or in the future', async () => {
   const logs = [Array<number>(5000).fill(nowMs - 5), Array<number>(5000).fill(-1), [nowMs * 2, ...every(10, 5000)]];
   const { positions, shown } = await newest(100, logs);
   expect(shown.filter((at) => at === nowMs - 5)).toHaveLength(100);

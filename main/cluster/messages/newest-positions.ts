@@ -20,8 +20,9 @@ const spanGrowth = 16;
 const aheadMsMax = 3_600_000;
 
 /**
- * Returns a start offset for each partition, such that reading from there includes the topic's newest `count` offsets.
- * The search tries to keep the total range below twice that size. A topic with fewer offsets is included completely.
+ * Returns a start offset for each partition, so that reading from there includes the `count` newest records of the
+ * whole topic. The search aims for at most `2 * count` records in total. It counts offsets, so a transaction marker or
+ * a compacted record counts too.
  */
 export async function findNewestRecordPositions(
   count: number,
@@ -34,8 +35,8 @@ export async function findNewestRecordPositions(
     bounds.reduce((sum, { partition, endOffset }, index) => {
       return futureDated.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
     }, 0);
-  // Never read more than the last `count` offsets of a partition. Without this bound, a start offset that is looked up
-  // by timestamp could cover an entire log if its timestamps are out of order.
+  // Never start more than `count` offsets before a partition's end. If timestamps are out of order, a search by
+  // timestamp could otherwise select the entire log.
   const lowest = bounds.map(({ partition, logStartOffset, endOffset }) => ({
     partition,
     offset: Math.max(logStartOffset, endOffset - count),
@@ -57,8 +58,8 @@ export async function findNewestRecordPositions(
   }
   if (futureDated.size === bounds.length) return lowest;
 
-  // Search for a start time from which the topic has enough offsets: step back in growing intervals, then bisect.
-  // Reading from `early` covers at least `count` offsets, and reading from `late` covers fewer.
+  // Search for a start time that includes at least `count` offsets across all partitions: step back in growing
+  // intervals, then bisect. `early` includes at least that many, and `late` includes fewer.
   let early: Cutoff = { wallMs: 0, positions: lowest };
   for (let span = 0; span < nowMs; span = Math.max(firstSpanMs, span * spanGrowth)) {
     const wallMs = nowMs - span;

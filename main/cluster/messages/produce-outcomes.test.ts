@@ -103,7 +103,7 @@ test('a message whose Produce request gets no response is reported as possibly w
   client.close();
 });
 
-test('a copy reports records with an unreachable leader as unreadable, not as deleted', async () => {
+test("copying a record fails with LEADER_NOT_AVAILABLE while its partition's leader is unreachable", async () => {
   const { world, leaderPort, client, messages } = await clusterWithBlockableLeader(3);
   await world.settle(Promise.resolve(messages['messages.produce'](one)));
   const copy = {

@@ -1,5 +1,5 @@
-// Decodes the keys and values of one topic with the user's decoder choices and the registry schemas looked up so far.
-// Searching and displaying both use it, so a search finds the text that the message list shows. Pure.
+// Decodes the keys and values of one topic, using the decoders that the user chose and any cached registry schemas.
+// Search and the message list share this code, so a search finds the text that the list shows. Pure.
 
 import type { DecodedKeyOrValue, DecoderChoices, MessageView } from '../../contract/endpoints/messages.ts';
 import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
@@ -104,17 +104,14 @@ export class RecordDecoder {
     return text === null ? this.#decodeBytes(part, record, bytes) : { text, kind: 'text', problem: null };
   }
 
-  /**
-   * Decodes for display. If the key or value has more than `previewBytes` bytes, its text is cut to that many
-   * characters.
-   */
+  /** Decodes a record's key and value for display. A key or value larger than `previewBytes` has its text truncated. */
   view(record: StoredRecord, previewBytes: number, withDefaults = true): MessageView['decoded'] {
     const [key, value] = [
       this.#view('key', record, previewBytes, withDefaults),
       this.#view('value', record, previewBytes, withDefaults),
     ];
-    // A key counts as undecoded only if its decoder reported an error. A key that is merely binary, such as a hash, is
-    // common and is shown in full as hex.
+    // Do not report a binary key, such as a hash, as a decoding failure: it is common, and is shown as hex. Report the
+    // key only if its decoder returned an error.
     const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
     const hasFailed = (part: RecordPart): boolean => {
       const reference = this.#reference(part, record);
@@ -183,9 +180,9 @@ export class RecordDecoder {
   }
 
   /**
-   * Returns the registry schema that a key or value refers to, or null. Only the automatic decoder uses the registry.
-   * Kafka's internal topics are excluded, because their keys start with a zero byte and would be mistaken for
-   * Confluent's wire format.
+   * Returns the registry schema that a key or value refers to, or null. The registry is used only if the chosen decoder
+   * is `auto`. Kafka's internal topics are excluded, because their keys start with a zero byte and would be mistaken
+   * for Confluent's wire format.
    */
   #reference(part: RecordPart, record: StoredRecord): SchemaIdOrGuid | null {
     const bytes = record[part];
@@ -194,8 +191,8 @@ export class RecordDecoder {
   }
 
   /**
-   * Returns the result of the registry lookup for a schema, or null if the schema still needs a lookup. A schema that
-   * was never looked up may get a default result, such as "this cluster has no registry".
+   * Returns the registry lookup result for a schema, or else a fallback result that covers all remaining schemas, such
+   * as "this cluster has no registry". Null means that the schema must still be looked up.
    */
   lookup(part: RecordPart, reference: SchemaIdOrGuid): SchemaLookupResult | null {
     const { known, others } = this.#schemas[part];

@@ -22,8 +22,8 @@ export type FetchState = {
   /** Exclusive end offsets by partition. A partition that is not listed is read to its end. */
   readonly until: ReadonlyMap<number, number>;
   /**
-   * The remaining budget for fetching more bytes than the requested number of records would take. It lets a request for
-   * a few records get batches from many partitions. Every fetched byte is subtracted from the budget.
+   * What is left of the read's byte budget. Until it is used up, a fetch may be larger than the wanted records need, so
+   * that even a request for a few records gets batches from many partitions.
    */
   spareBytes: number;
   /**
@@ -32,8 +32,8 @@ export type FetchState = {
    */
   readonly starved: Set<number>;
   /**
-   * The minimum `maxWaitMs` when refetching a partition that returned nothing although it has unread records. It gives
-   * the broker time to read from remote storage, and is zero until that first happens.
+   * The minimum `maxWaitMs` when refetching a partition that returned nothing although it has unread records, to give
+   * the broker time to read from remote storage. It is zero until a partition has returned such an empty response.
    */
   remoteWaitMs: number;
 };
@@ -63,8 +63,8 @@ export class RecordFetcher {
   }
 
   /**
-   * Returns batches with about `wantedRecords` records in total, from the cache or from the brokers. After consuming
-   * records, pass the batches to {@link keep}, which caches the rest.
+   * Returns batches with about `wantedRecords` records in total, from the cache or from the brokers. Afterwards, call
+   * {@link keep} to cache the records that were not consumed.
    */
   async fetch(
     run: FetchState,
@@ -113,9 +113,9 @@ export class RecordFetcher {
     waitMs: number,
   ): Promise<readonly FetchOutcome[]> {
     const { topic, isolation, positions, until, starved } = run;
-    // A partition is starved if it has unread records but its last fetch was empty. Request those partitions first,
-    // because only the first partition is sure to get a batch that exceeds the byte limit. Before Kafka 4.2, it is also
-    // the only one that is read from remote storage.
+    // Request the starved partitions first: those that have unread records but returned none last time. The broker
+    // returns an oversized batch only for the first partition. Before Kafka 4.2, it also reads only one partition per
+    // request from remote storage.
     const requested = new Set(missing);
     const ordered = new Set([...[...starved].filter((partition) => requested.has(partition)), ...missing]);
     const offsetsLeft = (partition: number): number =>
@@ -133,8 +133,8 @@ export class RecordFetcher {
       [...byLeader].map(async ([leader, ranges]) => {
         if (leader < 0) return ranges.map(({ partition }) => unreachableLeaderOutcome(partition));
         const maxBytes = Math.ceil((plan.totalBytes * ranges.length) / all.length);
-        // Give the broker more time if a partition has unread records but returned none last time. This adds no
-        // latency, because the broker responds as soon as it has read the records.
+        // If a partition has unread records but returned none last time, the broker may need longer to read them from
+        // remote storage. A higher `maxWaitMs` is harmless, because the broker responds as soon as it has the records.
         const isStarved = ranges.some(({ partition }) => starved.has(partition));
         const maxWaitMs = isStarved ? Math.max(waitMs, run.remoteWaitMs) : waitMs;
         const wasThrottled = this.#client.throttleLeftMs(leader) > 0;
@@ -164,8 +164,8 @@ export class RecordFetcher {
 }
 
 /**
- * Updates `run.starved`, the partitions that have unread records but returned none. If there is such a partition and
- * the whole response is empty, a read from remote storage (KIP-405) probably timed out, so the next fetch waits longer.
+ * Updates `run.starved`, the partitions that have unread records but returned none. Their records may be in remote
+ * storage (KIP-405), so this also raises `run.remoteWaitMs`, the wait time for fetching them again.
  */
 function noteStarved(run: FetchState, outcomes: readonly FetchOutcome[]): void {
   let [hasRecords, hasStarved] = [false, false];

@@ -24,7 +24,7 @@ export type FoundRecord = {
 
 /** The number of fetch attempts. A failed fetch is retried once, because the leader may have changed. */
 const attemptsMax = 2;
-/** A fetch is sized to also cover the next requested record if that record is at most this many offsets ahead. */
+/** When several records are looked up, those that are at most this many offsets apart are fetched together. */
 const neighborOffsetsMax = 8;
 const heldBytesMax = 32 * 1_048_576;
 const retryMs = 50;

@@ -17,11 +17,11 @@ const workerBudgetMs = 500;
 /** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
 /**
- * If the worker thread overruns its time budget by this much, it is terminated. The user's filter expression is then
- * assumed to be stuck on one record.
+ * If the worker thread has not responded this long after `workerBudgetMs` has passed, the user's filter is assumed to
+ * be stuck on one record, and the thread is terminated.
  */
 const recordTimeoutMs = 5000;
-/** An idle worker is stopped after this time. It uses 15 MB and takes 50 ms to start. */
+/** An idle worker thread is stopped after this time, to free its memory. */
 const idleMs = 60_000;
 
 type Waiting = { readonly resolve: (result: MatchResult) => void; readonly reject: (error: unknown) => void };
@@ -42,9 +42,9 @@ export class RecordMatcher {
   }
 
   /**
-   * Matches the records in the given batches, in offset order, until the time budget runs out. At least one record is
-   * examined, unless its schema must be looked up first. Throws ClusterError if the worker thread takes too long for a
-   * single record.
+   * Applies the search text and filter to the records in the given batches. It stops early when the time budget runs
+   * out, or at a record whose schema has not been looked up. Throws ClusterError if the worker thread takes too long
+   * for a single record.
    */
   async match(request: Omit<MatchRequest, 'id' | 'budgetMs'>): Promise<MatchResult> {
     const id = ++this.#lastRequestId;
@@ -108,8 +108,8 @@ export class RecordMatcher {
 }
 
 /**
- * Locates the worker script. It sits next to the broker bundle, outside the asar archive, from which workers cannot be
- * loaded. Returns null when running from source.
+ * Locates the worker script, or returns null when running from source. Electron cannot load a worker from the asar
+ * archive, so the packaged app uses the unpacked copy.
  */
 function threadScript(): string | null {
   const here = import.meta.url.replace('app.asar/', 'app.asar.unpacked/');

@@ -19,7 +19,7 @@ export function createSearchableRecord(partition: number, record: StoredRecord):
 
 export class SearchableRecord implements FilterScope {
   readonly partition: number;
-  /** Why a key or value that the search needed could not be decoded, or null. */
+  /** The first decoding failure of the record's key or value during the search, or null if there was none. */
   failure: string | null = null;
   readonly #record: StoredRecord;
   readonly #decoder: RecordDecoder;
@@ -85,8 +85,8 @@ function valueOf(decoded: DecodeResult | null): unknown {
 const textOf = (bytes: Uint8Array | null): string | null => bytes && decodeAs(bytes, 'auto').text;
 
 /**
- * Whether the decoded text contains `wanted`. It is searched both with and without type labels, such as the branch
- * names of Avro unions.
+ * Whether the decoded text contains `wanted`. The text is searched both with and without the branch names of unions, as
+ * in Avro.
  */
 function containsDisplayedText(read: DecodeResult | null, wanted: string): boolean {
   return read !== null && (has(read.text, wanted) || (read.typed !== undefined && has(read.typed(), wanted)));

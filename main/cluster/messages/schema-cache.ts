@@ -38,8 +38,8 @@ const foundTtlMs = 60_000;
 const notFoundTtlMs = 1000;
 const concurrentLookupsMax = 8;
 /**
- * A read stops looking up schema ids after this many unknown ones. Binary data that only resembles Confluent's framing
- * can contain any number of ids, which would flood the registry.
+ * The number of unknown schema ids after which one read request makes no more lookups. Binary data that only resembles
+ * Confluent's framing can contain any number of ids, which would flood the registry.
  */
 const unknownPerReadMax = 100;
 const tooManyUnknown: SchemaLookupResult = {
@@ -60,8 +60,8 @@ export class SchemaCache {
   }
 
   /**
-   * Returns a table of the cached schema lookups for a topic. A read keeps its own table, so eviction from the cache
-   * does not affect a read in progress.
+   * Returns a copy of the cached schema lookups for a topic. Each read request works on its own copy, so cache eviction
+   * cannot affect a request in progress.
    */
   tableFor(topic: string): SchemaLookupTable {
     if (this.#source() === null) return createLookupTableWithoutRegistry();

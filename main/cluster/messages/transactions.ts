@@ -17,8 +17,8 @@ export type TransactionTracker = {
 };
 
 /**
- * Creates a transaction tracker from a read_committed fetch response. Without a response, all transactional batches are
- * reported as open.
+ * Creates a transaction tracker from a read_committed fetch response. Without a response, all transactional data
+ * batches are reported as open.
  */
 export function trackTransactions(
   response: Pick<FetchedPartition, 'abortedTransactions' | 'lastStableOffset'> | undefined,

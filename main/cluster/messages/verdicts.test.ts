@@ -34,7 +34,7 @@ const shown = async (changes: Partial<MatchRequest>, nowMs: () => number = () =>
     }),
   );
 
-test('every record from the start offset is examined until wantedMax records match', async () => {
+test('the search of each partition runs from its start offset and stops at the match limit', async () => {
   expect(await shown({})).toEqual([
     { endOffset: 14, matches: [12, 13] },
     { endOffset: 14, matches: [10, 12, 13] },

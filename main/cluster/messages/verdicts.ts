@@ -46,7 +46,7 @@ export type MatchResult = {
   readonly verdicts: MatchVerdictsByPartition;
   readonly examined: number;
   /**
-   * The schemas that must be looked up before matching can continue, or null if matching did not stop at a missing
+   * The schemas that must be looked up before the search can continue, or null if the search did not stop at a missing
    * schema.
    */
   readonly missing: MissingSchemas | null;

@@ -19,8 +19,8 @@ type QuorumHandlers = Pick<EndpointHandlers, 'quorum.describe' | 'quorum.log'>;
 /** Maximum number of cached entries. */
 const entriesMax = 2000;
 /**
- * The first read of the metadata log starts this many offsets before the high watermark. Most records in that range are
- * NoOpRecords.
+ * The first read of the metadata log starts this many offsets before the high watermark. On a quiet cluster, most
+ * records in that range are NoOpRecords.
  */
 const offsetsBackMax = 100_000;
 const fetchBytesMax = 1_048_576;

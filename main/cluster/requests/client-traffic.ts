@@ -40,8 +40,8 @@ export class ClientTrafficTracker {
     const connectionKey = connectionKeyOf(brokerId, report.connection);
     const before = this.#connections.get(connectionKey);
     const client = this.#clientOf(report);
-    // Connections are grouped into clients by details such as the client id and software name, which a broker may learn
-    // only later. If that moves this connection to another client, remove it from the previous one.
+    // Connections are grouped into clients by details such as the client id and software name. A broker may learn these
+    // details late, so a connection can move from one client to another.
     if (before !== undefined && before.client !== client) before.client.open.delete(connectionKey);
     // The counters are cumulative, so add only their growth since the last report. If the request count has decreased,
     // the broker has reset its counters, so add the full values.

@@ -240,7 +240,7 @@ test('requests.details decodes a request, and fails for one that is no longer ke
   expect(() => monitor.handlers()['requests.details']({ id: 2 })).toThrow('no longer kept');
 });
 
-test('the demo workload counts as a client, but Highwater’s own admin clients do not', () => {
+test('lists the demo workload among the user’s clients, but not Highwater’s own admin clients', () => {
   const traffic = new ClientTrafficTracker();
   const ids = ['shop', 'highwater-demo', 'highwater-ui-messages', 'highwater-supervisor', 'highwater'];
   for (const clientId of ids) traffic.note(1, connection(clientId, { clientId }));
@@ -256,7 +256,7 @@ test('the request rate is null before two samples exist', () => {
   expect(rateAt(1_000)).toBe(0);
 });
 
-test('brokers are asked to report requests for more than 30 s at a time, to tolerate an overloaded machine', () => {
+test('request reporting stays on for more than 30 s without being renewed', () => {
   const { watches } = monitored();
   expect(watches[0]?.[0]).toBeGreaterThan(30_000);
 });

@@ -21,8 +21,8 @@ import { RetriedRequestDetector } from './retry-links.ts';
 
 export type RequestSubscriberFlags = {
   /**
-   * `clients` is true if there are subscribers to client requests, and `brokers` if there are subscribers to
-   * inter-broker requests.
+   * Whether the monitor has subscribers that receive the captured client requests (`clients`) and inter-broker requests
+   * (`brokers`).
    */
   readonly clients: boolean;
   readonly brokers: boolean;
@@ -44,8 +44,8 @@ const pushIntervalMs = 200;
 const pushesPerClientList = 5;
 const pushesPerRenewal = 5;
 /**
- * Brokers stop reporting requests after this long unless the monitor asks again. The time must outlast a stall of this
- * process on an overloaded machine, because missing requests would make `highwater probe` misjudge the program under
+ * Brokers stop reporting requests after this long unless the monitor asks again. It is long because this process may
+ * stall on an overloaded machine, and a gap in the reports would make `highwater probe` misjudge the program under
  * test.
  */
 const leaseMs = 60_000;
@@ -90,7 +90,10 @@ export class RequestMonitor {
     };
   }
 
-  /** Starts or stops the brokers' request reporting as needed. Call it whenever a subscription starts or ends. */
+  /**
+   * Turns the brokers' request reporting on while the monitor has subscribers, and off when it has none. Call it
+   * whenever a subscriber is added or removed.
+   */
   audienceChanged(): void {
     const before = this.#audience;
     const now = this.#options.audience();
@@ -161,9 +164,9 @@ export class RequestMonitor {
     const batches = apiKey === ApiKey.Produce ? extractBatchFingerprints(fields) : [];
     const fingerprints = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
     const id = ++this.#lastId;
-    // Read the monotonic clock first, so that a pause before the wall clock is read can only make the request's
-    // timestamp too late, never too early. Otherwise `highwater probe` could wrongly conclude that a program committed
-    // an offset before writing its output.
+    // Compute the request's wall-clock time from its age. Read the monotonic clock before the wall clock, so that a
+    // pause between the two reads cannot date the request too early. `highwater probe` sorts requests by this time, and
+    // a commit dated too early could seem to precede the program's output.
     const ageMs = clock.monotonicMs() - report.receivedMs;
     const wallMs = clock.wallMs() - ageMs;
     const view: RequestView = {

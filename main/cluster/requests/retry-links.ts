@@ -7,7 +7,7 @@ const failedMax = 2000;
 type Failed = { readonly id: number; readonly atMs: number };
 
 export class RetriedRequestDetector {
-  /** Failed requests by client and content, oldest first. */
+  /** Failed requests, keyed by client and content, oldest first. */
   readonly #failed = new Map<string, Failed>();
 
   /**

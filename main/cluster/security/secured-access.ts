@@ -15,7 +15,7 @@ export type SecuredAccess = {
    */
   readonly tls?: { readonly clientAuth?: ClientAuth | undefined } | undefined;
   /**
-   * If set, connections between nodes (brokers and controllers) use the secured listener's security protocol.
+   * If set, brokers and controllers connect to each other with the SASL or TLS protocol that is configured for clients.
    * `password` is generated once and shared by all nodes.
    */
   readonly betweenNodes?: { readonly password?: string | undefined } | undefined;
@@ -62,8 +62,8 @@ export function mergeSecuredListenerSettings(
 export type TlsFiles = { readonly brokerFile: string; readonly authorityFile: string };
 
 /**
- * Returns the default broker properties for the secured listener, which --config can override. `configs` are the
- * properties given with --config. `others` names additional listeners that use the same security protocol.
+ * Returns the default broker properties for the SASL or TLS listener. `configs` are the user's --config properties,
+ * which override these defaults. `others` names additional listeners that use the same security protocol.
  */
 export function securedListenerDefaults(
   secured: SecuredAccess | undefined,

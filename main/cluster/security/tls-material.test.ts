@@ -8,7 +8,7 @@ import {
   TlsDirectory,
 } from './tls-material.ts';
 
-test('a client key is not overwritten by a client whose name differs only in case', async () => {
+test('creating a certificate for "alice" does not overwrite the key file of "Alice" on a case-insensitive disk', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk, clock } = world.runtimeFor(1);
   const directory = new TlsDirectory('/tls');

@@ -8,7 +8,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { brokerCertificateSubject } from './secured-access.ts';
 import type { CertificateWithKey, CertificateDetails, ValidityPeriod } from './certificates.ts';
 
-/** The TLS files in `DIR/highwater/tls`, or in the directory given to `highwater certs`. */
+/** The paths of the TLS files, in the cluster's `tls` directory or in the directory given to `highwater certs`. */
 export class TlsDirectory {
   readonly path: string;
 
@@ -50,7 +50,10 @@ const authorityDays = 3650;
  * introduced for publicly trusted certificates.
  */
 const certificateDays = 397;
-/** A generated certificate that expires within this many days is renewed at the next start of the cluster. */
+/**
+ * At cluster start, the generated certificates of the CA, the brokers and the default client are renewed if they expire
+ * within this many days.
+ */
 export const certificateRenewalDays = 30;
 /** Certificates are backdated because client clocks may be behind. */
 const backdatedMs = 3_600_000;
@@ -80,8 +83,8 @@ export type CertificateSetupResult = {
 
 /**
  * Creates or renews the certificates of the brokers and the default client if they are missing or about to expire. An
- * existing CA is kept unless it is about to expire too, so that clients need no new trust store. Other clients' files
- * are replaced only if listed in `options.clients`, because the user may have signed them.
+ * existing CA is kept unless it is about to expire too, so that clients need no new trust store. Other client
+ * certificates are replaced only if they are listed in `options.clients`.
  */
 export async function ensureCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;

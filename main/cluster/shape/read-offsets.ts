@@ -22,8 +22,9 @@ export type OffsetQuery = TopicPartition & { readonly timestamp: number };
 export type FoundOffsets = ReadonlyMap<string, { readonly offset: number; readonly timestamp: number }>;
 
 /**
- * Lists the offsets for the given timestamps. A partition that fails is omitted from the result and reported in `gaps`
- * under `part`. The client must already have metadata for the partitions.
+ * Lists the offsets for the given timestamps. A partition that fails is omitted from the result. Its error is recorded
+ * in `gaps`, with `part` naming the kind of data that is missing. The client must already have metadata for the
+ * partitions.
  */
 export async function readOffsets<Part extends string>(
   client: ClusterClient,

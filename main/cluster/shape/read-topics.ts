@@ -161,9 +161,9 @@ async function readSettings(
 }
 
 /**
- * Reports in `gaps` if ACLs may hide topics from the user. Kafka omits such topics from the topic list, but returns an
- * authorization error for any name that the user may not describe, even if no such topic exists. This function
- * therefore requests a made-up name and `unlisted`, the possible topics that the list did not include.
+ * Adds an entry to `gaps` if ACLs may hide topics from the user. Kafka silently omits such topics when it lists all
+ * topics, but returns an authorization error when one is requested by name, even if it does not exist. So this function
+ * requests one made-up name, plus the suspected topics in `unlisted`.
  */
 export async function detectHiddenTopics(
   client: ClusterClient,

@@ -26,12 +26,12 @@ test('deletes a temporary cluster whose lock is stale', async () => {
   expect(existsSync(path)).toBe(false);
 });
 
-test('does not delete a temporary cluster whose supervisor releases the lock during the check', async () => {
+test('does not treat a temporary cluster as abandoned when its owner releases the lock during cleanup', async () => {
   const runtime = nodeRuntime();
   const path = makeTemporaryDirectory('highwater-drill-');
   const lock = runtime.disk.lock(`${path}/highwater/lock`);
-  // Simulate a stopping supervisor, which releases the lock right after `removeAbandonedClusters` finds the lock file.
-  // A real supervisor would then delete the cluster directory itself.
+  // Release the lock right after `removeAbandonedClusters` sees the lock file, as a cluster that is shutting down
+  // would. Such a cluster deletes its own directory.
   const exists = (file: string): boolean => {
     const isPresent = runtime.disk.exists(file);
     if (file.endsWith('/lock')) lock.release();

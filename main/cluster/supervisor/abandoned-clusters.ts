@@ -17,9 +17,9 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
   for (const name of readdirSync(tmpdir()).filter((each) => temporaryName.test(each))) {
     const path = join(tmpdir(), name);
     try {
-      // A cluster is abandoned only if its lock file exists and no process holds the lock. Without a lock file, another
-      // process is about to use the directory or is deleting it. Call `lockHolder` before `exists`: in the other order,
-      // a lock that is released normally between the two calls would look stale.
+      // A cluster is abandoned only if its lock file exists and no process holds the lock. Keep the checks in this
+      // order. If `exists` came first, a cluster that shuts down between the two calls would seem to have a lock file
+      // without a holder.
       const lock = `${path}/highwater/lock`;
       const isStale = processes.lockHolder(lock) === null && disk.exists(lock);
       if (!isStale || readEphemeralMarker(disk, path)?.isDirectoryOwn !== true) continue;
@@ -27,7 +27,8 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
       await directory.take(processes, clock, { ephemeral: true });
       directory.release();
     } catch (error) {
-      // Skip a cluster that is still running, belongs to another user, or is being deleted by another process.
+      // A ClusterError or DiskError is expected here, for example if the cluster is in use or belongs to another user.
+      // Skip that cluster, and rethrow any other error.
       if (!(error instanceof ClusterError) && !(error instanceof DiskError)) throw error;
     }
   }

@@ -30,6 +30,8 @@ export type ClusterControl = {
   dropMessage(faultId: string): Promise<void>;
   /** Returns the active faults, oldest first. */
   listFaults(): readonly ActiveFault[];
-  /** Simulates a power loss, which ends the process and discards its unsynced writes. Resolves when it has exited. */
+  /**
+   * Simulates a power loss: the broker discards its unsynced writes and exits. Resolves when the process has exited.
+   */
   powerLoss(brokerId: number, how?: PowerLossOptions): Promise<void>;
 };

@@ -45,7 +45,7 @@ test.each([
   expect(() => directory.readTopology()).toThrow(`/d/highwater/cluster.json is damaged: ${field}`);
 });
 
-test('a newer format, invalid JSON and invalid contents give different errors', () => {
+test('reading cluster.json gives different errors for a newer format, invalid JSON and invalid contents', () => {
   const later = directoryWith('cluster.json', JSON.stringify({ formatVersion: 2, all: 'new' }));
   expect(() => later.readTopology()).toThrow('has format 2, but this version of Highwater reads format 1');
   expect(() => directoryWith('cluster.json', 'null').readTopology()).toThrow('is damaged');
@@ -60,7 +60,7 @@ test('a damaged running.json is ignored if no supervisor is alive', async () => 
   await expect(directory.take(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
 });
 
-test('if process command lines cannot be read, startup waits for an orphaned broker to exit', async () => {
+test('startup waits for a suspected orphaned broker instead of killing it when its command line cannot be read', async () => {
   const brokers = [{ id: 1, pid: 308 }];
   const running = { supervisorPid: 300, controlPort: 1, token: 'token', uiUrl: null, brokers };
   const directory = directoryWith('running.json', JSON.stringify(running));

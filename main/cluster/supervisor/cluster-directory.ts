@@ -125,7 +125,7 @@ export class ClusterDirectory {
     return [this.logDir(brokerId), ...others];
   }
 
-  /** Returns the broker's log directories that exist on disk. The first one is included even if it does not exist. */
+  /** Returns the broker's first log directory, plus any additional ones that exist on disk. */
   existingLogDirs(brokerId: number): string[] {
     return this.logDirs(brokerId, logDirsMax).filter((path, index) => index === 0 || this.#disk.isDirectory(path));
   }
@@ -215,7 +215,7 @@ export class ClusterDirectory {
     return this.#disk.exists(this.file('unfinished-clone.json'));
   }
 
-  /** Whether the cluster is deleted when the directory is released. */
+  /** Whether the cluster is temporary. If so, `release()` deletes it after unlocking the data directory. */
   get isEphemeral(): boolean {
     return readEphemeralMarker(this.#disk, this.path) !== null;
   }
@@ -293,7 +293,10 @@ export class ClusterDirectory {
     this.#writeJson('throttles.json', record);
   }
 
-  /** Reads the original `cordoned.log.dirs` values of the brokers that Highwater has cordoned for removal. */
+  /**
+   * Highwater overwrites `cordoned.log.dirs` on a broker that it is about to remove. This reads the saved previous
+   * values, by broker id.
+   */
   readCordons(): OriginalCordonedLogDirs {
     const stored = this.#readJson('cordons.json');
     return stored === undefined ? {} : this.#validate('cordons.json', cordonSchema, stored);

@@ -88,7 +88,7 @@ test.each([
   expect(killed).toEqual([]);
 });
 
-test('a client without the token is disconnected if it is silent or sends too much', async () => {
+test('the control server disconnects an unauthenticated client that stays silent or sends an oversized handshake', async () => {
   const { world, runtime, connectRaw } = await served();
   const silent = await connectRaw();
   const endless = await connectRaw();

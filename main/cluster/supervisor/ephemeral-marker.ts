@@ -19,7 +19,10 @@ import {
 
 const markerSchema = v.object({
   formatVersion: v.literal(1),
-  /** True if the directory was created for this run. It is then deleted afterwards, provided that it is empty. */
+  /**
+   * True if the directory was created for this cluster. Such a directory is deleted with the cluster, unless other
+   * files remain in it.
+   */
   isDirectoryOwn: v.boolean(),
   /**
    * For each `node-N` directory that existed before the cluster was created, the files that it contained. They are kept
@@ -37,7 +40,7 @@ export type EphemeralClusterMarker = Readonly<v.InferOutput<typeof markerSchema>
 const markerPath = (path: string) => `${path}/highwater/ephemeral.json`;
 const ownDirectory: EphemeralClusterMarker = { formatVersion: 1, isDirectoryOwn: true, found: {} };
 
-/** Creates a temporary directory that is already marked as ephemeral. */
+/** Creates a temporary directory for a cluster, and marks it to be deleted when that cluster stops. */
 export function makeTemporaryDirectory(prefix: string): string {
   const path = mkdtempSync(join(tmpdir(), prefix));
   writeEphemeralMarker(nodeDisk(), path, ownDirectory);
@@ -60,9 +63,9 @@ export function readEphemeralMarker(disk: Disk, path: string): EphemeralClusterM
 }
 
 /**
- * Returns the contents of `ephemeral.json`, the file that marks a cluster for deletion when it stops. An existing
- * marker is reused. A new one lists the files that are already in the directory, so that they are kept. Returns null if
- * the directory holds a persistent Highwater or Kafka cluster, which must not be deleted.
+ * Builds the contents of `ephemeral.json`, the file that marks a cluster for deletion when it stops. It lists the
+ * directory's existing files, so that they are kept. If the file already exists, its contents are returned instead.
+ * Returns null if the directory holds a persistent Highwater or Kafka cluster, which must not be deleted.
  */
 export function buildEphemeralClusterMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
   const marker = readEphemeralMarker(disk, path);

@@ -1,4 +1,4 @@
-// Implements the fault endpoints with the supervisor's control operations.
+// Handles the API requests that inject and clear faults, by delegating to the supervisor of the broker processes.
 
 import type { FaultEndpointOutputs } from '../../contract/endpoints/faults.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';

@@ -57,13 +57,14 @@ test('a restarted cluster reserves its stored ports, so that another cluster can
   await first.close();
   const topology = { brokers: assignedBrokers } as unknown as Topology;
   expect(await assignBrokerPorts({ network, free: open() }, [1, 2, 3], undefined, topology)).toEqual(assignedBrokers);
-  // The clock has not advanced, so the same port group would be tried first.
+  // The search for free ports starts at a position derived from the time. The clock has not advanced, so this second
+  // cluster tries the first cluster's ports first.
   const ofAnother = await assignBrokerPorts({ network, free: open() }, [1, 2, 3], 0, null);
   const portsOf = (of: typeof assignedBrokers) => of.flatMap((each) => [each.port, each.controllerPort]);
   expect(shared(portsOf(ofAnother), portsOf(assignedBrokers))).toEqual([]);
 });
 
-test('all listeners of a cluster get distinct ports from one port group', async () => {
+test('all listeners of a cluster get distinct ports from one reserved range', async () => {
   const { open, network, listening } = machine();
   const free = open();
   const brokers = await assignSecuredPorts(

@@ -13,13 +13,13 @@ const [portMin, portMax] = [20_000, 32_000];
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * The starting point of the search for a free port group advances by one group per interval, and wraps around after
- * about twelve minutes. New clusters therefore rarely take the ports of a cluster that was just stopped.
+ * The search for free ports starts `groupSize` ports higher after each such interval, and wraps around after about
+ * twelve minutes. New clusters therefore rarely take the ports of a cluster that was just stopped.
  */
 const rotationIntervalMs = 1000;
 /**
- * If a block of ports is in use, the search skips ahead by this many blocks. The value is coprime with `groupCount`, so
- * no block is tried twice.
+ * Ports are allocated in groups of consecutive numbers. If a group is in use, the search skips ahead by this many
+ * groups. The value is coprime with `groupCount`, so no group is tried twice.
  */
 const stride = 287;
 const attemptsMax = 100;
@@ -27,7 +27,7 @@ const attemptsMax = 100;
 export class FreePortAllocator {
   readonly #runtime: Pick<Runtime, 'network' | 'clock'>;
   readonly #listeners: Listener[] = [];
-  /** The first port of each block of consecutive ports that this cluster used in an earlier run. */
+  /** The first port of each group of `groupSize` consecutive ports that this cluster used in an earlier run. */
   readonly #kept = new Set<number>();
   #ports: number[] = [];
 
@@ -45,8 +45,8 @@ export class FreePortAllocator {
   }
 
   /**
-   * Reserves the blocks of consecutive ports that contain `ports`. Call it with the ports that this cluster used in an
-   * earlier run.
+   * Reserves the ports that this cluster used in an earlier run, so that other Highwater clusters do not pick them.
+   * Each port's whole group of `groupSize` ports is reserved.
    */
   async keep(ports: readonly number[]): Promise<void> {
     for (const port of ports.filter((each) => each >= portMin && each < portMax)) {
@@ -61,7 +61,10 @@ export class FreePortAllocator {
     await Promise.all(this.#listeners.splice(0).map((listener) => listener.close()));
   }
 
-  /** Reserves a free block of consecutive ports and returns its usable ports, or null if none was found. */
+  /**
+   * Reserves `groupSize` consecutive free ports, and returns all but the last, which marks the group as taken. Returns
+   * null if no free group is found.
+   */
   async #takeGroup(): Promise<number[] | null> {
     const rotation = Math.floor(this.#runtime.clock.wallMs() / rotationIntervalMs);
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
@@ -74,7 +77,10 @@ export class FreePortAllocator {
     return null;
   }
 
-  /** Reserves a port group by listening on its last port. Returns false if that port is already in use. */
+  /**
+   * Reserves the `groupSize` ports from `first` on by listening on the last one, which other Highwater clusters check
+   * before they use the range. Returns false if that port is already in use.
+   */
   async #guard(first: number): Promise<boolean> {
     try {
       this.#listeners.push(await listen(this.#runtime.network, guardOf(first)));

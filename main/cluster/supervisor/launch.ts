@@ -52,8 +52,10 @@ export type LaunchOptions = {
   /** Whether to run a schema registry. Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
   /**
-   * The schema registry's port. If the `port` option is 0, a free port is picked instead. Defaults to the stored
-   * registry port, unless there is none or `port` is given: it is then derived from the first broker's client port.
+   * The schema registry's port. Defaults to the stored port, or to one derived from the first broker's port.
+   *
+   * Setting the `port` option discards the stored port. With `port: 0`, this option is ignored too and a free port is
+   * picked.
    */
   readonly schemaRegistryPort?: number;
   /** Additional host names for generated certificates. */
@@ -67,13 +69,16 @@ export type LaunchOptions = {
   readonly startTimeoutMs?: number;
   /** Called when a broker exits unexpectedly after the cluster has started. */
   readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
-  /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
+  /**
+   * If true, the cluster is deleted when it stops. The option has no effect if the directory already holds a persistent
+   * cluster.
+   */
   readonly ephemeral?: boolean;
   /** Allows starting a clone that is not completely built yet. Only the clone builder sets it. */
   readonly buildsClone?: boolean;
   /**
-   * The directory for Unix domain sockets, which replace the plaintext TCP ports with `--plaintext closed`. It is
-   * created only if needed.
+   * The directory for Unix domain sockets. It is created only with `--plaintext closed`, where the sockets are used
+   * instead of the plaintext TCP ports.
    */
   readonly socketDirectory: string;
   readonly brokerScript: string;
@@ -188,7 +193,8 @@ function decideAccess(
 ): SecuredAccess | undefined {
   const secured = mergeSecuredListenerSettings(stored?.secured, requested);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
-  // `--plaintext open` needs no secured listener unless another security option is set too.
+  // `isOnlyWay: false` only keeps the plaintext port open. If that is the only security option, no SASL or TLS listener
+  // is needed.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
   if (secured.users === undefined && secured.tls === undefined) {

@@ -1,10 +1,10 @@
 // Identifies and deletes Highwater's own files in a cluster directory.
 //
-// --data can point at any directory, including a project, a home directory or an existing Kafka log directory. Nothing
-// is therefore deleted because of its location alone:
-// - a file must have a known name
-// - a log directory must contain Kafka's `meta.properties`, or nothing but a lock file
-// - any other directory must be empty
+// --data can point at any directory, such as a home directory or an existing Kafka log directory, so it may also hold
+// the user's files. Only the following are safe to delete:
+// - a file with a name that Highwater uses
+// - a log directory that contains Kafka's `meta.properties`, or nothing but a lock file
+// - an empty directory
 
 import type { Disk } from '../../runtime/runtime.ts';
 
@@ -25,7 +25,10 @@ const ownNames = [
   },
 ] as const;
 
-/** Lists the directories named like log directories, regardless of their contents. */
+/**
+ * Lists the subdirectories of `path` with names such as `node-1` or `node-1-disk-2`. Their contents are not checked, so
+ * they may not be Kafka log directories.
+ */
 export function listCandidateLogDirectories(disk: Disk, path: string): string[] {
   if (!disk.isDirectory(path)) return [];
   return disk.list(path).filter((name) => logDirectoryName.test(name) && disk.isDirectory(`${path}/${name}`));

@@ -23,9 +23,10 @@ export const loopbackHost = '127.0.0.1';
 export type PortSources = { readonly network: Network; readonly free: FreePortAllocator };
 
 /**
- * Assigns ports to all brokers. `port` is the first broker's port. If it is 0, free ports are picked. If it is
- * undefined, the stored or default ports are used. `newIds` and `observerIds` apply only if there is no stored cluster.
- * Throws ClusterError if a client or controller port is in use.
+ * Assigns ports to the brokers of `stored`, the saved topology. If there is none, the brokers are `newIds`, of which
+ * `observerIds` are non-voters. Throws ClusterError if a client or controller port is in use.
+ *
+ * `port` is the first broker's client port. Pass 0 to pick free ports, or undefined to use the saved or default ports.
  */
 export async function assignBrokerPorts(
   { network, free }: PortSources,
@@ -104,11 +105,11 @@ function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rac
 }
 
 /**
- * Returns a broker's client port minus the cluster's first port. The initial voters get offsets 0, 1, 2 and so on.
- * Later brokers are offset by id, so that removing one does not change the ports of the others. For example, with
- * voters 1 to 3, broker 5 gets offset 4 even if broker 4 was removed.
+ * Returns how far a broker's client port is above the cluster's first port: 0, 1, 2 and so on for the initial voters.
+ * For a broker added later, the distance depends on its id, so that removing one broker does not change the ports of
+ * the others. With voters 1 to 3 starting at port 9092, broker 5 gets 9096 even if broker 4 was removed.
  *
- * If the ids do not fit this scheme, as may happen in a clone of another cluster, each broker's offset is its index in
+ * If the ids do not fit this scheme, as may happen in a clone of another cluster, returns the broker's index in
  * `brokers`.
  */
 function portOffsetOf(id: number, brokers: readonly Pick<TopologyBroker, 'id' | 'isObserver'>[]): number {
@@ -162,8 +163,8 @@ export async function assignSecuredPorts(
 }
 
 /**
- * Returns one port for the schema registry. `known` is the requested or stored port, if any. The default for the
- * registry's secured port is derived from its plaintext port, which the caller passes as `plain`.
+ * Picks the schema registry's plaintext port. To pick its secured port instead, pass the plaintext port as `plain`.
+ * `known` is the requested or stored port, if any.
  */
 export async function assignRegistryPort(
   { network, free }: PortSources,
@@ -205,7 +206,10 @@ export async function assignRegistryPorts(
   return { schemaRegistryPort, securedSchemaRegistryPort };
 }
 
-/** Adds the ports of the listener for containers and other machines, which reach this host as `advertise`. */
+/**
+ * Assigns each broker a port for the listener that containers and other machines connect to. `advertise` is the host
+ * name or address that those clients use.
+ */
 export async function assignExternalPorts(
   { network, free }: PortSources,
   assignedBrokers: TopologyBroker[],

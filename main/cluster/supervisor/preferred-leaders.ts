@@ -29,7 +29,8 @@ type DisplacedPartition = {
 
 export class PreferredLeaderElection {
   /**
-   * Resolves when every partition is led by its preferred replica, or when the election has timed out or was cancelled.
+   * Resolves when the partitions have their preferred leaders back, or when the election has timed out or was
+   * cancelled.
    */
   readonly finished: Promise<void>;
   readonly #runtime: Runtime;
@@ -51,8 +52,8 @@ export class PreferredLeaderElection {
   async #run(): Promise<void> {
     const { clock } = this.#runtime;
     const deadlineMs = clock.monotonicMs() + electionTimeoutMs;
-    // The partitions that still need an election. The first poll fills this set, and it only shrinks afterwards, so
-    // that later leader changes are not undone.
+    // The partitions that have not yet returned to their preferred leader. The first poll fills this set, and it only
+    // shrinks afterwards. Otherwise a partition whose leader changes later for another reason would be moved back too.
     let pending: ReadonlySet<string> | null = null;
     for (let pollMs = firstPollMs; !this.#isCancelled && clock.monotonicMs() < deadlineMs; pollMs *= 1.3) {
       try {

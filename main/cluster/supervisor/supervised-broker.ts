@@ -19,7 +19,10 @@ export type BrokerFailure = { readonly message: string; readonly advice: string 
 export type SupervisorCallbacks = {
   /** Adds an event to the journal (the cluster's event log). */
   note(entry: JournalEntry, cause: string | null): void;
-  /** Called when the broker's status has changed without a journal event. Changes with an event call `note` instead. */
+  /**
+   * Called when the broker's status has changed. Not called for a change that `note` already adds to the cluster's
+   * event log.
+   */
   changed(): void;
   report(report: ForwardedBrokerReport): void;
   /** Called when the process has exited, before the exit is recorded in the journal. */
@@ -145,8 +148,10 @@ export class SupervisedBroker {
   }
 
   /**
-   * Performs a controlled shutdown, and kills the process if it stops making progress. Rejects with ClusterError after
-   * such a kill. If `isDataKept` is false, the broker exits immediately instead, and a kill is not an error.
+   * Performs a controlled shutdown. If the shutdown stalls, kills the process and rejects with ClusterError.
+   *
+   * Pass `isDataKept: false` if the broker's data is about to be deleted. The broker then skips the controlled
+   * shutdown, and this method does not reject even if it has to kill the process.
    */
   async stop(cause: string | null, { isDataKept = true } = {}): Promise<void> {
     const process = this.#running();

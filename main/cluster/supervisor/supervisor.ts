@@ -1,5 +1,5 @@
-// Runs the brokers of a cluster: starts and stops them, injects faults, and collects their telemetry in the view. It
-// communicates with brokers only through broker/contract.ts and the Kafka protocol.
+// Runs the brokers of a cluster: starts and stops them, injects faults, and collects their telemetry in a
+// `ClusterViewState`. The supervisor communicates with brokers only through broker/contract.ts and the Kafka protocol.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
@@ -365,7 +365,8 @@ export class Supervisor implements ClusterControl {
   }
 
   /**
-   * Adds an event to the journal (the cluster's event log). Brokers' own events arrive with their telemetry instead.
+   * Adds an event to the journal (the cluster's event log). Events that occur inside a broker do not pass through this
+   * method; they arrive with the broker's telemetry.
    */
   record(entry: JournalEntry, cause: EventId | string | null = null): EventId {
     const { clock } = this.#options.runtime;

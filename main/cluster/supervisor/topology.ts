@@ -62,7 +62,7 @@ export const securedPortOffset = 50;
 export const metricsPortOffset = 150;
 /** Default distance between the first broker's client port and the schema registry's port. */
 export const schemaRegistryPortOffset = 190;
-/** Default distance between a broker's client port and its port for remote clients. */
+/** By default, a broker's port for remote clients is its local plaintext port plus this number. */
 export const externalPortOffset = 1000;
 export const defaultPort = 19092;
 export const brokersMax = 32;
@@ -80,8 +80,8 @@ export function buildBrokerProperties(
 ): Record<string, string> {
   const quorumVoters = initialVoters(topology);
   const count = quorumVoters.length;
-  // The default replication factor is 3, but at most the number of initial voters, because any other broker can be
-  // removed.
+  // The initial quorum voters are the only brokers that cannot be removed. Cap the default replication factor at their
+  // number, so that there are always enough brokers for it.
   const replicationFactor = String(Math.min(3, count));
   const minInSync = String(Math.min(2, count));
   const voters = quorumVoters.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
@@ -99,9 +99,7 @@ export function buildBrokerProperties(
     'share.coordinator.state.topic.replication.factor': replicationFactor,
     'share.coordinator.state.topic.min.isr': minInSync,
     ...brokerConfigProfiles[topology.profile],
-    // With an authorizer, Highwater's own client and the nodes must be super users. If --config overrides
-    // `super.users`, a broker refuses to start unless the list includes the principal that the nodes use to connect to
-    // controllers.
+    // With an authorizer, make the brokers and Highwater's own client super users, so that ACLs cannot lock them out.
     ...('authorizer.class.name' in topology.configs ? { 'super.users': defaultSuperUsers(topology.secured) } : {}),
     ...securedListenerDefaults(topology.secured, tlsFiles, topology.configs, external === null ? [] : [external.name]),
     ...topology.configs,
@@ -123,7 +121,10 @@ export function initialVoters({ brokers }: Topology): readonly TopologyBroker[] 
   return brokers.filter((each) => each.isObserver !== true);
 }
 
-/** Returns the other brokers' ports, which a broker uses to identify the peer of a connection. */
+/**
+ * Returns the listening ports of the other brokers. To apply network faults, a broker looks up the destination port of
+ * each outgoing connection in this list to find out which broker it is connecting to.
+ */
 export function otherBrokerPorts({ brokers }: Topology, brokerId: number): PeerBrokerPorts {
   return brokers
     .filter(({ id }) => id !== brokerId)
@@ -148,14 +149,20 @@ export function schemaRegistryUrlOf(topology: Topology): string | null {
   return schemaRegistryPort === undefined ? null : `http://${host}:${schemaRegistryPort}`;
 }
 
-/** Returns the bootstrap servers for clients: the secured ones if the plaintext port is closed. */
+/**
+ * Returns the bootstrap servers that clients should use. These are the plaintext listener's addresses, or the SASL or
+ * TLS listener's if the cluster was started with `--plaintext closed`.
+ */
 export function clientBootstrapServers(topology: Topology): string {
   return topology.secured?.isOnlyWay === true
     ? (securedBootstrapServers(topology) ?? plaintextBootstrapServers(topology))
     : plaintextBootstrapServers(topology);
 }
 
-/** Returns the secured registry URL, or null. It uses HTTPS if the brokers' secured listener uses TLS. */
+/**
+ * Returns the URL of the schema registry's port for clients that use authentication or TLS, or null if there is no such
+ * port. The scheme is `https` only if the brokers have a TLS listener.
+ */
 export function securedSchemaRegistryUrlOf({ host, secured, securedSchemaRegistryPort }: Topology): string | null {
   if (securedSchemaRegistryPort === undefined) return null;
   return `${secured?.tls === undefined ? 'http' : 'https'}://${host}:${securedSchemaRegistryPort}`;

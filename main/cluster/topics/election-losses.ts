@@ -18,7 +18,10 @@ const timeoutMs = 5000;
 /** Returns a partition's last observed high watermark, or null if none was observed. */
 export type LastHighWatermarkLookup = (topic: string, partition: number) => number | null;
 
-/** Returns an estimate for each leaderless partition of the topic. Throws ClusterError. */
+/**
+ * For each leaderless partition of the topic, returns the replica that an unclean election would choose and the offsets
+ * that show how many records would be lost. Throws ClusterError.
+ */
 export async function estimateUncleanElectionLosses(
   client: ClusterClient,
   topic: string,

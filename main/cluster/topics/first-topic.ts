@@ -1,4 +1,5 @@
-// A topic to create at startup. The type has its own file, without imports, because the npm package's types include it.
+// A topic to create at startup. Keep this file free of imports: the npm package publishes this type, so its
+// declarations would also pull in the imported files.
 
 export type FirstTopic = {
   readonly name: string;

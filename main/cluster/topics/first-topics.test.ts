@@ -5,7 +5,8 @@ import type { FirstTopic } from './first-topic.ts';
 import { createStartupTopics } from './first-topics.ts';
 
 /**
- * Starts a simulated cluster. The returned `late` is a broker that is neither the controller nor the bootstrap server.
+ * Starts a simulated cluster. In the result, `late` is the id of a broker that tests can delay or kill, because it is
+ * neither the controller nor the bootstrap server.
  */
 async function started() {
   const cluster = new SimulatedCluster(1);

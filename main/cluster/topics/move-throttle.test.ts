@@ -4,7 +4,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ReassignmentThrottle, type SavedReassignmentThrottles } from './move-throttle.ts';
 
-test('a throttle rate left on an unreachable broker is replaced when the next throttle is set', async () => {
+test('setting a throttle replaces an old rate that could not be removed while its broker was unreachable', async () => {
   const cluster = new SimulatedCluster(1);
   await cluster.startAll();
   const { world } = cluster;

@@ -49,8 +49,8 @@ export class ReplicaLogHandlers {
         producersProblem: null,
       };
     } catch (error) {
-      // Return the error as part of the result, so that the replicas' files can be shown even if the leader is
-      // unavailable.
+      // Fetching the active producers fails if the leader is unavailable. Still return the replicas, which were read
+      // from disk, and include the error in the result.
       const producersProblem = errorMessage(error);
       return { replicas, producers: [], producersProblem };
     }

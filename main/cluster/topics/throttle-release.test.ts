@@ -41,7 +41,7 @@ it('a throttle is released when its reassignment finishes', async () => {
   expect(state.released).toEqual(['orders beside 1', 'payments beside 0']);
 });
 
-it('a throttle is released after 30 s if its reassignment is never requested', async () => {
+it('a throttle is removed after 30 s if no reassignment is requested for the topic', async () => {
   const { world, state, release } = start();
   release.throttled('orders');
   await world.runFor(20_000);
@@ -60,7 +60,7 @@ it('a throttle set before the app restarted is removed once the cluster responds
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('a topic that is throttled again during throttle removal has its new throttle removed too', async () => {
+it('a throttle set while the previous one is being removed is still removed after its reassignment ends', async () => {
   const { world, state, release } = start();
   const move = (): void => {
     release.throttled('orders');

@@ -1,11 +1,11 @@
-// Removes a reassignment throttle when the reassignment ends, even if no page is open or the engine has restarted.
+// Removes a reassignment throttle when the reassignment ends, even if no page is open or Highwater has restarted.
 // Throttles that users set directly as configs are not touched.
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 export type ThrottleRemoverOptions = {
   readonly clock: Clock;
-  /** Topics that an earlier run of the engine throttled. */
+  /** Topics that Highwater throttled before it was restarted. */
   readonly remembered: readonly string[];
   /** Returns the topics with reassignments in progress. Rejects if they cannot be listed. */
   listReassigningTopics(): Promise<ReadonlySet<string>>;
@@ -82,7 +82,8 @@ export class ThrottleRemover {
         if (this.#throttles.get(topic) === throttle) this.#throttles.delete(topic);
       }
     } catch {
-      // The next poll retries. Typically the cluster is unreachable or the controller is changing.
+      // Listing reassignments or removing a throttle failed, for example because the cluster is unreachable. The next
+      // poll retries.
     }
   }
 

@@ -12,12 +12,12 @@ export class ChangedKeys<Key> {
     return this.#gone;
   }
 
-  /** Marks a key as changed. Unlike `put`, this leaves the key in `removed` if it is there. */
+  /** Marks a key as changed. If the key was marked as removed, it stays removed. */
   touch(key: Key): void {
     this.#changed.add(key);
   }
 
-  /** Marks a key as changed and present, undoing any removal. */
+  /** Marks a key as added or updated. If the key was marked as removed, that mark is cleared. */
   put(key: Key): void {
     this.#changed.add(key);
     this.#gone.delete(key);

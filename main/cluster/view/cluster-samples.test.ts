@@ -98,7 +98,7 @@ it('offset resets in either direction do not count as consumption', () => {
   expect(add(samples, 13, empty(500, 9000))).toMatchObject({ consumedPerSecond: 100 });
 });
 
-it('a reset while the group is empty does not inflate the rate after members rejoin', () => {
+it('resetting an empty group’s offsets does not inflate its consumption rate after members rejoin', () => {
   const samples = new ClusterSampler();
   const empty = (committed: number): GroupView => ({ ...group(committed, 90_000), members: [] });
   for (const second of [0, 1, 2, 3]) add(samples, second, group(100 * second, 90_000));

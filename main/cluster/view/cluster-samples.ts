@@ -1,4 +1,4 @@
-// Keeps a short history of broker and group metrics. The caller adds a sample once per second and passes the time. The
+// Keeps a short history of broker and group metrics. The caller adds samples periodically and passes the time. The
 // numbers of groups, partitions and samples are bounded.
 
 import type { ClusterView, GroupView } from '../../contract/views.ts';
@@ -13,7 +13,8 @@ import { SteppedCounterRateEstimator } from './step-rate.ts';
 
 const groupsMax = 500;
 /**
- * The number of recently viewed groups that are always sampled, even if the cluster has more than `groupsMax` groups.
+ * Metrics are recorded for at most `groupsMax` consumer groups. This many of the most recently viewed groups are always
+ * among them.
  */
 const openedGroupsMax = 20;
 const partitionsMax = 500;
@@ -105,8 +106,8 @@ class GroupRateTracker {
   readonly #committed = new SteppedCounterRateEstimator();
   readonly #ends = new SteppedCounterRateEstimator();
   /**
-   * Encodes the number of partitions with offsets and whether the group has members. The rate calculation restarts when
-   * this value changes.
+   * Identifies the conditions under which the group's offsets were last summed, such as `12 true` for 12 partitions and
+   * a group with members. Sums with different keys cannot be compared to compute a rate.
    */
   #sumKey = '';
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
@@ -121,9 +122,9 @@ class GroupRateTracker {
       committed += position;
       ends += each.logEndOffset;
     }
-    // Restart the rate calculation when the sum of offsets may have jumped without any consumption. That is the case
-    // when the set of counted partitions changes size, or when the group becomes or stops being empty, because an empty
-    // group's offsets can be reset.
+    // Restart the rates if the number of summed partitions changes, because the sum then jumps without any consumption.
+    // Also restart them when the last member leaves or the first one joins, because the offsets may be reset in
+    // between.
     const hasMembers = members.length > 0;
     const sumKey = `${counted} ${hasMembers}`;
     if (sumKey !== this.#sumKey) {
@@ -148,8 +149,8 @@ class GroupRateTracker {
     if (lag === null) return null;
     if (lag === 0) return 0;
     if (consumed === null || produced === null) return null;
-    // Treat a consuming group as caught up if its lag is at most one second's worth of consumed plus produced records.
-    // Some lag is normal, because records arrive between a commit and the next sample.
+    // Treat a consuming group as caught up if its lag is no more than the records consumed in one second plus those
+    // produced in one second. Some lag is normal, because records arrive between a commit and the next sample.
     const left = Math.min(lag, this.#lagAtCommit ?? lag);
     if (consumed > 0 && left <= consumed + produced) return 0;
     const gainPerSecond = consumed - produced;

@@ -213,7 +213,7 @@ test('a group’s lag stays known when a partition loses its leader', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: 6, partitions: [{ logEndOffset: 10, lag: 6 }] });
 });
 
-test('while an external leader is unreachable, the last known lag is kept and the message rate is unknown', () => {
+test('while a partition’s leader is unreachable, the last known lag is kept and the message rate is unknown', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
@@ -277,7 +277,7 @@ test('metric updates for many partitions are rate-limited and sent together', ()
   expect(takeMetricUpdateCount()).toBe(count);
 });
 
-test('a partition’s rate falls to zero when its leader’s reports stop including it', () => {
+test('a partition’s message rate falls to zero when the leader’s telemetry has no more updates for it', () => {
   const at = (monotonicMs: number, logEndOffset: number | null) =>
     state.applyTelemetry(
       1,
@@ -319,7 +319,7 @@ test('deleting a topic removes its partitions', () => {
   expect(state.view().partitions).toEqual([]);
 });
 
-test('a partition’s min.insync.replicas comes from the leader’s report and is included in the next delta', () => {
+test('min.insync.replicas from the leader’s telemetry is published as a change to the partition', () => {
   expect(state.view().partitions[0]?.inSyncMin).toBeUndefined();
   state.takeDelta();
   state.applyTelemetry(1, telemetry({ replicas: [{ ...replica('leader', 12, 10), inSyncMin: 2 }] }), 2);
@@ -335,7 +335,7 @@ test('an in-sync follower’s log end offset is capped at the leader’s, even i
   expect(logEnds()).toEqual([41, 40]);
 });
 
-test('an in-sync follower’s log end offset is raised to the high watermark if its report is older than the leader’s', () => {
+test('the view never shows an in-sync follower’s log end offset below the leader’s high watermark', () => {
   state.applyTelemetry(1, telemetry({ replicas: [replica('leader', 41, 40)] }), 1);
   expect(logEnds()).toEqual([41, 40]);
   state.applyTelemetry(1, telemetry({ replicas: [{ ...replica('leader', 50, 50), inSyncReplicas: [1] }] }), 1);
@@ -343,7 +343,7 @@ test('an in-sync follower’s log end offset is raised to the high watermark if 
 });
 
 test.each(['before', 'after'])(
-  'a killed leader is never shown behind an in-sync follower, if the follower’s report arrives %s the kill',
+  'when a leader is killed, its displayed offsets rise to those that an in-sync follower reports %s the kill',
   (when) => {
     if (when === 'after') setProcess(1, 'killed');
     state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);

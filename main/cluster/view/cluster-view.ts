@@ -1,8 +1,10 @@
-// Builds the cluster view, which is the state that the screens show, from broker reports and process events. It also
-// produces numbered deltas for subscribers. Pure: the events carry the time.
+// Builds the cluster view, which is the state that the screens show, from broker reports and process events. Also
+// produces numbered deltas, which give subscribers only what has changed. All times come from the inputs; no clock is
+// read.
 //
-// In a local cluster, metadata comes from the active controller, log end offsets and sizes from the broker that holds
-// the replica, and process state from the supervisor. For an external cluster, the reports are built by polling.
+// In a local cluster, the active controller reports the metadata, each broker reports the offsets and sizes of its
+// replicas, and the supervisor reports the state of the processes. For an external cluster, the reports are built by
+// polling.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type {
@@ -43,8 +45,8 @@ type ClusterFacts = Omit<
 >;
 
 /**
- * The grace period after a commit during which a committed offset beyond the known log end counts as zero lag. In a
- * local cluster, the coordinator's telemetry can show a commit before the leader's telemetry shows the records.
+ * How long to wait for the partition leader's telemetry before flagging a committed offset as beyond the log end. In a
+ * local cluster, the coordinator can report a commit before the leader reports the records.
  */
 const leaderReportMsMax = 1500;
 
@@ -77,8 +79,8 @@ export class ClusterViewState {
   readonly #partitions = new Map<string, PartitionViewState>();
   readonly #groups = new Map<string, KnownGroup>();
   /**
-   * When each recently changed group was last reported. A group's lag may be computed from outdated log end offsets at
-   * first, so the group is published again after `leaderReportMsMax`.
+   * The time of each group's latest change. The group is sent to subscribers once more `leaderReportMsMax` after that
+   * time, because its lag may at first be computed from outdated log end offsets.
    */
   readonly #recentGroups = new Map<string, number>();
   readonly #events = new EventBuffer();
@@ -97,7 +99,7 @@ export class ClusterViewState {
   #wallMs = 0;
   #number = 0;
 
-  // This field and the following ones track the changes since the last delta.
+  // This field and the following ones track what has changed since subscribers were last updated.
   #factsChanged = false;
   #quorumChanged = false;
   readonly #changes = {
@@ -213,7 +215,10 @@ export class ClusterViewState {
     this.#events.add(events);
   }
 
-  /** Updates a group's health status and whether the user watches its lag. Returns whether either changed. */
+  /**
+   * Sets a group's health status, or the flag that marks the group as watched by the user. Returns true if the view
+   * changed.
+   */
   assessGroup(groupId: string, change: KnownGroup['assessment']): boolean {
     const group = this.#groups.get(groupId);
     if (group === undefined) return false;
@@ -390,7 +395,7 @@ export class ClusterViewState {
   }
 
   /**
-   * Returns only the brokers and groups, for the once-per-second sampling. Building the full view with all partitions
+   * Returns only the brokers and groups, for periodic metrics sampling. Building the full view with all partitions
    * would be too expensive.
    */
   samplingView(): Pick<ClusterView, 'brokers' | 'groups'> {
@@ -400,7 +405,10 @@ export class ClusterViewState {
     };
   }
 
-  /** Skips a delta number. Subscribers detect the gap and fetch a new snapshot. */
+  /**
+   * Forces subscribers to fetch a new snapshot, by leaving a gap in the sequence numbers of the updates that they
+   * receive.
+   */
   skipNumber(): void {
     this.#number += 1;
   }
@@ -491,8 +499,9 @@ export class ClusterViewState {
     if (partition === undefined) return { start: null, end: null, freshness: 'stale' };
     const leader = this.#brokers.get(partition.report.leader);
     const current = leaderHighWatermark(partition, this.#brokers);
-    // On a local cluster, a commit can be reported before the leader reports the matching log end offset. On an
-    // external cluster it cannot, because each poll reads the log end offsets after the committed offsets.
+    // In a local cluster, the coordinator can report a commit before the leader reports the records, so the known log
+    // end may be outdated for a short time after a commit. This cannot happen with an external cluster, where each poll
+    // reads the log end offsets last.
     const commitAgeMs = this.#monotonicMs - (commit?.seenMs ?? -Infinity);
     const isPending = this.#facts.external === null && commitAgeMs < leaderReportMsMax;
     const isCurrent = !isPending && current !== null && leader?.isWorking === true;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CounterRates } from './counter-rates.ts';
 
-test('an idle counter has a rate of zero, and later growth is measured', () => {
+test('an idle counter has a rate of zero, and the rate is correct once the counter grows again', () => {
   const rates = new CounterRates();
   for (let atMs = 0; atMs <= 3000; atMs += 100) rates.add(atMs, { messages: 7 });
   rates.trim();

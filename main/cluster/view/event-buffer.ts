@@ -1,12 +1,12 @@
-// Buffers journal events (the cluster's event log) for the screens: the most recent events, plus older quorum and group
-// events such as elections and rebalances.
+// Keeps the most recent events of the cluster's event log for the screens. Quorum and group events, such as elections
+// and rebalances, are also stored separately so that they can be kept longer.
 
 import { maxRetainedJournalEvents, type JournalEvent } from '../../contract/views.ts';
 
 /** Quorum and group events have their own limits, so that a burst of replica events does not evict them. */
 const rareEventsMax = { quorum: 1000, group: 4000 } as const;
 export type EventHistoryCategory = keyof typeof rareEventsMax;
-/** The maximum number of events in one delta. If there are more, the oldest are dropped. */
+/** The maximum number of events in one update to subscribers. If there are more, the oldest are dropped. */
 const pendingEventsMax = 500;
 
 export class EventBuffer {

@@ -10,11 +10,10 @@ export type PartitionLogRange = {
   /** The high watermark. */
   readonly end: number | null;
   /**
-   * Whether the high watermark (`end`) can be compared with the group's committed offset. The two come from different
-   * reports.
+   * How up to date the high watermark (`end`) is, relative to the group's committed offset.
    * - `current`: the high watermark is at least as recent as the commit.
-   * - `pending`: a consumer has just committed, so the high watermark may be older than the commit.
-   * - `stale`: any other case, for example when the leader is down.
+   * - `pending`: a consumer has just committed, and the leader is expected to report a newer high watermark shortly.
+   * - `stale`: the high watermark cannot be relied on for another reason, for example because the leader is down.
    */
   readonly freshness: 'current' | 'pending' | 'stale';
 };
@@ -79,8 +78,8 @@ export function buildGroupView(
 function lagOf(committedOffset: number | null, { end, freshness }: PartitionLogRange): number | null {
   if (committedOffset === null || end === null) return null;
   if (committedOffset <= end) return end - committedOffset;
-  // The committed offset is beyond the known log end. If the leader's report is just late, the consumer has caught up
-  // and the lag is 0. Otherwise the lag is unknown.
+  // The committed offset is beyond the known log end. Right after a commit, assume that the known log end is outdated
+  // and that the consumer has caught up. Otherwise the lag is unknown.
   return freshness === 'pending' ? 0 : null;
 }
 

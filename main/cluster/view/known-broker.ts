@@ -61,8 +61,8 @@ export class KnownBroker {
   }
 
   /**
-   * Returns the replica's last report, unless that report has a different topic id and therefore belongs to a deleted
-   * topic of the same name.
+   * Returns the last reported state of this broker's replica of `partition`. Ignores a replica whose topic id is not
+   * `topicId`, because it belongs to another topic of the same name.
    */
   replica(partition: string, topicId: string): ObservedReplica | undefined {
     const replica = this.replicas.get(partition);

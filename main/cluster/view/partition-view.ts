@@ -103,8 +103,8 @@ export function leaderHighWatermark({ key, topic, report }: PartitionViewState, 
 }
 
 /**
- * Returns the highest among the last high watermarks that the partition's brokers reported, including brokers that are
- * now down. Returns null if none is known.
+ * Returns the highest known high watermark of a partition, or null if none is known. Values reported by brokers that
+ * are now down also count.
  */
 export function lastKnownHighWatermark(
   { key, topic, report, lastEnd }: PartitionViewState,

@@ -9,8 +9,8 @@
 const windowMs = 5000;
 const stepsKept = 3;
 /**
- * The rate falls to zero once the counter has not grown for this many times its average interval between increases, and
- * for at least `idleMsMin`.
+ * The counter is idle, and its rate is 0, after this many expected increases fail to occur. For example, a counter that
+ * grows every 5 s is idle after 15 s without growth. The wait is at least `idleMsMin`.
  */
 const idleIntervals = 3;
 const idleMsMin = 3000;
@@ -20,8 +20,8 @@ const idleMsMin = 3000;
  */
 const firstStepMs = 6000;
 /**
- * After the counter's first increase, the usual interval between increases is not known yet. The rate falls to zero if
- * the counter does not grow again within this time.
+ * How long to wait for the counter's second increase before reporting a rate of 0. A fixed time is needed because the
+ * interval between increases is not known yet.
  */
 const secondStepMs = 15_000;
 
@@ -54,8 +54,8 @@ export class SteppedCounterRateEstimator {
   }
 
   /**
-   * Returns the growth per second, or null if there is too little data. Fewer than `stepsMin` recent increases do not
-   * count as growth.
+   * Returns the counter's growth per second, or null if there is too little data. A positive rate requires at least
+   * `stepsMin` recent increases.
    */
   perSecond(nowMs: number, stepsMin = 0): number | null {
     const [first] = this.#steps;

@@ -1,4 +1,5 @@
-// Endpoints of the Access screen: SCRAM users, ACLs and quotas. Names match those of kafka-acls and kafka-configs.
+// Endpoints of the Access screen: SCRAM users, ACLs and quotas. ACL operations and quota keys are spelled as in
+// kafka-acls and kafka-configs.
 
 import * as v from 'valibot';
 

@@ -54,7 +54,7 @@ export type LoggerView = { readonly name: string; readonly level: string };
 export type LogTail = {
   readonly path: string;
   readonly text: string;
-  /** Byte range of `text` in the file. */
+  /** Byte position in the file at which `text` starts. The text ends at `to`. */
   readonly from: number;
   readonly to: number;
   /**

@@ -1,5 +1,5 @@
-// Endpoints that clone a running cluster into a new local cluster, or compare two running clusters. The app serves
-// them, not an individual cluster. They send only read-only requests to the clusters that they read.
+// App-wide endpoints that clone a running cluster into a new local cluster, or compare two running clusters. The source
+// and the compared clusters receive only read-only requests.
 
 import * as v from 'valibot';
 import type { CloneJobView, CloneSummary } from '../clone-views.ts';
@@ -20,7 +20,7 @@ const records = v.object({
 
 export const cloneEndpointInputs = {
   'clone.preview': v.object({ ...selection, withRecords: v.boolean() }),
-  /** Creates a stopped workspace, and builds the clone in it in the background. */
+  /** Adds a new local cluster to the app, initially shown as stopped, and builds the clone in it in the background. */
   'clone.start': v.object({ ...selection, name, records: v.nullable(records) }),
   'clone.progress': v.object({ id }),
   'clone.cancel': v.object({ id }),

@@ -69,7 +69,7 @@ export type MaskPreview = {
   })[];
   /** The number of sampled records that would be skipped. */
   readonly skipped: number;
-  /** The field paths of the masking rules that apply to this topic but match no field in the sample. */
+  /** The field paths that should be masked in this topic but were not found in any of the previewed records. */
   readonly unmatchedPaths: readonly string[];
   /** The unmasked fields that appear to contain personal data. */
   readonly suggestions: readonly MaskFieldSuggestion[];
@@ -81,7 +81,7 @@ export type CopyEndpointOutputs = {
       MessageEndpointOutputs['messages.read'],
       'positions' | 'atEnd' | 'problems' | 'gaps' | 'scanned' | 'scannedBytes'
     > & {
-      /** The number of records that were left out because the filter could not be evaluated for them. */
+      /** The number of records for which the filter expression could not be evaluated. These records are not copied. */
       readonly unfiltered: number;
     };
   'copy.readSelected': CopyReadResponse;

@@ -13,7 +13,8 @@ export const drillEndpointInputs = {
   /** Validates a drill file and returns its problems with line numbers. */
   'drill.check': v.object({ source }),
   /**
-   * Runs the drill on the current cluster, or on a dedicated one if the current cluster does not meet its requirements.
+   * Runs a drill (a scripted failure scenario). If the current cluster does not meet the drill's requirements, a
+   * dedicated cluster is used instead.
    */
   'drill.run': v.object({
     source,

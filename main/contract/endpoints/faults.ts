@@ -17,8 +17,8 @@ const targetFields = {
 };
 
 /**
- * Validates the structure of a fault from the page or the command line. The supervisor checks later whether the fault
- * is valid for the cluster.
+ * Validates the structure of a fault that the UI or the command line asks to inject. Whether the fault makes sense for
+ * the cluster is checked later.
  */
 export const faultSchema = v.variant(
   'kind',
@@ -51,8 +51,8 @@ export const faultEndpointInputs = {
   'fault.add': v.object({ fault: faultSchema }),
   'fault.clear': v.object({ faultId: v.string() }),
   /**
-   * Drops the message held by this fault and breaks its connection. Clearing the fault would deliver the message
-   * instead.
+   * Drops the Kafka request or response that a `hold` fault is delaying, and breaks its connection. Clearing the fault
+   * would deliver the message instead.
    */
   'fault.drop': v.object({ faultId: v.string() }),
   /** Returns the Kafka request or response that a `hold` fault is delaying, decoded field by field. */

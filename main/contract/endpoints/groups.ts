@@ -29,7 +29,7 @@ const reset = v.object({
 
 export const groupEndpointInputs = {
   'groups.describe': v.object({ groupId }),
-  /** Returns the group's rebalance events, which are retained longer than other journal events. */
+  /** Returns the group's rebalance events, which are kept longer than most events in the cluster's event log. */
   'groups.events': v.object({ groupId }),
   /**
    * Returns each group's lag in time, which is the age of its oldest unread record. Groups that are not in the cluster
@@ -47,7 +47,10 @@ export const groupEndpointInputs = {
   'groups.deleteOffsets': v.object({ groupId, topic: v.string() }),
   /** Returns the last offset reset or deletion made through Highwater, even if the group no longer exists. */
   'groups.lastOffsetChange': v.object({ groupId }),
-  /** Undoes the offset change with this `number`, restoring the exact offsets from before it. */
+  /**
+   * Undoes an offset reset or deletion, restoring the exact offsets from before it. `number` identifies the change, as
+   * returned by `groups.lastOffsetChange`.
+   */
   'groups.undoOffsetChange': v.object({ groupId, number: position }),
 } as const;
 

@@ -59,7 +59,10 @@ const setup = v.object({
 export const labEndpointInputs = {
   /** Starts the key-skew lab. It uses its own topic and group, which are deleted when the lab ends. */
   'labs.runKeys': setup,
-  /** Changes the partition count, the number of consumers or the key strategy while the lab is running. */
+  /**
+   * Changes the running key-skew experiment: its partition count, its number of consumers, or the form of its record
+   * keys (plain, with a suffix, or none).
+   */
   'labs.changeKeys': layout,
   'labs.endKeys': v.object({}),
   'labs.keys': v.object({}),

@@ -117,8 +117,8 @@ export const messageEndpointInputs = {
       v.object({ kind: v.literal('oldest') }),
       v.object({ kind: v.literal('newest') }),
       /**
-       * Starts far enough back to include the topic's newest `count` offsets, in total and not per partition. The
-       * result may include older offsets too. A compacted topic may yield fewer than `count` records.
+       * Starts far enough back to include at least the newest `count` offsets of all partitions combined. On a
+       * compacted topic, those offsets may hold fewer than `count` records.
        */
       v.object({ kind: v.literal('last'), count: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
       v.object({ kind: v.literal('offset'), offset }),
@@ -148,23 +148,23 @@ export const messageEndpointInputs = {
     /** The key and value decoders. Both default to `auto`. */
     decoders: v.optional(decoderChoices),
     /**
-     * Omits a decoded key or value that is just its raw bytes as text, hex or Base64. This makes an export's responses
-     * much smaller.
+     * If true, `decoded` leaves out keys and values that needed no decoding, such as plain text. The response already
+     * has their raw bytes, so this makes an export's responses much smaller.
      */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(unlimitedPreviewBytes)),
   }),
   /**
-   * Like `messages.read`, but returns each record untruncated as one formatted line. A response can hold far more
-   * records.
+   * Like `messages.read`, but returns each record untruncated as one formatted line. This form is more compact, so a
+   * response may hold more than `recordsPerReadMax` records.
    */
   'messages.lines': v.object({
     topic,
     positions,
     until: positions,
     isolation,
-    /** The maximum number of records in the response. If null, the engine chooses the limit. */
+    /** The maximum number of records in the response, or null to apply only the built-in limit. */
     countMax: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
     waitMs: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(10_000)),
     expression: v.string(),
@@ -177,7 +177,7 @@ export const messageEndpointInputs = {
   'messages.latest': v.object({
     topic,
     positions,
-    /** The ids of the keys that the client has collected in earlier steps of the scan. */
+    /** The keys for which the client already has a value, identified by the `keyId` that earlier responses returned. */
     heldKeyIds: v.pipe(v.array(v.pipe(v.string(), v.maxLength(64))), v.maxLength(latestKeysMax)),
     keysMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(latestKeysMax)),
     scanMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
@@ -230,7 +230,7 @@ export const messageEndpointInputs = {
     topic,
     /** Base64 of the format in main/serde/records/packed-records.ts. */
     records: v.pipe(v.string(), v.minLength(1)),
-    /** The number of leading records for which the response includes an individual result. */
+    /** The response includes an individual result for the first this many records of the request. */
     firstTold: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(produceRecordsMax)),
   }),
   /**
@@ -292,8 +292,8 @@ export type DecodedKeyOrValue = {
    */
   readonly labeledText: string | null;
   /**
-   * A variant of `text` that also shows the proto3 fields that have default values. Null if there are too many such
-   * fields. It may be absent, for example if `text` is truncated.
+   * A variant of `text` that fills in omitted proto3 fields with their default values. Null if too many fields would be
+   * added. May be absent, for example if there are none to add.
    */
   readonly textWithDefaults?: string | null | undefined;
   /** The format of `text`, such as `json`, `text`, `int64` or `hex`. */
@@ -316,8 +316,8 @@ export type DecodedKeyOrValue = {
 export type MessageView = RawMessageView & {
   readonly decoded: {
     /**
-     * The decoded key and value. Each is null if it is null in the record, or if this is a control record. If the
-     * request sets `omitVerbatim`, a key or value that would only repeat its raw bytes is null too.
+     * The decoded key and value. Each is null if there is nothing to decode: the record has no such part, or is a
+     * control record. With `omitVerbatim`, a part that needed no decoding, such as plain text, is null too.
      */
     readonly key: DecodedKeyOrValue | null;
     readonly value: DecodedKeyOrValue | null;
@@ -327,8 +327,8 @@ export type MessageView = RawMessageView & {
      */
     readonly failure: string | null;
     /**
-     * True if the request to the schema registry failed, so that a later read may be able to decode the record. False
-     * if the registry just has no such schema.
+     * True if decoding failed because a request to the schema registry failed. Reading the record again may then
+     * succeed. False if the registry responded that it has no such schema.
      */
     readonly hasFailedLookup: boolean;
   };
@@ -448,12 +448,12 @@ export type MessageEndpointOutputs = {
     'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'failedReason' | 'undecoded' | 'gaps' | 'throttledMs'
   > & {
     /**
-     * The ids of keys that the client collected earlier in the scan (`heldKeyIds`) and for which a newer record was
-     * found. The client drops their old values before it adds `values`.
+     * The entries of the request's `heldKeyIds` whose keys have a newer record. The client must discard the values that
+     * it has for these keys, and then add the new ones from `values`.
      */
     readonly superseded: readonly string[];
     readonly values: readonly { readonly keyId: string; readonly message: MessageView }[];
-    /** True if matching values were left out because of `keysMax`. */
+    /** True if more keys match the filter than the request's `keysMax` allows, so that some were left out. */
     readonly isLimited: boolean;
     /** The number of scanned records without a key. */
     readonly keyless: number;
@@ -469,11 +469,13 @@ export type MessageEndpointOutputs = {
     /** The number of records whose outcome is unknown, for example after a timeout. */
     readonly unconfirmed: number;
     /**
-     * Individual results for the first few records that failed, and for as many leading records as the request asked
-     * for in `firstTold`.
+     * Individual results for the first `firstTold` records of the request, and for a limited number of failed records.
      */
     readonly told: readonly IndexedProduceResult[];
-    /** Set if all records failed with the same error, unless that error is caused by an individual record. */
+    /**
+     * The error, if every record failed with the same one. Errors that a single bad record can cause, such as
+     * MESSAGE_TOO_LARGE, are never reported here.
+     */
     readonly refusal: { readonly code: string; readonly message: string } | null;
   };
   'messages.generate': {

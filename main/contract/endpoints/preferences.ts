@@ -1,5 +1,5 @@
-// Endpoints for the UI's preferences. The app stores them, because a browser ties its own storage to the port, which
-// can change at every start. Values are opaque text, which the page parses and validates.
+// Endpoints for the UI's preferences. They are stored by the backend, because browser storage is tied to the port,
+// which can change at every start. Values are opaque text, which the UI parses and validates.
 
 import * as v from 'valibot';
 
@@ -33,7 +33,9 @@ export const preferenceEndpointInputs = {
 export type PreferenceEndpointOutputs = {
   'preferences.read': {
     readonly entries: readonly (readonly [name: string, value: string])[];
-    /** False in an ephemeral run, which keeps preferences only in memory. */
+    /**
+     * False if the preferences are kept only in memory, because Highwater was started with a temporary data directory.
+     */
     readonly isPersistent: boolean;
   };
   'preferences.write': null;

@@ -40,10 +40,10 @@ export const probeEndpointInputs = {
     ready: v.optional(words),
     promise: v.picklist(deliveryGuarantees),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(12)),
-    /** The probe's time limit. No new fault is injected after it has elapsed. */
+    /** How long to test the user's program. No new fault is injected after this time. */
     forMs: v.pipe(v.number(), v.minValue(1000), v.maxValue(3_600_000)),
   }),
-  /** Stops the probe and keeps the results found so far. */
+  /** Stops testing the user's program, and keeps the results found so far. */
   'probe.stop': nothing,
   'probe.list': nothing,
   'probe.get': v.object({ probeId }),

@@ -1,4 +1,4 @@
-// Endpoints of the Producers screen: producer presets and their measurements on this cluster.
+// Endpoints of the Producers screen, which lists preset producer configurations and benchmarks them on this cluster.
 
 import * as v from 'valibot';
 import type { ProducerBenchmarkView, ProducerPresetView } from '../producer-views.ts';
@@ -9,7 +9,7 @@ export const producerEndpointInputs = {
   'producers.measure': v.object({
     presets: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(20)),
     withKill: v.boolean(),
-    /** Duration of each phase. */
+    /** Duration of each measured phase of the benchmark, such as the throughput phase and the latency phase. */
     seconds: v.optional(v.pipe(v.number(), v.minValue(0.5), v.maxValue(60))),
     recordBytes: v.pipe(v.number(), v.integer(), v.minValue(120), v.maxValue(100_000)),
   }),

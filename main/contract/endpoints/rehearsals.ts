@@ -18,7 +18,7 @@ export const rehearsalEndpointInputs = {
     ]),
     appliesFix: v.boolean(),
   }),
-  /** Resolves when the clone has been removed. */
+  /** Cancels the rehearsal, and responds once its temporary clone of the cluster has been removed. */
   'rehearsal.cancel': v.object({}),
   'rehearsal.get': v.object({}),
   'rehearsal.report': v.object({ run: v.picklist(['original', 'fixed']) }),

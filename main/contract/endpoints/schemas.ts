@@ -95,7 +95,10 @@ export type LatestVersionView = {
 export type SchemaChangeView = {
   readonly kind: 'added' | 'removed' | 'changed';
   readonly text: string;
-  /** Set if the change passes compatibility checks but causes values to be read differently. */
+  /**
+   * Set if a field's unit or scale changed between schema versions. Compatibility checks allow this, but readers then
+   * misinterpret old values.
+   */
   readonly warning: string | null;
 };
 
@@ -135,7 +138,10 @@ export type SchemaForReading = {
 };
 
 export type SchemaForWriting = SchemaForReading & {
-  /** For clients that identify the schema in a header. Null if the registry does not report it. */
+  /**
+   * The schema's GUID, which a producer can send in a header instead of the id. Null if the registry does not report
+   * it.
+   */
   readonly guid: string | null;
   /** A human-readable description of the schema's fields. */
   readonly fields: readonly { readonly name: string; readonly text: string }[];
@@ -159,9 +165,9 @@ export type SchemaEndpointOutputs = {
   /** Subjects that no longer exist are omitted. */
   'schemas.rows': readonly SubjectView[];
   /**
-   *
+   * A subject's compatibility level and versions:
    * - `level`: the effective compatibility level, or null if the registry does not report it.
-   * - `numbers`: the number of every version of the subject.
+   * - `numbers`: all version numbers of the subject.
    * - `versions`: the schemas themselves, newest first. Older ones may be omitted.
    */
   'schemas.subject': {

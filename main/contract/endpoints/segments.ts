@@ -140,7 +140,7 @@ export type SegmentEndpointOutputs = {
   'partition.replicas': {
     readonly replicas: readonly ReplicaLogView[];
     readonly producers: readonly ProducerView[];
-    /** Why the producers could not be fetched from the leader. */
+    /** Why the DescribeProducers request to the partition's leader failed, or null if it succeeded. */
     readonly producersProblem: string | null;
   };
   'partition.segments': { readonly directory: string; readonly segments: readonly SegmentView[] };
@@ -183,8 +183,8 @@ export type SegmentEndpointOutputs = {
     readonly entries: readonly IndexEntryView[];
     readonly timeEntries: readonly TimeIndexEntryView[];
     /**
-     * The total number of entries in each index. The lists above hold an evenly spaced sample of at most
-     * `indexEntriesShownMax` entries.
+     * The total number of entries in the offset index. `entries` is an evenly spaced sample of at most
+     * `indexEntriesShownMax` of them. `timeEntryCount` and `timeEntries` are the same for the time index.
      */
     readonly entryCount: number;
     readonly timeEntryCount: number;

@@ -70,7 +70,7 @@ export type UncleanElectionPrediction = {
 
 export type PartitionOperationResult = {
   readonly partition: number;
-  /** Kafka's error name, or NONE on success. */
+  /** Kafka's error name, or NONE on success. For a record deletion, it is NO_ANSWER if the leader did not respond. */
   readonly code: string;
   readonly message: string | null;
 };

@@ -1,5 +1,4 @@
-// Endpoints that manage workspaces, which are the app's local clusters and its connections to external clusters. The
-// app serves them, not an individual cluster.
+// App-wide endpoints that manage workspaces. A workspace is a local cluster or a connection to an external cluster.
 
 import * as v from 'valibot';
 import type { ConnectWorkerTestResult } from '../connect-views.ts';

@@ -7,8 +7,8 @@ export function toClusterBeforeOutage(shape: ClusterShape): ClusterBeforeOutage 
   const partitionsByTopic = new Map(
     shape.topics.map(({ name, partitions }) => [name, partitions.map(({ partition }) => ({ topic: name, partition }))]),
   );
-  // A group with a known subscription depends only on the subscribed topics. For any other group, use the partitions
-  // with committed offsets, because consumers with manual assignment may still read them.
+  // Find the partitions that a group reads: all partitions of its subscribed topics. Consumers that use assign() have
+  // no subscription, so fall back to the partitions for which the group has committed offsets.
   const partitionsOf = ({ subscribedTopics, offsets }: ClusterShapeGroup): GroupBeforeOutage['partitions'] =>
     subscribedTopics.length > 0 ? subscribedTopics.flatMap((topic) => partitionsByTopic.get(topic) ?? []) : offsets;
   const unreachableBrokers = shape.brokers.filter(({ isUnreachable }) => isUnreachable === true).map(({ id }) => id);

@@ -3,7 +3,9 @@
 export type BrokerBeforeOutage = {
   readonly id: number;
   readonly rack: string | null;
-  /** False if the broker's rack could not be read. A null `rack` then does not prove that it has none. */
+  /**
+   * False if the broker's rack could not be read. In that case, a null `rack` means "unknown" rather than "no rack".
+   */
   readonly isRackKnown?: boolean;
   /** False if the broker is already down or fenced. */
   readonly isUp: boolean;
@@ -55,13 +57,16 @@ export type GroupBeforeOutage = {
 export type ClusterBeforeOutage = {
   readonly brokers: readonly BrokerBeforeOutage[];
   readonly voters: readonly VoterBeforeOutage[] | null;
-  /** True if the quorum has already lost its leader, in which case its voters cannot be read. */
+  /**
+   * True if the metadata quorum is already unreachable, so its voters cannot be read. The prediction treats the quorum
+   * as lost.
+   */
   readonly isQuorumUnreachable?: boolean;
   /** The brokers that the metadata lists as live, but that did not respond. */
   readonly unreachableBrokers?: readonly number[];
   /** All topics, including the internal ones. */
   readonly topics: readonly TopicBeforeOutage[];
   readonly groups: readonly GroupBeforeOutage[];
-  /** Lists `topics` or `groups` if some or all of them could not be read. */
+  /** The names of the fields above that may be missing entries because a read failed. */
   readonly incomplete?: readonly ('topics' | 'groups')[];
 };

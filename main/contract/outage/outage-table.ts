@@ -18,24 +18,30 @@ import {
 export type OutageTableRow = {
   readonly target: OutageTarget;
   /**
-   * Whether it is safe to stop the target. `down` means that its brokers are already down. A lost controller quorum
-   * always gives `unsafe`.
+   * Whether it is safe to stop this row's broker or rack. `down` means that it is already down. If the controller
+   * quorum would be lost, the verdict is always `unsafe`.
    */
   readonly verdict: 'safe' | 'unsafe' | 'unknown' | 'down';
   readonly quorumLost: boolean | null;
   readonly offline: number;
   readonly writesRefused: number;
   readonly uncleanElections: number;
-  /** The number of groups that would stop. Null replaces 0 if some groups could not be read or predicted. */
+  /**
+   * The number of additional groups that would stop. Null if none is known to stop, but the outcome for some groups is
+   * unknown.
+   */
   readonly groupsStopped: number | null;
   /**
-   * The number of already unwritable partitions that have a replica on this broker or rack. Stopping that replica could
-   * delay their recovery, so it is not safe.
+   * The number of partitions that already reject writes and have a replica on the brokers to be stopped. Stopping those
+   * brokers could delay the partitions' recovery.
    */
   readonly recoveriesDelayed: number;
   /** The number of partitions on this broker or rack whose outcome could not be predicted. */
   readonly unknownPartitions: number;
-  /** The other brokers that the metadata lists as live, but that did not respond. Omitted if there are none. */
+  /**
+   * The brokers that should stay up during this outage, but did not respond and may already be down. Omitted if there
+   * are none.
+   */
   readonly unreachableBrokers?: readonly number[];
 };
 

@@ -16,8 +16,8 @@ export function parseOutageTarget(text: string): OutageTarget | null {
 }
 
 /**
- * Returns the ids of the target's brokers, or an empty list if there is no such broker or rack. Validate user input
- * first, or the outage of a misspelled target would look harmless.
+ * Returns the ids of the brokers that match a broker id or rack name. The list is empty if nothing matches, so callers
+ * must validate user input: otherwise a misspelled rack is reported as safe to stop.
  */
 export function brokersOfTarget(brokers: readonly BrokerBeforeOutage[], target: OutageTarget): number[] {
   return brokers

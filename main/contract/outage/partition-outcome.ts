@@ -35,7 +35,10 @@ export type PartitionOutcome =
 
 type Leadership = {
   readonly leader: number;
-  /** The in-sync replicas that still replicate, including the leader. */
+  /**
+   * The ISR members, including the leader, that survive the outage and can reach the leader. After an election from
+   * outside the ISR, only the new leader.
+   */
   readonly inSyncReplicas: readonly number[];
   /**
    * True if the leader was elected from outside both the ISR and the eligible leader replicas, so acknowledged records
@@ -64,8 +67,8 @@ export function predictPartitionOutcome(
   const inSyncReplicas =
     canReplicate === undefined ? survivors : survivors.filter((id) => id === leader || canReplicate(id, leader));
   if (hasController) return withLeader(topic, partition, { leader, inSyncReplicas, isUnclean: false });
-  // Without a controller, the ISR cannot shrink. The leader checks `min.insync.replicas` against the old ISR, and then
-  // waits for every member of that ISR, including the lost ones.
+  // Without a controller, the ISR cannot shrink. The leader checks `min.insync.replicas` against the old ISR, so
+  // acks=all writes can pass that check and then time out waiting for a replica that is down or unreachable.
   const frozen = withLeader(topic, partition, { leader, inSyncReplicas: partition.inSyncReplicas, isUnclean: false });
   if (inSyncReplicas.length === partition.inSyncReplicas.length) return frozen;
   return {

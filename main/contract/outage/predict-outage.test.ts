@@ -70,7 +70,7 @@ describe('partitions', () => {
     });
   });
 
-  it('reports an unclean election, but never elects a replica whose log directory has failed', () => {
+  it('predicts an unclean election, or an offline partition if the only candidate’s log directory has failed', () => {
     const lagging = { replicas: [1, 2], inSyncReplicas: [1] };
     const topics = [{ ...topic('t', 1, lagging, { ...lagging, offlineReplicas: [2] }), allowsUncleanElection: true }];
     expect(predictOutage(cluster(topics), brokers(1))).toMatchObject({ offline: ['t-1'], uncleanElections: ['t-0'] });
@@ -110,7 +110,7 @@ describe('quorum loss', () => {
     expect(predictOutage(withThird(false), brokers(3)).quorumLost).toBe(false);
   });
 
-  it('quorum loss is unknown for a rack outage with dedicated controllers, or if the voters could not be read', () => {
+  it('quorum loss is unknown when the voters, or their racks in a rack outage, are unknown', () => {
     const dedicated = cluster([], { voters: [101, 102, 103].map((id) => ({ id, isCaughtUp: true })) });
     expect(predictOutage(dedicated, brokers(1, 2)).quorumLost).toBe(false);
     expect(predictOutage(dedicated, rackA)).toMatchObject({
@@ -192,7 +192,7 @@ describe('predictEachOutage', () => {
     });
   });
 
-  it('marks a replica of a partition below min.insync.replicas as unsafe to stop, unless a reassignment is adding it', () => {
+  it('a broker is unsafe to stop if it hosts a replica of an already unwritable partition', () => {
     const rows = predictEachOutage(
       cluster([topic('t', 2, { replicas: [1, 2, 4], inSyncReplicas: [1], addingReplicas: [4] })]),
     );

@@ -95,8 +95,8 @@ export function determineOutageConditions(
   readonly quorum: QuorumOutcome;
   readonly conditions: OutageConditions;
 } {
-  // Do not look up a `broker` target in `cluster.brokers`, because its id may belong to a dedicated controller, which
-  // is not listed there.
+  // Use a broker id as given, without checking `cluster.brokers`: the id may belong to a dedicated controller, which is
+  // not listed there.
   const stopped = new Set(
     targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : brokersOfTarget(cluster.brokers, target))),
   );

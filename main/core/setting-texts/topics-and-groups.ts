@@ -1,4 +1,4 @@
-// Descriptions of the settings of topics, groups and client metrics subscriptions.
+// Descriptions of topic settings, group settings, and the settings for client metrics (KIP-714).
 
 export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'cleanup.policy':

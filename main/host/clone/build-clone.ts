@@ -39,8 +39,8 @@ import { checkpointStoreOf, clearUnfinishedClone } from './unfinished-clone.ts';
 
 export type CloneRecordCopyOptions = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
   /**
-   * True if Highwater generated the masking secret. A generated secret is not saved, so it is not available for
-   * resuming the build.
+   * True if the secret used to mask record fields was generated rather than supplied by the user. A generated secret is
+   * not saved, so an interrupted clone cannot be resumed.
    */
   readonly isSecretTemporary: boolean;
 };
@@ -53,8 +53,8 @@ export type CloneBuildOptions = {
   /** The clone's data directory. The caller must have checked that it is empty or contains only an unfinished clone. */
   readonly dataDir: string;
   /**
-   * If true, the build resumes the unfinished clone in the directory, and `prepared` must contain that clone's plan. If
-   * false, the build starts over.
+   * Whether to continue an interrupted clone in the data directory instead of starting over. If true, the `prepared`
+   * option must hold the plan with which that clone was started.
    */
   readonly resumes: boolean;
   readonly brokerScript: string;

@@ -11,7 +11,10 @@ export class CloneNotes {
     for (const subject of subjects) note.subjects.add(subject);
   }
 
-  /** Adds a note about the given subjects (such as topic names), unless the list is empty. */
+  /**
+   * Records a difference from the source cluster that affects the named items, such as topics. Does nothing if the list
+   * is empty.
+   */
   addFor(kind: CloneDeviation['kind'], text: string, subjects: readonly string[]): void {
     if (subjects.length > 0) this.add(kind, text, subjects);
   }

@@ -1,5 +1,5 @@
-// Converts a clone's plan into a project file. A project file cannot express everything in a clone, so the result also
-// lists what was left out. Pure.
+// Converts the planned brokers and topics of a cloned cluster into a project file (highwater.yaml). The result also
+// lists what such a file cannot express. Pure.
 
 import { describeCloneNote } from '../../contract/clone-text.ts';
 import type { ClonePlan, PlannedCloneTopic } from '../../contract/clone-views.ts';
@@ -39,9 +39,9 @@ export function convertCloneToProject({
 }
 
 /**
- * Returns the broker settings that make Kafka create an internal topic with the source's partition count and
- * replication factor. They are derived from the topic itself, because the source's broker settings may have changed
- * since it was created.
+ * Returns the broker settings that make Kafka create an internal topic with the same partition count and replication
+ * factor as in the original cluster. That cluster's own broker settings are not used, because they may have changed
+ * since the topic was created.
  */
 function internalTopicSettings(topic: PlannedCloneTopic): [string, string][] {
   if (!isInternalTopic(topic.name)) return [];

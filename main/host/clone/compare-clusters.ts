@@ -25,7 +25,10 @@ type Change = readonly [property: string, first: string, second: string];
 
 const sides = ['first', 'second'] as const;
 
-/** Reads both clusters. With a topic pattern, only the matching topics and their subjects are compared. */
+/**
+ * Reads the topics and schemas of the two clusters in `sources` and compares them. With a topic pattern, only the
+ * matching topics and their subjects are compared.
+ */
 export async function readAndCompareClusters(
   sources: Pair<EndpointRequestFunction>,
   topicPattern: string,

@@ -72,8 +72,8 @@ function createPlacer(
 ): PlannedBrokers['mapReplicas'] {
   const rackOf = new Map(all.map(({ id, rack }) => [id, rack]));
   const keptIds = new Set(kept.map(({ id }) => id));
-  // The brokers in `unchangedIds` receive no extra replicas, because they must host exactly what they host in the
-  // source.
+  // The brokers that take over the replicas of brokers left out of the clone. `unchangedIds` are excluded, because they
+  // must keep exactly the replicas that they have in the original cluster.
   const receivers = kept.filter(({ id }) => !unchangedIds.includes(id));
   return (topic, replicas) => {
     const used = new Set(replicas.filter((id) => keptIds.has(id)));

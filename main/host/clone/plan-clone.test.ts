@@ -75,7 +75,7 @@ test('a clone replaces dedicated controllers with voting brokers in different ra
   expect(voters(planClone(clusterShape({ brokers, quorum }), { addsControllers: true }))).toEqual([100, 101, 102]);
 });
 
-test('a clone over the replica limit omits topics and partitions that fail under the same outages as others', () => {
+test('a cluster with too many replicas is cloned with only a representative sample of its topics and partitions', () => {
   const healthy = Array.from({ length: 20 }, (_, index) => buildTestTopic(`healthy-${index}`));
   const single = [buildTestTopic('on-1', [[1]]), buildTestTopic('also-on-1', [[1]]), buildTestTopic('on-2', [[2]])];
   const wide = buildTestTopic('wide', [[1], [3], ...Array.from({ length: 100 }, () => [1])]);
@@ -88,7 +88,7 @@ test('a clone over the replica limit omits topics and partitions that fail under
   expect(noted(plan, /^Partitions/)).toEqual(['wide (2 of 102 kept)']);
 });
 
-test('a clone that drops brokers to fit the broker limit keeps each partition’s replicas in the same racks', () => {
+test('cloning 60 brokers onto 12 keeps each partition’s replicas in their original racks', () => {
   const rackOf = (id: number) => `rack-${id % 3}`;
   const brokers = Array.from({ length: 60 }, (_, index) => buildTestBroker(index + 1, rackOf(index + 1)));
   const placements = Array.from({ length: 50 }, (_, index) => [index + 1, index + 4, index + 5]);

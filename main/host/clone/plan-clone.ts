@@ -12,8 +12,9 @@ export type ClonePlanOptions = {
   /** Selects the topics to clone. Internal topics are cloned regardless of this filter. */
   readonly includesTopic?: (name: string) => boolean;
   /**
-   * A soft limit on the number of brokers. If the source has more, some are left out, and their replicas move to the
-   * others. The voters, `keptBrokerIds` and the largest replication factor take precedence over the limit.
+   * A soft limit on the clone's broker count. Brokers beyond it are left out, and their replicas move to the others.
+   * The limit is exceeded if necessary to include every voter and every broker in `keptBrokerIds`, and to place all
+   * replicas of a partition.
    */
   readonly brokersMax?: number | undefined;
   /**
@@ -24,8 +25,9 @@ export type ClonePlanOptions = {
   /** The brokers that the clone must include, each with exactly the replicas that it has in the source. */
   readonly keptBrokerIds?: readonly number[];
   /**
-   * Runs each of the source's dedicated controllers as an extra node without replicas, so that stopping a data broker
-   * does not affect the quorum. By default, some of the data brokers become the voters instead.
+   * If true, each dedicated controller of the original cluster becomes an extra node without replicas in the clone, so
+   * that stopping a data broker does not affect the quorum. If false (the default), some data brokers become the voters
+   * instead.
    */
   readonly addsControllers?: boolean;
 };

@@ -1,5 +1,5 @@
-// Chooses the configs of a clone's brokers and topics, and adds notes about the configs that cannot be copied from the
-// source. Pure.
+// Chooses the broker and topic configs for a local clone of a cluster, and records the configs that cannot be copied
+// from the original. Pure.
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import {

@@ -1,7 +1,7 @@
-// Shrinks a large cluster to a few topics that fail in the same ways as the whole cluster. Pure.
+// Reduces a cluster that is too large to clone to a representative sample of its topics. Pure.
 //
-// A "risk" here is one way for a partition to fail, such as "a partition with these durability settings goes offline
-// when broker 2 stops". At least one partition is kept for every distinct risk.
+// The sample keeps at least one partition for every distinct way in which a partition can fail, such as "goes offline
+// when broker 2 stops, with these durability settings". The code calls each such way a risk.
 
 import type { PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShapeTopic } from '../../contract/cluster-shape.ts';
@@ -33,10 +33,11 @@ function risksOf(topic: ClusterShapeTopic, replicas: readonly number[], racks: R
 }
 
 /**
- * Selects a sample of topics for a clone. For each combination of topic settings and broker or rack outage that harms
- * some partition, one such partition is kept, even if the total then exceeds `replicasMax`.
+ * Selects a representative sample of topics for a cluster that is too large to clone. If stopping a broker or rack
+ * would make a partition unavailable, the sample includes a partition with the same durability settings that fails in
+ * the same way, even if that exceeds `replicasMax`.
  *
- * A kept topic that does not fit in full loses only its last partitions, so partition numbers stay the same.
+ * To meet the limit, a topic may lose its last partitions. Partition numbers never change.
  */
 export function selectRepresentativeTopics(
   topics: readonly TopicWithAssignment[],

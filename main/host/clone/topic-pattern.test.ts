@@ -18,6 +18,6 @@ test('rejects an invalid regular expression', () => {
   expect(() => parseTopicPattern('(orders')).toThrow('the topic pattern (orders is invalid');
 });
 
-test('lists the entries of a pattern that match no topic', () => {
+test('lists the names in a comma-separated topic pattern that match no topic', () => {
   expect(unmatchedPatternEntries('orders, paymnets, x*,', names)).toEqual(['paymnets', 'x*']);
 });

@@ -10,9 +10,9 @@ const regexSyntax = /[\\^$|()[\]{}+]|\.\*/;
 const entriesOf = (pattern: string): string[] => (/\{\d*,\d*\}/.test(pattern) ? [pattern] : pattern.split(','));
 
 /**
- * Returns a function that tests topic names against a pattern. The pattern is a comma-separated list of names with the
- * wildcards `*` and `?`, or of regular expressions for whole names. An empty pattern selects every topic. Throws
- * ClusterError.
+ * Returns a function that tests topic names against a comma-separated pattern, such as `orders,payments-*`. Each item
+ * is either a name with optional `*` and `?` wildcards, or a regular expression that must match the whole name. An
+ * empty pattern selects every topic. Throws ClusterError.
  */
 export function parseTopicPattern(pattern: string): (topic: string) => boolean {
   if (pattern.trim() === '') return () => true;
@@ -29,7 +29,7 @@ export function parseTopicPattern(pattern: string): (topic: string) => boolean {
   }
 }
 
-/** Returns the entries of a valid pattern that select none of the topics. */
+/** Returns the items of a comma-separated topic pattern that match none of the topics. The pattern must be valid. */
 export function unmatchedPatternEntries(pattern: string, topics: readonly string[]): string[] {
   const entries = entriesOf(pattern).map((entry) => entry.trim());
   return entries.filter((entry) => entry !== '' && !topics.some(parseTopicPattern(entry)));

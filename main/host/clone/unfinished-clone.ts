@@ -1,8 +1,8 @@
-// The files of a clone that is being built. `unfinished-clone.json` exists from the start of the build until it
-// completes, and the user cannot start a cluster in a directory that has it. An interrupted clone therefore never looks
-// complete.
+// Manages `unfinished-clone.json` and `clone-checkpoint.json`, which track a clone while it is being built. The user
+// cannot start a cluster in a directory that has `unfinished-clone.json`, so an interrupted clone never looks complete.
 //
-// These files never contain the source's address or credentials, the masking secret or the filter expression.
+// Neither file stores the connection settings of the source cluster, the secret that masks record fields, or the record
+// filter expression.
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -44,8 +44,8 @@ export function checkpointStoreOf(directory: ClusterDirectory): CheckpointStore 
 }
 
 /**
- * Whether an unfinished clone can be resumed, which requires a checkpoint of the record copy. Before that point,
- * rebuilding the clone is just as fast.
+ * Whether an interrupted clone can be resumed. It must have started copying records and saved a checkpoint. Without
+ * one, starting over is just as fast.
  */
 export function canResumeClone(directory: ClusterDirectory): boolean {
   return directory.isUnfinishedClone && checkpointStoreOf(directory).read() !== null;

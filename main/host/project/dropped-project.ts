@@ -1,6 +1,7 @@
-// Creates a cluster from a project file that the user uploads in the UI, together with its schema and seed files.
-// Browsers do not reveal file paths, so the contents are stored in the data directory, in `highwater/project.json`.
-// That file is removed once the project has been applied completely.
+// Creates a cluster from a project file (highwater.yaml) that the user uploads in the UI, together with its schema and
+// seed files. Browsers do not reveal file paths, so the originals cannot be read again when the cluster starts. Their
+// contents are therefore saved in the data directory, in `highwater/project.json`, until they have been applied
+// completely.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
@@ -45,8 +46,8 @@ export async function createProjectWorkspace(
   workspaces: ProjectWorkspaceFactory,
 ): Promise<{ id: string; warnings: readonly string[] }> {
   const project = loadUpload(upload);
-  // Validate the seed files now, because the user cannot edit them once the upload is saved. Validation needs a schema
-  // id, and no schema is registered yet, so a dummy id is used.
+  // Validate the topics' seed data files now, because the user cannot edit them after they have been uploaded and
+  // saved. No schema is registered yet, so the validation uses a dummy schema id.
   const unregistered = (schema: ProjectRecordSchema | null) => schema && { ...schema, id: 1 };
   for (const topic of project.topics) {
     await openSeedRecords(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
@@ -90,7 +91,10 @@ export async function createProjectWorkspace(
   return { id, warnings };
 }
 
-/** Returns the uploaded project that the cluster still has to apply, or null. Throws ClusterError. */
+/**
+ * Returns the project file (highwater.yaml) from which the user created this cluster in the UI. Returns null if there
+ * is none, or if it has already been applied completely. Throws ClusterError.
+ */
 export function readUnappliedProject(directory: ClusterDirectory): ProjectStartOptions | null {
   const upload = directory.readDocument(fileName, projectUploadSchema);
   return upload && { project: loadUpload(upload), onComplete: () => directory.removeDocument(fileName) };

@@ -37,7 +37,7 @@ test.each([
   ['UTF-8 with a byte-order mark and CRLF', Buffer.from(`\ufeff${project.replaceAll('\n', '\r\n')}`)],
   ['UTF-16', Buffer.from(`\ufeff${project}`, 'utf16le')],
   ['Windows-1252', Buffer.from(project, 'latin1')],
-])('reads a project saved as %s, and enables the schema registry and the authorizer', (_, bytes) => {
+])('reads a project file encoded as %s', (_, bytes) => {
   expect(load(decodeTextFile(bytes))).toMatchObject({
     cluster: {
       brokers: 2,

@@ -180,8 +180,9 @@ export function loadSchema(
 }
 
 /**
- * Loads a topic's seed definition and checks that its file is readable. The records are not validated until they are
- * about to be written: a topic that is already seeded is skipped, so its old records need not match its current schema.
+ * Loads a topic's `seed` or `generate` setting, which supplies its initial records, and checks that the seed file is
+ * readable. The file's records are validated only just before they are written. If the topic is already seeded, an
+ * outdated file therefore causes no error.
  */
 function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context: LoadContext): ProjectTopic['seed'] {
   if (seed === undefined) return generate === undefined ? null : { kind: 'generate', ...generate };

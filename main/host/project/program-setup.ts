@@ -32,8 +32,8 @@ export function readProgramFiles(disk: Disk, { file, schema, message, directory 
 }
 
 /**
- * Sets up the registry, topics and schemas that the program needs, and resolves with the schemas of each input topic.
- * Throws ClusterError or ProjectFileError.
+ * Sets up the schema registry, topics and schemas that the program under test needs, and resolves with the schemas of
+ * each input topic. Throws ClusterError or ProjectFileError.
  */
 export async function prepareClusterForProgram(
   { disk, handlers, enableRegistry, applyProject }: ProgramSetupContext,
@@ -71,10 +71,10 @@ export async function prepareClusterForProgram(
 }
 
 /**
- * Adapts a project for a probe of the user's program:
- * - The program's input and output topics use LogAppendTime. They are not seeded, because the probe counts every
+ * Adapts the contents of a project file (highwater.yaml) for testing a user's program under faults:
+ * - The program's input and output topics use LogAppendTime. They get no initial records, because the test counts every
  *   record.
- * - Other topics are seeded without a rate limit, so that seeding is complete before the program starts.
+ * - Other topics get their initial records without a rate limit, so that they are complete before the program starts.
  * - Replication factors and assignments are dropped, because the cluster's brokers may differ from those in the file.
  * - ACLs are dropped, because the program connects without authenticating.
  */

@@ -54,8 +54,8 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
     ...(port === undefined ? {} : { port }),
     ...(profile === undefined ? {} : { profile }),
     ...(schemaRegistry === undefined ? {} : { schemaRegistry }),
-    // If the user gave a broker port, ignore the project's registry port, so that the registry port is derived from the
-    // user's. Otherwise two clusters of the same project would conflict.
+    // If the user overrides the broker port, ignore the project file's registry port and derive it from the broker
+    // port. Otherwise two clusters started from the same file would both try to use that registry port.
     ...(schemaRegistryPort === undefined || given.port !== undefined ? {} : { schemaRegistryPort }),
     logDirs,
     ...given,
@@ -116,8 +116,8 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
   }
   if (cluster.tls === false && stored.secured?.tls !== undefined) warn(['cluster', 'tls'], 'TLS stays on');
   const extra = (before: object = {}, now: object = {}) => Object.keys(before).filter((name) => !(name in now));
-  // Do not warn about stored settings that Kafka does not know. A misspelled setting remains stored after the user
-  // corrects the project file, but it has no effect.
+  // Find the stored settings that Kafka does not recognize, to exclude them from the warning below. For example, a
+  // misspelled setting stays stored after the user corrects the project file, but has no effect.
   const ignored = checkBrokerConfigs(stored.configs).filter(({ severity }) => severity === 'warning');
   const kept = extra(stored.configs, options.configs).filter((name) => !ignored.some((each) => each.name === name));
   const settings = kept.filter((name) => name !== 'authorizer.class.name');

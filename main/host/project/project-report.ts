@@ -1,12 +1,12 @@
-// The result of applying a project. The type has its own file, without imports, because the npm package's types include
-// it.
+// The result of applying a project file (highwater.yaml) to a cluster. This type is published in the npm package, so
+// keep this file free of imports, which would be published with it.
 
 export type ProjectReport = {
   /** The additions and changes that were made. */
   readonly changes: readonly string[];
   /**
-   * Warnings about settings in the project file that were not applied, other differences between the file and the
-   * cluster, and likely mistakes in the file.
+   * Warnings about likely mistakes in the project file, and about differences that remain between the file and the
+   * cluster.
    */
   readonly warnings: readonly string[];
 };

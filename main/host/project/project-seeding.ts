@@ -32,9 +32,9 @@ const batchRecordsMax = 2000;
 const pacedBatchesPerSecond = 2;
 
 /**
- * Writes a topic's seed records unless the topic is already seeded. For a rate-limited seed, it writes nothing and
- * returns a task to run in the background. `schemas` is null if the registry rejected one of the topic's schemas.
- * Throws ClusterError.
+ * Writes a topic's initial (seed) records, unless they have already been written. If the project file sets
+ * `generate.rate`, this instead returns a task that writes them in the background. Pass null for `schemas` if the
+ * registry rejected one of the topic's schemas, and the topic is skipped with a warning. Throws ClusterError.
  */
 export async function seedTopic(
   context: SeedingContext,

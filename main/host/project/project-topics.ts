@@ -1,5 +1,5 @@
-// Creates a project's missing topics. Existing topics get changed configs and additional partitions. Nothing is
-// removed, and replicas are never moved.
+// Creates the topics of a project file that the cluster lacks. For existing topics, it updates configs and adds
+// partitions. Nothing is removed, and replicas are never moved.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';

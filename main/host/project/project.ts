@@ -11,7 +11,7 @@ export type ProjectRecordSchema = {
   readonly subject: string;
   readonly kind: SchemaKind;
   readonly text: string;
-  /** The Protobuf message type, or null for the first one. */
+  /** The name of the Protobuf message type to use, or null for the first message type in the schema. */
   readonly message: string | null;
 };
 

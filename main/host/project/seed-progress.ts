@@ -10,7 +10,9 @@ const progressSchema = v.variant('state', [
   /** The checkpoint that is saved before each batch of seed records is sent. */
   v.object({
     state: v.literal('writing'),
-    /** The number of seed records that precede the current batch. All of them were acknowledged. */
+    /**
+     * The number of the topic's initial (seed) records that precede the current batch. All of them were acknowledged.
+     */
     written: count,
     /** The checksum of the seed records that precede the current batch. */
     checksum: v.number(),
@@ -27,7 +29,10 @@ const progressSchema = v.variant('state', [
      */
     endOffsets: v.array(count),
   }),
-  /** Seeding is complete. `source` is a fingerprint of the seed, used to warn if the seed changes later. */
+  /**
+   * All initial records have been written. `source` holds the checksum of the data file or the generator's settings, so
+   * that a later change can trigger a warning.
+   */
   v.object({ state: v.literal('complete'), source: v.string() }),
 ]);
 

@@ -31,7 +31,8 @@ export type SeedRecord = PackedRecord & {
 export type SeedRecordSource = () => AsyncIterable<SeedRecord> | Iterable<SeedRecord>;
 
 /**
- * Builds the error for a topic that cannot be seeded. The message includes the line of the seed in the project file.
+ * Builds the error for a topic whose initial records cannot be written. The message cites the line of the topic's
+ * `seed` or `generate` key in the project file.
  */
 export function buildTopicSeedingError(
   { locate }: Project,
@@ -99,8 +100,8 @@ function generatedRecords(
 }
 
 /**
- * Detects a seed file's format. If the header line or the date order is ambiguous, this throws an error that asks the
- * user to specify it in the project file.
+ * Detects the format of a file of seed records. Throws if it cannot tell whether the first line is a header, or whether
+ * dates start with the day or the month. The error asks the user to specify that in the project file.
  */
 async function inspect({ path, choices }: FileSeedData, source: ImportSource): Promise<InspectedFile> {
   let view: InspectedFile | null = null;
@@ -131,8 +132,8 @@ async function* fileRecords(source: ImportSource, view: InspectedFile, schemas: 
       yield { ...record, key: encodeKey(record.key, origin), value: encodeValue(record.value, origin), origin };
     }
   }
-  // Fail if no record has the configured key field. Skip this check for a field named `key`, because that is also the
-  // default for JSON files without keys.
+  // Fail if no record has the field that was chosen as the record key. The field name `key` is exempt because it is the
+  // default, and a file may legitimately have no keys.
   if (keyColumn !== null && keyColumn !== 'key' && !hasKeyColumn) {
     throw new UnreadableFile(`no record of ${source.fileName} has the field "${keyColumn}" for the key`);
   }
@@ -158,9 +159,9 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
 }
 
 /**
- * Encodes the text of a key or value with a schema. Strings arrive without their quotes, so `42` may be a number or a
- * string. The text is therefore tried as JSON first, and as a plain string if it is invalid JSON or a scalar that the
- * schema rejects.
+ * Encodes the text of a key or value with a schema. The file reader strips the quotes from strings, so `42` may be a
+ * number or a string. The text is therefore tried as JSON first. If it is not valid JSON, or the schema rejects it as a
+ * scalar, it is encoded as a plain string.
  *
  * `fieldNames` lists the schema's fields if the text is a row of a CSV or similar file.
  */
@@ -193,8 +194,8 @@ function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
 }
 
 /**
- * Encodes a table row with a schema. Cells are untyped, so a rejected cell is retried once as another type. A number or
- * null is retried as a string, and a string is parsed as JSON.
+ * Encodes a row of a CSV or similar file with a schema. Cell types are only guessed, so if the schema rejects a cell,
+ * it is retried once as another type: for example, the number 42 as the string "42".
  */
 function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>): Uint8Array {
   try {

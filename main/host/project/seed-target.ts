@@ -66,7 +66,8 @@ export async function openTopicForSeeding(connection: TopicSeedingDependencies, 
 
 /**
  * Returns the high watermarks, retrying while a leader rejects ListOffsets. A new leader rejects it until its high
- * watermark has caught up (KIP-207). The result therefore covers all records written before a crash.
+ * watermark has caught up (KIP-207), so the result includes all previously committed records even right after a
+ * restart.
  */
 async function currentEndOffsets(
   { client, clock }: TopicSeedingDependencies,

@@ -82,7 +82,7 @@ test('each seed record is written exactly once, for any sequence of crashes, bat
   expect(crashes).toBeGreaterThan(500);
 });
 
-test('interrupted seeding is not resumed if the seed’s earlier records or its schema have changed', async () => {
+test('an interrupted write of initial records is not resumed if the already written input or the schema has changed', async () => {
   let steps = 0;
   const { logs, write } = createWorld(() => {
     if (++steps === 10) throw new Error('killed');

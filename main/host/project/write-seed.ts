@@ -48,7 +48,7 @@ export async function writeSeed(write: WriteSeedRecordsOptions): Promise<TopicSe
   const present = new PresentRecords(found);
   const [written, inDoubt] = [resumed?.written ?? 0, resumed?.sent ?? 0];
   let [total, checksum] = [0, 0];
-  /** The number and checksum of the seed records that precede the current batch. */
+  /** The count and checksum of the input records that precede the current batch. */
   let start = { written: 0, checksum: 0 };
   let batch: SeedRecord[] = [];
   let batchBytes = 0;
@@ -58,8 +58,9 @@ export async function writeSeed(write: WriteSeedRecordsOptions): Promise<TopicSe
     const missing = isInDoubt ? batch.filter((record) => !present.take(record)) : batch;
     if (!(await write.beforeBatch(missing.length))) return { kind: 'stopped' };
     if (missing.length > 0) {
-      // Save a checkpoint, unless this batch is being resent after a crash. Recovery reads from the checkpoint's
-      // offsets, so newer offsets would hide the records that the first attempt wrote.
+      // After a crash, the next run reads the topic from the checkpoint's end offsets to find out which records of the
+      // batch arrived. Keep the old checkpoint when resending that batch: with newer offsets, a second crash would miss
+      // the records of the first attempt and write them again.
       if (!isInDoubt) {
         const before = await target.endOffsets();
         store.set(target.topicId, { state: 'writing', ...start, sent: total, schemaIds, endOffsets: before });
@@ -94,7 +95,7 @@ export async function writeSeed(write: WriteSeedRecordsOptions): Promise<TopicSe
   return { kind: 'complete', total, wasResumed: resumed !== null };
 }
 
-/** The records found in the topic after the last checkpoint, with a count for each combination of key and value. */
+/** A multiset, by key and value, of the records that reached the topic since the seeding progress was last saved. */
 class PresentRecords {
   readonly #counts = new Map<string, number>();
 
@@ -105,7 +106,10 @@ class PresentRecords {
     }
   }
 
-  /** Removes one record with the same key and value, and returns whether there was one. */
+  /**
+   * Returns whether this multiset holds a record with the same key and value. If so, its count is decremented, so that
+   * each record matches only once.
+   */
   take({ key, value }: SeedRecord): boolean {
     const content = JSON.stringify([key && encodeBase64(key), value && encodeBase64(value)]);
     const count = this.#counts.get(content) ?? 0;

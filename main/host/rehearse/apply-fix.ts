@@ -19,8 +19,8 @@ export function isFixApplicable({ fix }: Finding): boolean {
 }
 
 /**
- * Returns the cluster shape that results from the fix actions. If two actions change the same partition or setting, the
- * later one wins.
+ * Returns the cluster's brokers, topics and settings as they would be after the given health check fixes. If two
+ * actions change the same partition or setting, the later one wins.
  */
 export function applyFixActions(shape: ClusterShape, actions: readonly HealthFixAction[]): ClusterShape {
   const replicasByName = new Map<string, readonly number[]>();

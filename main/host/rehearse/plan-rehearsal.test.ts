@@ -46,7 +46,7 @@ function reportOf(shape: ClusterShape, ...findings: Finding[]): HealthCheckRepor
 }
 
 describe('planRehearsal', () => {
-  it('stops the brokers that the finding names, and sends test traffic to the finding’s topics first', () => {
+  it('stops the brokers named by a health check finding, and lists the affected topics first for test traffic', () => {
     const plan = planOutageRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
     expect(plan).toMatchObject({ stoppedIds: [2], downIds: [], availableFixes: ['Add replicas.'] });
     expect(plan.prediction).toMatchObject({ offline: ['orders-0'], groupsStopped: ['billing'] });
@@ -62,7 +62,7 @@ describe('planRehearsal', () => {
     expect(plan.appliedFixes).toEqual(['Add replicas.']);
   });
 
-  it('throws for an unknown finding or rack, a finding that cannot be rehearsed, or a missing fix', () => {
+  it('throws if the requested outage or fix does not exist or cannot be tested', () => {
     const report = reportOf(weakShape, { ...singleReplica, id: 'disk', outage: null });
     expect(() => planOutageRehearsal(report, { findingId: 'disk' }, false)).toThrow('cannot be rehearsed');
     expect(() => planOutageRehearsal(report, { findingId: 'other' }, false)).toThrow('no finding "other"');
@@ -85,7 +85,7 @@ describe('planRehearsal', () => {
     expect(plan).toMatchObject({ downIds: [4, 6], stoppedIds: [3] });
   });
 
-  it('gives the clone an extra controller when the original cluster’s quorum is unknown', () => {
+  it('adds a dedicated controller to the cloned cluster if the original’s voters are unknown', () => {
     const plan = planOutageRehearsal(
       reportOf({ ...weakShape, quorum: null }),
       { without: ['broker:1', 'broker:2'] },
@@ -94,7 +94,7 @@ describe('planRehearsal', () => {
     expect(plan.clone.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id)).toEqual([4]);
   });
 
-  it('limits the prediction to the cloned topics and their groups when a cluster is too large to clone fully', () => {
+  it('predicts the outage only for the cloned topics and their groups when a cluster is too large to clone fully', () => {
     const topics = Array.from({ length: 1000 }, (_, index) => buildTestTopic(`topic-${index}`, [[2]]));
     const groups = topics.map((topic) => buildTestGroup(`reads-${topic.name}`, [topic]));
     const plan = planOutageRehearsal(reportOf(clusterShape({ topics, groups })), withoutBroker2, false);
@@ -115,7 +115,7 @@ describe('compareOutcomes', () => {
     expect(result.differences).toEqual([]);
   });
 
-  it('reports both failures that were only predicted and failures that were only observed', () => {
+  it('reports mismatches in both directions: predicted but not observed, and observed but not predicted', () => {
     const unwritable = new Map([['sound-1', 'NOT_ENOUGH_REPLICAS']]);
     const result = compareOutageOutcomes(plan, { ...nothingFails, unwritable, isQuorumLost: true });
     expect(buildComparisonRows(result).map(({ differences }) => differences)).toEqual([
@@ -126,7 +126,7 @@ describe('compareOutcomes', () => {
     ]);
   });
 
-  it('warns that the result may not apply to a source whose topic settings could not be read', () => {
+  it('warns that the outcomes may not carry over to the original cluster if its topic settings were unreadable', () => {
     const unread = {
       ...buildTestTopic('orders'),
       explicitSettings: null,
@@ -138,7 +138,7 @@ describe('compareOutcomes', () => {
     expect(describeCloneResultLimits(compareOutageOutcomes(plan, nothingFails))).toContain('The outcomes carry over');
   });
 
-  it('reports no observed outcome if the run ended before the measurement', () => {
+  it('shows "not measured" in every row if the outage test ended before observing the cluster', () => {
     const rows = buildComparisonRows(compareOutageOutcomes(plan, null));
     expect(new Set(rows.map(({ observed }) => observed))).toEqual(new Set(['not measured']));
   });

@@ -19,19 +19,19 @@ export type OutageRehearsalPlan = {
   readonly without: readonly string[];
   readonly clone: ClonePlan;
   /**
-   * The clone's nodes that are stopped before the outage, so that the clone matches the current state of the source
-   * cluster.
+   * The nodes to stop in the cloned cluster before the outage begins. They reproduce the nodes that are already down
+   * and the replicas that are already out of sync in the original cluster.
    */
   readonly downIds: readonly number[];
-  /** The clone's nodes that are stopped to simulate the outage. */
+  /** The nodes to stop in the local copy of the cluster to simulate the outage. */
   readonly stoppedIds: readonly number[];
-  /** The groups to test, with the partitions of the clone that each reads. */
+  /** The groups to test. Each group's partitions are limited to those that exist in the local copy of the cluster. */
   readonly groups: readonly GroupBeforeOutage[];
   /** The predicted effect of the outage on the source cluster, limited to the cloned partitions and to `groups`. */
   readonly prediction: OutagePrediction;
   /**
-   * The topics that the outage or the rehearsed health check finding affects. They are preferred when choosing the
-   * topics that get continuous traffic.
+   * The topics that are expected to be affected, according to the health check or else the outage prediction. They get
+   * priority for continuous test traffic.
    */
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];
@@ -45,8 +45,8 @@ const groupsMax = 64;
 const nodesMax = 24;
 
 /**
- * Plans a test of an outage on a local clone of the cluster. `subject` names either the brokers and racks to stop, or a
- * problem from the health check report whose outage is used.
+ * Plans a test of an outage on a local clone of the cluster. `subject` is either a list of brokers and racks to stop,
+ * or the id of a health check finding. A finding itself names the brokers or rack to stop.
  *
  * Throws ClusterError if the outage cannot be tested, for example because a broker does not exist, or if `appliesFix`
  * is set and the report suggests no applicable fix.
@@ -128,15 +128,18 @@ function listHarmedTopics({ offline, writesRefused }: OutagePrediction): string[
   return [...new Set([...offline, ...writesRefused].map((name) => name.slice(0, name.lastIndexOf('-'))))];
 }
 
-/** Returns the findings that suggest an outage to rehearse and affect at least one of the given topics. */
+/**
+ * Returns the health check findings that concern any of the given topics and can be demonstrated by stopping brokers.
+ */
 function findRelatedFindings({ findings }: HealthCheckReport, topics: readonly string[]): Finding[] {
   const harmed = new Set(topics);
   return findings.filter(({ outage, affected }) => outage !== null && affected.topics.some((name) => harmed.has(name)));
 }
 
 /**
- * Plans a clone within the size limits. If all topics fit, it includes them all, so that the rehearsal can also reveal
- * unpredicted failures. Otherwise it is limited to the affected non-internal topics, if there are any.
+ * Plans the local copy of the cluster on which an outage is tested. All topics are included if they fit within
+ * `replicasMax`, so that the test can also reveal unexpected failures. Otherwise the copy is limited to the `affected`
+ * topics, or to a sample of all topics if no user topic is affected.
  */
 function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[], affected: readonly string[]) {
   const replicas = shape.topics
@@ -156,8 +159,8 @@ function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[],
 }
 
 /**
- * Returns the source cluster's shape without the topics and partitions that were not cloned. The remaining partitions
- * keep the leaders and ISRs that they have in the source.
+ * Returns the original cluster's metadata without the topics and partitions that were not cloned. The remaining
+ * partitions keep their original leaders and ISRs.
  */
 function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
   const counts = new Map(clone.topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));
@@ -168,8 +171,9 @@ function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
 }
 
 /**
- * Chooses up to `groupsMax` groups to test, including one for each predicted reason why a group stops. Share groups are
- * left out: testing one would need a test write to `__share_group_state`, which only brokers can write to.
+ * Chooses up to `groupsMax` groups to test during an outage. The sample covers each way in which groups are expected to
+ * fail, such as losing their coordinator. Share groups are left out: testing one would need a write to
+ * `__share_group_state`, which only brokers can make.
  */
 function chooseGroups(shape: ClusterShape, targets: readonly OutageTarget[]): ClusterShapeGroup[] {
   if (!shape.topics.some(({ name }) => name === '__consumer_offsets')) return [];

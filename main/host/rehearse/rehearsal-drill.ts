@@ -1,5 +1,5 @@
 // Builds the scripted scenario (a DrillPlan) that tests an outage on a clone of a cluster. The scenario runs producers
-// and consumer groups on a few topics, and then kills the brokers. Pure.
+// and consumer groups on a few topics, and then kills the brokers that the outage takes down. Pure.
 
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { assertDefined } from '../../core/assert.ts';
@@ -38,8 +38,8 @@ export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }:
     clone.topics.filter(({ name }) => !isInternalOrSchemasTopic(name)).map((each) => [each.name, each]),
   );
   const topicsOf = ({ partitions }: (typeof groups)[number]) => (partitions ?? []).map(({ topic }) => topic);
-  // Keep room for one topic that a group consumes, so that the group can run. An outage can stop a group by taking down
-  // its coordinator, even if none of the group's topics is affected.
+  // At most `topicsMax` topics get traffic. Reserve one slot for a topic that a group reads: an outage can stop a group
+  // through its coordinator even if its topics are unaffected, and showing that needs a running consumer.
   const affected = affectedTopics.filter((name) => ordinary.has(name)).slice(0, topicsMax - 1);
   const preferred = [...affected, ...ordered.flatMap(topicsOf), ...affectedTopics, ...ordinary.keys()];
   const shown = [...new Set(preferred)].flatMap((name) => ordinary.get(name) ?? []).slice(0, topicsMax);
@@ -121,8 +121,8 @@ function planProducer(name: string, topic: string): ProducerPlan {
     // the outcome of every record.
     settings: { ...settings, requestTimeoutMs: 3000, deliveryTimeoutMs: 600_000 },
     rate: recordsPerSecond,
-    // Use so many keys that they practically never repeat. Otherwise compaction could remove a record, and the drill
-    // would count it as lost.
+    // Use so many keys that they practically never repeat. Otherwise compaction could remove a record, and the final
+    // check would count it as lost.
     keys: 2 ** 31,
     valueBytes: 0,
     atStart: true,

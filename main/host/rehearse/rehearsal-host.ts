@@ -53,7 +53,7 @@ export class OutageRehearsalService {
     };
   }
 
-  /** Cancels the running rehearsal, and resolves when its clone has been removed. */
+  /** Cancels the running outage test, and resolves when its temporary cluster has been removed. */
   async stop(): Promise<void> {
     this.#running?.controller.abort();
     await this.#running?.done;

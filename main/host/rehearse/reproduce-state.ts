@@ -2,8 +2,10 @@
 //
 // In a new clone, all brokers are up, all replicas are in sync and the preferred replicas lead. The original may differ
 // in each respect, which changes the outcome of an outage. So the nodes that are down in the original are stopped in
-// the clone first. An out-of-sync replica on a live broker is placed on an extra broker. Stopping that broker removes
-// the replica from the ISR without affecting the live broker's other replicas.
+// the clone first.
+//
+// An out-of-sync replica cannot be reproduced by stopping its broker, because the broker's other replicas would leave
+// their ISRs too. The replica is instead assigned to an extra placeholder broker, and the placeholder is stopped.
 
 import type { CloneDeviation } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker, ClusterShapePartition } from '../../contract/cluster-shape.ts';
@@ -26,8 +28,9 @@ export function planCloneInitialState(source: ClusterShape): CloneInitialStatePl
   const placeReplicas = (topic: string, partition: ClusterShapePartition): ClusterShapePartition => {
     const { leader, inSyncReplicas } = partition;
     let nextId = controllerId + 1;
-    // List the partition's current leader first, so that the same broker leads in the cloned cluster. This matters when
-    // a simulated outage takes down the controller quorum, because no other leader can then be elected.
+    // List the partition's current leader first, so that the same broker leads in the cloned cluster. If an outage
+    // takes down the controller quorum, no new leader can be elected, so the partition stays online only if its current
+    // leader survives.
     const ordered = partition.replicas.toSorted((a, b) => Number(b === leader) - Number(a === leader));
     const replicas = ordered.map((id) => {
       if (fenced.includes(id) || (leader >= 0 && inSyncReplicas.includes(id))) return id;
@@ -47,8 +50,8 @@ export function planCloneInitialState(source: ClusterShape): CloneInitialStatePl
       return { id, rack: null, isRackKnown: true, isFenced: false, settings: null, logDirs: null };
     }),
   ];
-  // An unknown controller quorum is predicted to survive any outage. To match that prediction, give the cloned cluster
-  // a dedicated controller that is never stopped.
+  // If the original cluster's voters could not be read, `predictOutage` assumes that a controller survives. To match
+  // that assumption, give the cloned cluster a dedicated controller that is never stopped.
   const quorum = source.quorum ?? { leaderId: controllerId, voters: [{ id: controllerId, isCaughtUp: true }] };
   const notes: CloneDeviation[] = [];
   if (source.quorum === null) {

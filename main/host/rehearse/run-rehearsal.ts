@@ -46,8 +46,8 @@ const timeouts = {
 };
 
 /**
- * Runs the planned outage on a temporary cluster, removes that cluster, and resolves with the record of the run. Throws
- * ClusterError if the cluster cannot be set up or the run is cancelled. A failed step is reported in the record
+ * Runs the planned outage on a temporary cluster, removes that cluster, and resolves with the run's results. Throws
+ * ClusterError if the cluster cannot be set up or the run is cancelled. A failed step is reported in the results
  * instead.
  */
 export async function runOutageRehearsal(
@@ -127,8 +127,8 @@ function summarize({ observed }: OutageRehearsalResult): string {
 }
 
 /**
- * Adds the comparison of predicted and observed outage effects to a run's record. A run that passed is marked as failed
- * if the effects differ or were not measured.
+ * Adds the comparison of the predicted and the observed outage to a run's verdict. The run fails if the observation
+ * differs from the prediction or is missing.
  */
 function withResult(record: DrillRunRecord, rehearsal: OutageRehearsalResult): DrillRunRecord {
   if (record.verdict === null) return record;

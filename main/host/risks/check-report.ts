@@ -54,7 +54,8 @@ const missingDataImpact: Readonly<
   'controller-racks': { what: 'Racks of controllers', level: 'critical', checks: ['fragile-quorum'] },
   quorum: { what: 'Controller quorum', level: 'critical', checks: ['fragile-quorum'] },
   'eligible-leaders': { what: 'Eligible leader replicas', level: 'info', checks: ['unsafe-to-stop'] },
-  // Without the list of reassignments, a replica that is still being copied is indistinguishable from a complete one.
+  // The replica checks need the list of reassignments to distinguish a replica that is still being copied from a
+  // complete one.
   moves: { what: 'Reassignments', level: 'critical', checks: ['single-replica', ...placementChecks] },
   'log-dirs': {
     what: 'Log directories',
@@ -117,7 +118,8 @@ export function buildCheckReport(evidence: HealthCheckInput): HealthCheckReport 
 }
 
 /**
- * Lists the data that the checks need but that is missing from the cluster's successful responses, such as disk sizes.
+ * Lists data that the health checks need and the cluster does not report, even though the requests succeeded. Disk
+ * sizes are an example.
  */
 function unreportedFacts({
   brokers,

@@ -21,7 +21,7 @@ test('--fail-on fails for a finding at or above the given level, unless the find
   expect(computeCheckVerdict(report, 'info', ['restart-stops-writes'])).toBe('passed');
 });
 
-test('--fail-on reports "incomplete" if unread data might hide a finding at the given level', () => {
+test('--fail-on reports "incomplete" if a health check of that severity could not fetch its data', () => {
   const report = runHealthChecks(clusterShape(), {
     gaps: [{ part: 'producers', reason: 'refused', subjects: ['orders'] }],
   });
@@ -31,14 +31,14 @@ test('--fail-on reports "incomplete" if unread data might hide a finding at the 
   expect(computeCheckVerdict(report, 'warning', ['producer-ids'])).toBe('passed');
 });
 
-test('the verdict for a predicted outage is "passed" only if nothing becomes unavailable and nothing is unknown', () => {
+test('a predicted outage passes if everything stays available, and is "incomplete" if the quorum state is unknown', () => {
   expect(computeOutageVerdict(summarizeOutage(clusterShape(), broker(2)))).toBe('passed');
   expect(computeOutageVerdict(summarizeOutage(clusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
   expect(computeOutageVerdict(summarizeOutage(clusterShape({ quorum: null }), broker(2)))).toBe('incomplete');
   expect(summarizeOutage(clusterShape({ quorum: null, isQuorumUnreachable: true }), broker(2)).quorumLost).toBe(true);
 });
 
-test('while one live broker does not respond, it is unknown whether the other brokers are safe to stop', () => {
+test('while an unfenced broker does not respond, it is unknown whether the other brokers are safe to stop', () => {
   const brokers = [buildTestBroker(1, 'a'), buildTestBroker(2, 'b', { isUnreachable: true }), buildTestBroker(3, 'c')];
   const shape = clusterShape({ brokers });
   const outage = summarizeOutage(shape, broker(1));
@@ -49,7 +49,7 @@ test('while one live broker does not respond, it is unknown whether the other br
   expect(verdicts.slice(0, 3)).toEqual(['unknown', 'safe', 'unknown']);
 });
 
-test('while a broker is down, the fix for a single-replica topic only advises starting that broker', () => {
+test('the advice for a single-replica topic is to start the stopped broker first, and includes no commands', () => {
   const brokers = [buildTestBroker(1, 'a'), buildTestBroker(2, 'b', { isFenced: true }), buildTestBroker(3, 'c')];
   for (const partition of [{ replicas: [1] }, { replicas: [2], inSyncReplicas: [] }]) {
     const { findings } = runHealthChecks(clusterShape({ brokers, topics: [buildTestTopic('audit', [partition])] }));

@@ -1,6 +1,6 @@
-// The output of `highwater check` and its MCP tool. A full check has the findings and the effect of stopping each
-// broker and rack. With `--without`, the output is the prediction for one outage. These objects are printed as JSON, so
-// their fields are a public interface.
+// The output of `highwater check` and its MCP tool. By default, it lists the problems found and predicts the effect of
+// stopping each broker and rack. With `--without`, it is the prediction for one outage. These objects are printed as
+// JSON, so their fields are a public interface.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
@@ -18,7 +18,7 @@ type ClusterFacts = {
 
 export type CheckSummary = ClusterFacts &
   Omit<HealthCheckReport, 'shape'> & {
-    /** The result of stopping each broker and each rack in turn. */
+    /** The predicted effect of stopping each broker and each rack, one at a time. */
     readonly outages: readonly OutageTableRow[];
   };
 
@@ -75,8 +75,8 @@ export function computeCheckVerdict(
 }
 
 /**
- * Computes the `--fail-on` verdict for a predicted outage. The verdict is `failed` if the outage causes any
- * unavailability or an unclean election, regardless of the severity that the user chose.
+ * Computes the `--fail-on` verdict for a predicted outage. Any unavailability or unclean election makes it `failed`,
+ * whichever severity was passed to `--fail-on`.
  */
 export function computeOutageVerdict(prediction: OutagePrediction): HealthCheckVerdict {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, unknown } = prediction;

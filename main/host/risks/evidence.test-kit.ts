@@ -5,7 +5,9 @@ import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
 import { buildCheckReport } from './check-report.ts';
 import type { HealthCheckInput } from './evidence.ts';
 
-/** Returns `shape` as the first of two samples, with its read time moved back by `agoMs`. */
+/**
+ * The health checks compare two snapshots of a cluster. Builds the earlier one from `shape`, dated `agoMs` before it.
+ */
 export function buildEarlierClusterSample(shape: ClusterShape, agoMs = 6000): Pick<HealthCheckInput, 'earlier'> {
   return { earlier: { shape: { ...shape, readWallMs: shape.readWallMs - agoMs }, logDirs: new Map() } };
 }

@@ -1,5 +1,5 @@
-// The input of the health checks: up to two samples of a cluster, plus data about its logs that a ClusterShape does not
-// contain, such as timestamps and producer counts.
+// The input of the health checks: one or two snapshots of a cluster, taken some time apart, plus data about its logs,
+// such as timestamps and producer counts.
 
 import type {
   ClusterShape,
@@ -14,8 +14,8 @@ import type { ClusterSnapshot } from '../../cluster/shape/read-shape.ts';
 import { partitionName } from '../../core/ids.ts';
 
 /**
- * A group is reported as about to lose records once its unread records have used up this fraction of `retention.ms` or
- * `retention.bytes`.
+ * A consumer group is reported as about to lose records when its lag, in time or in bytes, reaches this fraction of
+ * `retention.ms` or `retention.bytes`.
  */
 export const retentionWarningFraction = 0.8;
 /**
@@ -49,13 +49,13 @@ export type HealthCheckInput = ClusterSnapshot & {
   readonly waitingBelow: ReadonlyMap<string, number>;
   /**
    * The offset of the next record that a group would receive, or Infinity if only transaction markers and aborted
-   * records remain. Keyed by {@link positionKey}. Each entry costs a fetch, so only a few positions with a small lag
-   * have one.
+   * records remain. Keyed by {@link positionKey}. Each lookup costs a fetch, so the map covers only a few partitions in
+   * which a group has a small lag.
    */
   readonly nextRecords: ReadonlyMap<string, number>;
   /**
-   * The number of producer ids in selected partitions, counted at the start (`first`) and at the end (`now`) of the
-   * health check. `now` is null if the partition was counted only once.
+   * The number of producer ids per partition, for at most one partition of each topic. `first` is the count at the
+   * start of the health check. `now` is the count at its end, or null if there was no second count.
    */
   readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
   readonly hangingTransactions: readonly HangingTransaction[];
@@ -103,8 +103,8 @@ export function listPositions(shape: ClusterShape): GroupPosition[] {
 }
 
 /**
- * Whether the group has an unread record below `offset`. A single unread offset may be only a transaction marker, so it
- * counts only if a fetch has confirmed that it is a record.
+ * Whether the group has an unread record below `offset`. A lag of exactly one offset may be just a transaction marker,
+ * so it does not count unless a fetch has found a record there.
  */
 export function hasUnreadRecordsBeforeOffset(
   { nextRecords }: HealthCheckInput,

@@ -1,4 +1,4 @@
-// Helpers that all checks use to build their findings and the commands of their fixes.
+// Helpers that the health checks use to report a problem and to build the shell commands that fix it.
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import type {
@@ -59,7 +59,7 @@ export function buildFindingIfAny(id: HealthCheckId | `${HealthCheckId}:${string
 
 export const distinct = <T>(list: readonly T[]): T[] => [...new Set(list)];
 
-/** Returns a count with the matching words, as in `counted(2, 'topic has', 'topics have')`. */
+/** Formats a count followed by a singular or plural phrase, as in "1 topic has" or "2 topics have". */
 export function formatCountWithWords(count: number, one: string, many: string): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }

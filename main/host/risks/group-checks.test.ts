@@ -73,7 +73,7 @@ describe('the stalled group check', () => {
     expect(listHealthFindingIds(shape, buildEarlierClusterSample(committedAt([30], { group: empty })))).toEqual([]);
   });
 
-  test('ignores lag that may be a transaction marker, or that consists of deleted records', () => {
+  test('does not report a stall if the unread offsets may be only transaction markers, or have been deleted', () => {
     const stalled = 'stalled-group:no-members';
     const one = committedAt([99], { group: empty });
     expect(listHealthFindingIds(one)).not.toContain(stalled);
@@ -91,7 +91,7 @@ describe('the stalled group check', () => {
     expect(listHealthFindingIds(committedAt([41, 90]), evidence)).toEqual([]);
   });
 
-  test('a short observation without commits reports a possible stall only if the unread records are old', () => {
+  test('reports a group as possibly stalled if its unread records are old and it was observed only briefly', () => {
     const shape = committedAt([40]);
     expect(listHealthFindingIds(shape)).toEqual([]);
     expect(listHealthFindingIds(shape, { waitingBelow })).toEqual(['stalled-group:possibly-stuck']);

@@ -1,5 +1,5 @@
-// The health checks of consumer groups, such as records that retention deletes before they are read, groups that make
-// no progress, and committed offsets that may expire.
+// The health checks of consumer groups. They detect records that are deleted before they are read, groups that make no
+// progress, and committed offsets that may expire.
 
 import type { ClusterShapeGroup } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';
@@ -31,13 +31,16 @@ import {
 
 const offsetsRetentionMinutesDefault = 7 * 24 * 60;
 /**
- * If offsets.retention.minutes is a year or more, the operator presumably wants to keep offsets, and their expiry is
- * not reported.
+ * Offset expiry is not reported if `offsets.retention.minutes` is a year or more, because offsets are then unlikely to
+ * expire by accident.
  */
 const longRetentionMinutes = 365 * 24 * 60;
 
 type GroupPartition = PartitionWithTopic & { readonly group: ClusterShapeGroup };
-/** A group's position in a partition. `before` is its position in the earlier sample. */
+/**
+ * A group's position in a partition. The health check reads the cluster twice, and `before` is the position at the
+ * first read, if known.
+ */
 type TrackedPosition = GroupPosition & { readonly before: GroupPosition | undefined };
 
 export function checkGroups(evidence: HealthCheckInput): Finding[] {
@@ -45,8 +48,8 @@ export function checkGroups(evidence: HealthCheckInput): Finding[] {
   const earlier = evidence.earlier === null ? [] : listPositions(evidence.earlier.shape);
   const before = new Map(earlier.map((position) => [keyOf(position), position]));
   const positions = listPositions(evidence.shape).map((each) => ({ ...each, before: before.get(keyOf(each)) }));
-  // Find the groups that committed between the two samples. A consumer with manually assigned partitions commits
-  // without being a group member.
+  // Find the groups that committed between the two reads of the cluster. Such a group is active even if it has no
+  // members, because a consumer with manually assigned partitions commits without joining.
   const committing = new Set(positions.filter(hasMoved).map(({ group }) => group));
   return [
     ...checkRetention(evidence, positions),
@@ -60,7 +63,7 @@ const hasMoved = ({ before, committed }: TrackedPosition): boolean =>
   before !== undefined && before.committed !== committed;
 const groupCount = (items: readonly GroupPartition[]): number => distinct(items.map(({ group }) => group)).length;
 
-/** Returns a finding's `affected` and `details` fields. The details have one line for each group and topic. */
+/** Returns a finding's `affected` and `details` fields. The details have one line per group and topic. */
 function groupFields<Item extends GroupPartition>(items: readonly Item[], describe: (own: readonly Item[]) => string) {
   const details = [...groupBy(items, ({ group }) => group.groupId)].flatMap(([groupId, ofGroup]) =>
     [...groupBy(ofGroup, ({ topic }) => topic).values()].flatMap((own) => {
@@ -102,8 +105,8 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
     'the consumer follows auto.offset.reset: with "latest" it skips every remaining record, and with "none" it fails.';
   return [
     ...buildFindingIfAny('retention-overtakes-group:lost', {
-      // The loss is critical only if an affected group may have members. A group without members may simply have been
-      // abandoned.
+      // Deleted unread records are only a warning if all affected groups are known to be empty, because those groups
+      // may have been abandoned.
       level: lost.some(({ group }) => group.memberCount !== 0) ? 'critical' : 'warning',
       title: `Records were deleted before ${plural(groupCount(lost), 'group')} read them`,
       consequence: `The committed offset is below the log start. After a restart, ${reset}`,
@@ -200,8 +203,8 @@ function checkProgress(
       (each.group.memberCount ?? 0) > 0 &&
       (isLongEnough || hasUnreadRecordsBeforeOffset(evidence, each, evidence.waitingBelow.get(each.name))),
   );
-  // A stall is certain if the observation was long enough, or if the group committed other partitions during it.
-  // Otherwise the group may just have a long commit interval.
+  // A group is certainly stalled on a partition if its offset did not move for `stallThresholdMs`, or if it committed
+  // other partitions in the meantime. Otherwise the group may just have a long commit interval.
   const isCertain = ({ group }: GroupPosition): boolean => isLongEnough || committing.has(group);
   const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];
   const observed = formatDuration(timeBetweenSamplesMs(evidence));
@@ -246,8 +249,8 @@ function checkUnassigned({ shape, earlier }: HealthCheckInput): Finding[] {
   };
   const earlierGroups = new Map(earlier?.shape.groups.map((group) => [group.groupId, group]));
   const unassigned = shape.groups.flatMap((group) => {
-    // Report only partitions that were also unassigned in the earlier snapshot of the cluster. Comparing by identity
-    // works because `unassignedIn` takes its partition objects from the latest snapshot, even for an earlier group.
+    // Report only partitions that were unassigned in both reads of the cluster. The Set can compare by identity,
+    // because `unassignedIn` always returns partition objects from `shape`.
     const before = new Set(unassignedIn(earlierGroups.get(group.groupId)).map(({ partition }) => partition));
     return unassignedIn(group).filter(({ partition }) => before.has(partition));
   });

@@ -1,5 +1,5 @@
-// The health checks of log contents: hanging transactions, state topics with the wrong cleanup policy or a stalled
-// cleaner, too many producer ids, and wrong timestamps.
+// The health checks of log contents. They detect hanging transactions, too many producer ids, wrong timestamps, and
+// compaction problems in topics that store state, such as `__consumer_offsets`.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
@@ -101,8 +101,8 @@ const connectTopic =
 
 /**
  * Finds Kafka Connect's config, offset and status topics by name, because brokers do not know which topics a worker
- * uses. A lone match could be an application's topic. A topic therefore counts only if it has Connect's default name,
- * or shares its prefix and suffix with another match.
+ * uses. To avoid matching an application's topic, a name must be a default such as `connect-configs`, or belong to a
+ * set such as `my-connect-configs` and `my-connect-offsets`.
  */
 function connectTopics({ topics }: ClusterShape): readonly string[] {
   const matches = topics.map(({ name }) => connectTopic.exec(name)).filter((match) => match !== null);

@@ -53,11 +53,11 @@ const recordLookupsMax = 20;
 export type HealthCheckReadOptions = {
   readonly clock: Clock;
   /**
-   * The time between the two samples, or 0 to take only one. By default, a second sample is taken only if there is
-   * something to observe, such as lag or recent writes.
+   * The time between the two reads of the cluster, or 0 to read it only once. The default is `observeMsDefault` if
+   * there is something to observe, such as lag or recent writes, and 0 otherwise.
    */
   readonly observeMs?: number | undefined;
-  /** Waits for the given time. Rejecting the promise cancels the health check. */
+  /** Waits for the given time. The implementation can cancel the health check by rejecting the returned promise. */
   pause(ms: number): Promise<void>;
 };
 
@@ -99,8 +99,8 @@ export async function readHealthCheckInput(
   else if (isActive) gaps.add('progress', 'only one sample was taken');
   const second = observeMs > 0 ? await resampleCluster(client, clock, first.shape) : null;
   const secondCounts = second === null ? null : await countProducers(reading, crowded);
-  // Changes over time are found by comparing two reads of the cluster. If some data is missing only from the first
-  // read, report that the comparison was not possible.
+  // If data was missing from the first read of the cluster, report that the two reads could not be compared. Skip data
+  // that is also missing from the second read, because that is already reported.
   for (const { part, reason, subjects } of second === null ? [] : first.shape.gaps) {
     const isRepeated = second?.shape.gaps.some((gap) => gap.part === part && gap.reason === reason) === true;
     if (!isRepeated) gaps.add('progress', reason, subjects);
@@ -224,9 +224,8 @@ async function readHangingTransactions({ client, shape, gaps }: Reading): Promis
 }
 
 /**
- * Chooses the partitions in which to count producer ids: the partition with the highest high watermark in each of the
- * most recently written topics. A partition with fewer than `producersPerPartitionMax` records cannot have that many
- * producers, so it is skipped.
+ * Chooses the partitions in which to count producer ids: one per topic, preferring recently written topics. A partition
+ * with fewer than `producersPerPartitionMax` records is skipped, because its producer count cannot reach that limit.
  */
 function chooseProducerSample(
   { shape, gaps }: Reading,

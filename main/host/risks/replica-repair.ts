@@ -43,16 +43,15 @@ export class ReplicationFixPlanner {
   }
 
   /**
-   * Builds the fix for the given topics. Its text is `advice`, followed by a description of the planned reassignments
-   * and config changes.
+   * Plans the reassignments and config changes that make the given topics fault tolerant. The description of the plan
+   * is appended to the `advice` text.
    */
   fix(advice: string, topics: readonly ClusterShapeTopic[]): HealthFindingFix {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
     const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
-    // If stopped brokers prevent a good reassignment, advise starting them and suggest no changes yet. That happens in
-    // two cases: too few brokers are live to hold three replicas, or a partition to move is offline, so its
-    // reassignment would never finish.
+    // Suggest no changes until the stopped brokers are started, if too few brokers are live to give a partition three
+    // replicas, or if a partition to move is offline. The reassignment of an offline partition would never finish.
     const isPlanLimited = this.#brokers.size >= 3 && moves.some(({ replicas }) => replicas.length < 3);
     const movesOfflinePartition = topics.some((topic) =>
       this.#repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
@@ -108,9 +107,8 @@ export class ReplicationFixPlanner {
     const moves = placed
       .filter(({ isMoved }) => isMoved)
       .map(({ partition, replicas }) => ({ topic: name, partition, replicas }));
-    // Set `min.insync.replicas` to `wanted` only if every partition would have more replicas than that. Otherwise
-    // restarting a broker would stop writes. In that case keep the current value, or use 1 if the topic is growing from
-    // a single replica.
+    // `min.insync.replicas` must stay below the replica count, or restarting a broker would stop writes. If `wanted` is
+    // too high for that, keep the current value, or use 1 for a single-replica topic that is getting more replicas.
     const hasSpare = placed.every(({ replicas }) => replicas.length > wanted);
     const minimum = hasSpare ? wanted : factor === 1 && moves.length > 0 ? 1 : minInSyncReplicas;
     const settings: Record<string, string> = {};

@@ -81,7 +81,7 @@ test.each([
   expect(listHealthFindingIds(withTopics(buildTestTopic('orders', [replicas], minimum(value))))).toEqual(ids);
 });
 
-test('unclean leader election is a critical finding with min.insync.replicas=1, and no finding with min.insync.replicas=2', () => {
+test('reports unclean leader election as critical with min.insync.replicas=1, and allows it with min.insync.replicas=2', () => {
   const unclean = (value: number) =>
     withTopics(buildTestTopic('orders', undefined, { ...minimum(value), 'unclean.leader.election.enable': 'true' }));
   expect(runHealthChecks(unclean(1)).findings).toMatchObject([{ id: 'single-copy-acks:unclean', level: 'critical' }]);
@@ -97,7 +97,7 @@ describe('the internal topic check', () => {
     ]);
   });
 
-  test('reports offsets.topic.replication.factor=1 only while __consumer_offsets does not exist', () => {
+  test('reports offsets.topic.replication.factor=1 as a risk only until __consumer_offsets has been created', () => {
     const settings = { 'offsets.topic.replication.factor': '1' };
     const shape = clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
     expect(listHealthFindingIds(shape)).toEqual([]);
@@ -113,9 +113,12 @@ describe('brokers that are not safe to stop', () => {
     [[1, 2], 'unsafe-to-stop:at-minimum', [1, 2]],
     [[1], 'unsafe-to-stop:below-minimum', [1, 2, 3]],
     [[], 'unsafe-to-stop:offline', [1, 2, 3]],
-  ])('a partition with the ISR %j gives the finding %s for the brokers %j', (inSyncReplicas, id, brokers) => {
-    expect(runHealthChecks(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
-  });
+  ])(
+    'with three replicas and the ISR %j, the health check reports %s for brokers %j',
+    (inSyncReplicas, id, brokers) => {
+      expect(runHealthChecks(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
+    },
+  );
 
   test('a broker that is still receiving its replica in a reassignment counts as safe to stop', () => {
     const moving = (inSyncReplicas: number[]) => {
@@ -184,7 +187,7 @@ describe('fixes', () => {
   ];
 
   test.each(['abca', 'abba'])(
-    'applying all fixes leaves no replication findings, with brokers in the racks %s',
+    'applying every suggested change resolves all replication problems (broker racks: %s)',
     (racks) => {
       // Use dedicated controllers, so that the result contains no findings about the quorum.
       const shape = clusterShape({ brokers: inRacks(racks), quorum: voters(101, 102, 103), topics: weak });
@@ -194,7 +197,7 @@ describe('fixes', () => {
     },
   );
 
-  test('the fix commands wait for the reassignment to complete before raising min.insync.replicas', () => {
+  test('the suggested commands for a single-replica topic finish adding replicas before raising min.insync.replicas', () => {
     const { commands } = findingOf(withTopics(buildTestTopic('audit', [[2]], minimum(1))), 'single-replica').fix;
     expect(commands.flatMap((command) => command.split(' &&\n'))).toEqual([
       'reassignment=$(mktemp)',
@@ -206,7 +209,7 @@ describe('fixes', () => {
     ]);
   });
 
-  test('a fix does not lower min.insync.replicas to 1 on a cluster with two brokers', () => {
+  test('the health check does not suggest lowering min.insync.replicas to 1 on a cluster with two brokers', () => {
     const offsets = buildTestTopic('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
     const shape = clusterShape({ brokers: inRacks('ab'), topics: [offsets] });
     expect(findingOf(shape, 'weak-internal-topic:__consumer_offsets').fix).toMatchObject({

@@ -65,8 +65,8 @@ const placementText = ({ replicas, topic }: PartitionWithReplicas): string =>
     : `${replicas.length} replicas, min.insync.replicas=${topic.minInSyncReplicas ?? 'unknown'}`;
 
 /**
- * Suggests an outage to rehearse: stopping the live broker that appears most often in `ids`. Returns null if none of
- * them is live.
+ * Suggests an outage to rehearse: stopping the live broker that holds the most at-risk replicas. `ids` has one broker
+ * id per such replica. Returns null if none of those brokers is live.
  */
 function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): Finding['outage'] {
   const live = new Set(brokers.filter(({ isFenced }) => !isFenced).map(({ id }) => id));
@@ -175,7 +175,10 @@ function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[
   });
 }
 
-/** Reports partitions that are offline, or whose ISR has shrunk to `min.insync.replicas` or below. */
+/**
+ * Reports partitions that are offline or below `min.insync.replicas`, and under-replicated partitions that are exactly
+ * at it.
+ */
 function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithReplicas[]): Finding[] {
   const inSync = ({ partition }: PartitionWithReplicas) => partition.inSyncReplicas;
   const missing = (each: PartitionWithReplicas) => each.replicas.filter((id) => !inSync(each).includes(id));

@@ -59,7 +59,7 @@ describe('disks', () => {
   );
 });
 
-test('the fix aborts a transaction only if the transaction is confirmed to be hanging', () => {
+test('the health check offers to abort a transaction only if it is confirmed to be hanging', () => {
   const producer = { topic: 'orders', partition: 1, producerId: 7, producerEpoch: 0, coordinatorEpoch: 2 };
   const findings = (doubt: string | null) =>
     runHealthChecks(withTopic('orders'), {
@@ -107,7 +107,7 @@ test.each([
   [1200, 1300, ['warning']],
   [1200, 1200, ['info']],
   [999, null, []],
-])('a producer id count that goes from %i to %s gives findings with the levels %j', (first, now, levels) => {
+])('when a partition’s producer id count goes from %i to %s, the reported severities are %j', (first, now, levels) => {
   const { findings } = runHealthChecks(withTopic('orders'), {
     producerCounts: new Map([['orders-0', { first, now }]]),
   });
@@ -123,10 +123,15 @@ describe('timestamps', () => {
     ['ten minutes ahead', nowMs + 600_000, []],
     ['in seconds', nowMs / 1000, ['timestamps-defeat-retention:past']],
     ['a day old', nowMs - 86_400_000, []],
-  ])('gives the expected findings for timestamps that are %s', (_, timestamp, ids) => {
-    expect(listHealthFindingIds(withTopic('orders'), largest(timestamp))).toEqual(ids);
-    expect(listHealthFindingIds(withTopic('orders', { 'cleanup.policy': 'compact' }), largest(timestamp))).toEqual([]);
-  });
+  ])(
+    'reports a timestamp problem only if it breaks time-based retention (largest timestamp is %s)',
+    (_, timestamp, ids) => {
+      expect(listHealthFindingIds(withTopic('orders'), largest(timestamp))).toEqual(ids);
+      expect(listHealthFindingIds(withTopic('orders', { 'cleanup.policy': 'compact' }), largest(timestamp))).toEqual(
+        [],
+      );
+    },
+  );
 
   test('the fix for future timestamps sets message.timestamp.after.max.ms only if the cluster supports that config', () => {
     const setting = 'message.timestamp.after.max.ms';

@@ -52,7 +52,8 @@ export function listOutageSections(summary: OutageSummary): readonly (readonly [
   const { offline, writesRefused, uncleanElections, groupCauses, groupsStarved, unknown, already } = summary;
   const marked = (names: readonly string[], before: readonly string[]): string[] => {
     const existing = new Set(before);
-    // Sort internal topics last. The terminal shows only the start of each list, and their 50 partitions would fill it.
+    // List the partitions of internal topics last. The terminal shows only the first few names, and
+    // `__consumer_offsets` alone has 50 partitions by default.
     const internalLast = [...names].sort((a, b) => Number(a.startsWith('__')) - Number(b.startsWith('__')));
     return internalLast.map((name) => (existing.has(name) ? `${name} (already)` : name));
   };

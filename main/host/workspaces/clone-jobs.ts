@@ -29,8 +29,8 @@ type Build = Pick<CloneBuildOptions, 'source' | 'prepared' | 'records'>;
 type Job = {
   view: CloneJobView;
   /**
-   * The inputs for cloning the cluster, kept so that the job can be resumed. They include the secret that masks record
-   * data, so they are dropped once the job ends and cannot be resumed.
+   * The inputs that are needed to resume the job. Set to null once the job can no longer be resumed, because they
+   * include the secret that masks record data.
    */
   build: Build | null;
   readonly cancellation: AbortController;
@@ -80,8 +80,8 @@ export class CloneJobs {
   }
 
   /**
-   * Returns 'building' while a clone is being built in this workspace, and 'incomplete' if the directory holds an
-   * unfinished clone. Returns undefined for any other workspace.
+   * Returns the clone status of the workspace `id`: 'building' while its clone job is running here, 'incomplete' if an
+   * unfinished clone is on disk without such a job, and otherwise undefined.
    */
   stateOf(id: string): WorkspaceView['clone'] {
     if (this.#jobs.get(id)?.view.state === 'running') return 'building';
@@ -92,7 +92,7 @@ export class CloneJobs {
     this.#jobs.delete(id);
   }
 
-  /** Cancels the jobs, and resolves when their brokers have stopped. */
+  /** Cancels the jobs, and resolves when the local clusters that they were building have stopped. */
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const { cancellation } of this.#jobs.values()) cancellation.abort();

@@ -52,8 +52,8 @@ export class ConnectSettingsStore {
   }
 
   /**
-   * Returns a workspace's Kafka Connect settings, for exporting or duplicating the workspace. Throws ClusterError if
-   * their file is damaged.
+   * Returns the Kafka Connect settings of a saved cluster (a workspace), so that it can be exported or duplicated.
+   * Throws ClusterError if the settings file is damaged.
    */
   export(id: string, withSecrets: boolean): ConnectSettingsWithSecrets | undefined {
     const saved = readConnectSettingsFile(this.#runtime.disk, this.#store.get(id).path);

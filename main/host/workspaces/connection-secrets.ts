@@ -1,5 +1,5 @@
-// Stores a connection's secrets in `DIR/highwater/secrets.json`, which only its owner can read. Secrets are sent only
-// for authentication, and are exported only on request.
+// Stores a connection's passwords and keys in `DIR/highwater/secrets.json`, with file mode 0600. They are used only for
+// authentication, and are exported only on request.
 
 import * as v from 'valibot';
 import {

@@ -46,7 +46,7 @@ test('a subscription is reconnected when the workspace’s cluster restarts', as
   ]);
 });
 
-test('a port conflict at startup suggests changing the workspace’s port instead of passing --port', async () => {
+test('the error for a port in use advises changing the workspace’s port and does not mention --port', async () => {
   const { workspace } = host();
   const taken = new ClusterError('PORT_TAKEN', 'port 9092 is taken', 'give another one with --port');
   await expect(workspace.start(() => Promise.reject(taken))).rejects.toMatchObject({ code: 'PORT_TAKEN' });
@@ -70,7 +70,7 @@ test('a cluster stopped while starting is not marked as failed', async () => {
   expect(workspace.view).toMatchObject({ state: 'stopped', problem: null });
 });
 
-test('a cluster that finishes opening after close() is stopped instead of started', async () => {
+test('if close() is called while the cluster is being created, the cluster is never started', async () => {
   const { workspace, cluster, log } = host();
   let open = (_: WorkspaceCluster): void => undefined;
   const started = workspace.start(() => new Promise((resolve) => (open = resolve)));
@@ -80,7 +80,7 @@ test('a cluster that finishes opening after close() is stopped instead of starte
   expect(log).toEqual(['it stops']);
 });
 
-test('a cluster stopped while opening stays stopped and can be started again', async () => {
+test('stop() cancels a start that is still creating the cluster, and a later start succeeds', async () => {
   const { workspace, cluster, log } = host();
   const opened: ((cluster: WorkspaceCluster) => void)[] = [];
   const open = () => new Promise<WorkspaceCluster>((resolve) => opened.push(resolve));

@@ -52,7 +52,10 @@ export class WorkspaceLifecycle {
     return { state: this.#state, problem: this.#problem, run: this.#run, drilling: this.#isDrilling, figures };
   }
 
-  /** Subscribes now, and again whenever the workspace gets a new cluster. Returns a function that unsubscribes. */
+  /**
+   * Calls the given function with the current cluster's API, if there is one, and again after each restart. Returns a
+   * function that ends the subscription.
+   */
   subscribe(subscribe: Subscribe): () => void {
     this.#subscriptions.set(subscribe, this.#cluster === null ? null : subscribe(this.#cluster.api()));
     return () => {
@@ -101,7 +104,7 @@ export class WorkspaceLifecycle {
     this.#setState(state);
   }
 
-  /** Starts a cluster that is already attached to this workspace. */
+  /** Starts a cluster that has already been passed to `attach`. */
   async run(cluster: WorkspaceCluster): Promise<{ readyMs: number }> {
     this.#setState('starting');
     // False if the workspace was stopped or restarted while `cluster.start()` was pending.

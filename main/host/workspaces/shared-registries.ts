@@ -1,6 +1,5 @@
-// Lets several connections share a schema registry by giving it the same name. Each connection stores a full copy of
-// the registry's settings, so that its directory and its export are self-contained. This module keeps the copies in
-// sync.
+// Connections whose schema registry settings have the same `name` share that registry. Each connection stores a full
+// copy of the settings, so that it can be exported on its own. This module keeps the copies in sync.
 
 import type { ConnectionSecrets, ExternalSettings } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -19,12 +18,11 @@ export class SharedSchemaRegistrySettings {
   }
 
   /**
-   * Returns the saved schema registry settings and secrets for a connection, or null if there are none. `id` is null
-   * for a new connection.
+   * Returns the saved schema registry settings and secrets that the connection `id` may reuse, or null if there are
+   * none. `id` is null for a new connection.
    *
-   * Connections share a registry by giving it the same name. If the name is new to this connection but another one
-   * already uses it, returns the other one's settings and secrets. Throws ClusterError if those settings differ from
-   * `registry`.
+   * A connection can share another connection's registry by switching to the same registry name. It then gets that
+   * connection's secrets. Throws ClusterError if the names match but the registry settings differ.
    */
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistrySettings | null {
     const own = id === null ? null : this.#savedRegistryOf(id);
@@ -55,9 +53,9 @@ export class SharedSchemaRegistrySettings {
   }
 
   /**
-   * Prepares a connection for import. Connections that give their schema registry the same name share its settings and
-   * secrets. So if the imported name is already in use with other settings or secrets, it is removed. This prevents an
-   * import from reading or overwriting the secrets of other connections.
+   * Prepares a connection for import. Connections with the same schema registry name share the registry's settings and
+   * secrets. If an existing connection uses the imported registry name with different settings or secrets, this clears
+   * the name in the import. Otherwise an import could read or overwrite that connection's secrets.
    */
   prepareImport(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;

@@ -1,4 +1,4 @@
-// Derives a topology's brokers from the settings chosen in the app. Pure.
+// Derives the ids, ports and racks of a local cluster's brokers from the settings chosen in the app. Pure.
 
 import type { LocalClusterSettings } from '../../contract/workspace-views.ts';
 import {

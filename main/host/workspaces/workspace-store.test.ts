@@ -24,7 +24,7 @@ function open({ alive = [], lockedBy = null }: { alive?: readonly number[]; lock
   return { world, runtime, store, write, processes };
 }
 
-test('created workspaces are read back with their own saved port ranges', async () => {
+test('each new workspace is saved with its settings and gets its own port range', async () => {
   const { store, runtime, processes } = open();
   const first = await store.create({ name: 'Orders dev', settings: local({ configs: { 'num.partitions': '2' } }) });
   const second = await store.create({ name: 'Staging', settings: local() });
@@ -76,7 +76,7 @@ test('concurrently created workspaces get distinct names and ports', async () =>
   expect(store.list().workspaces).toMatchObject([{ settings: { port: 19092 } }, { settings: { port: 19292 } }]);
 });
 
-test('a duplicated workspace gets its own ports, and resetting a workspace deletes its data but keeps its settings', async () => {
+test('duplicating a workspace assigns new ports, and resetting one deletes only its data', async () => {
   const { store, runtime, write } = open();
   const id = await store.create({ name: 'one', settings: local() });
   runtime.disk.makeDirectory(`${root}/${id}/node-1/orders-0`);
@@ -104,7 +104,7 @@ test.each([
   ['in use while another process runs it', 4711],
   // After a crash and reboot, another program may have the same pid. It does not hold the directory's lock.
   ['free when its owner has exited and the process id was reused', null],
-])('a directory created by `up` is listed under its directory name, and is shown as %s', (_what, lockedBy) => {
+])('a cluster directory created by `highwater up` counts as %s', (_what, lockedBy) => {
   const { store, write, runtime } = open({ alive: [4711], lockedBy });
   runtime.disk.makeDirectory(`${root}/mine/highwater`);
   const brokers = [{ id: 1, port: 19500, controllerPort: 19600, rack: null }];
@@ -151,7 +151,7 @@ test('a connection stores its secrets in a separate file', async () => {
   expect(runtime.disk.exists(`${root}/${copy}`)).toBe(false);
 });
 
-test('serializeWorkspaceFile writes secrets only if it is given them', () => {
+test('a workspace file round-trips with and without secrets', () => {
   const secrets = { password: 'pa,ss', privateKey: null };
   const plain = serializeWorkspaceFile({ name: 'Shop', settings: elsewhere });
   expect(parseWorkspaceFile(plain, 'the file')).toEqual({ name: 'Shop', settings: elsewhere });
@@ -240,7 +240,8 @@ test('renaming a workspace keeps the ids, ports and quorum roles of added broker
     rack: null,
     ...changes,
   });
-  // The topology after `up --port 0 --sasl --schema-registry`, two `broker add` and `broker remove 4`.
+  // A cluster that was started with `up --port 0 --sasl --schema-registry`, after adding brokers 4 and 5 and removing
+  // broker 4.
   const before = {
     ...readTopology(path),
     schemaRegistryPort: 21_000,

@@ -75,8 +75,8 @@ export class WorkspaceStore {
   #lastChange: Promise<unknown> = Promise.resolve();
 
   /**
-   * The display name for the data directory that the app was started with, used until the user renames the workspace.
-   * It hides a generated directory name such as `highwater-EtcXmz`.
+   * The name to show for the cluster that the app was started with, until the user renames it. Without it, the app
+   * would show the name of the data directory, such as `highwater-EtcXmz`.
    */
   readonly #homeDisplayName: { readonly path: string; readonly name: string } | null;
 
@@ -85,7 +85,7 @@ export class WorkspaceStore {
     runtime: Runtime;
     processes: Processes;
     home: string | null;
-    /** The display name for the `home` directory. If null, the directory's own name is shown. */
+    /** The name to show for the cluster whose data directory is `home`. If null, that directory's name is shown. */
     homeName?: string | null;
   }) {
     this.root = options.root;
@@ -246,17 +246,20 @@ export class WorkspaceStore {
     }
   }
 
-  /** Aborts the copies in progress, and resolves when their files have been deleted. */
+  /**
+   * Aborts the data copy of any workspace that is being duplicated, and resolves when the partial copies have been
+   * deleted.
+   */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled([...this.#copies].map(({ made }) => made));
   }
 
   /**
-   * Moves a cluster to a new free port range, for use when another program has taken its ports. Returns whether it did.
+   * Moves a cluster to a free port range after a port conflict, and returns whether it did.
    *
-   * Only automatically chosen ports of a cluster without data are changed. A cluster with data has run before, so
-   * clients may know its ports.
+   * The ports stay unchanged if the user chose them. They also stay unchanged if the cluster has data, because clients
+   * may already know them.
    */
   reassignUnusedPorts(id: string): Promise<boolean> {
     return this.#runSerially(() => this.#reassignUnusedPorts(id));
@@ -294,7 +297,10 @@ export class WorkspaceStore {
       .reduce((sum, each) => sum + directorySizeBytes(this.#runtime.disk, each), 0);
   }
 
-  /** Deletes the brokers' data and log files, and keeps the name, settings and drill runs. Returns the bytes freed. */
+  /**
+   * Deletes the Kafka log directories and the brokers' application logs, and returns the bytes freed. The name, the
+   * settings and the results of past drills are kept.
+   */
   reset(id: string): number {
     const freed = this.dataBytes(id);
     const directory = this.#directory(id);

@@ -33,8 +33,8 @@ const secured: ExternalWorkspace = {
 };
 
 /**
- * Creates the app on a simulated disk. `opening` lets a test delay or fail the opening of a cluster. If it returns
- * null, the cluster opens immediately.
+ * Creates the app on a simulated disk. A test can delay or fail a cluster's startup by returning a promise from the
+ * `opening` callback. If the callback returns null, a stub cluster is used immediately.
  */
 function open(opening: (id: string) => Promise<WorkspaceCluster> | null = () => null, isEphemeral = false) {
   const world = new SimulatedWorld({ seed: 1 });
@@ -109,7 +109,7 @@ test('a saved password is reused only for the addresses it was saved for', async
   expect(password()).toBe('theirs');
 });
 
-test('a saved password is discarded when a connection is changed to another address without SASL', async () => {
+test('a saved password is discarded when one edit both changes the address and turns off SASL', async () => {
   const { change, password } = await connection();
   await change({ ...elsewhere, protocol: 'SSL' });
   expect(password()).toBeNull();
@@ -124,7 +124,7 @@ test('turning off TLS requires the user’s consent', async () => {
   expect(password()).toBe('saved');
 });
 
-test('registry secrets are absent from lists and exports, and reused only for the same registry', async () => {
+test('schema registry secrets are hidden from the UI and from exports, and are never reused for another registry', async () => {
   const { handlers, store } = open();
   const registry = {
     url: 'https://one.example,https://two.example',
@@ -161,7 +161,7 @@ test('registry secrets are absent from lists and exports, and reused only for th
   expect(store.secretsOf(id)).toMatchObject({ password: 'saved', registryPassword: null, registryKey: null });
 });
 
-test('connections that use the same schema registry name share its password and receive its updates', async () => {
+test('connections with the same registry name share one schema registry password, and editing the registry updates them all', async () => {
   const { handlers, store } = open();
   const registry = {
     name: 'payments',
@@ -189,13 +189,13 @@ test('connections that use the same schema registry name share its password and 
   expect(store.get(shop).settings).toMatchObject({ registry: moved, bootstrap: secured.bootstrap });
   expect(store.secretsOf(shop)).toMatchObject({ password: 'saved', registryPassword: 'new' });
   expect(store.get(alone).settings).toMatchObject({ registry: { url: 'https://one.example' } });
-  // Once a connection removes its schema registry's name, its changes no longer affect the connections that still use
-  // that name.
+  // Connections share registry settings by name. After `stage` clears the name, its edits no longer affect `shop`.
   await update(stage, 'stage', { ...moved, name: undefined });
   await update(stage, 'stage', { ...moved, name: undefined, login: 'none' });
   expect(store.secretsOf(shop).registryPassword).toBe('new');
 
-  // An import cannot obtain the saved secrets of a schema registry just by using that registry's name.
+  // Export a connection without secrets and import it again. The copy must not get the saved registry password just
+  // because it has the same registry name.
   const { text } = await handlers['workspaces.export']({ id: shop });
   const { id } = await handlers['workspaces.import']({ text, name: 'from a colleague' });
   expect(store.secretsOf(id).registryPassword ?? null).toBeNull();
@@ -281,7 +281,7 @@ test('an ephemeral run keeps preferences only in memory', async () => {
   expect(runtime.disk.exists('/highwater')).toBe(false);
 });
 
-test('writing a preference fails without changes if it exceeds the size limit or the file is damaged', async () => {
+test('rejects a preference write and leaves the file unchanged if it is damaged or would grow too large', async () => {
   const { handlers, runtime } = open();
   const write = (name: string, value: string) => handlers['preferences.write']({ scope: 'app', name, value });
   await write('a', '1');
@@ -293,7 +293,7 @@ test('writing a preference fails without changes if it exceeds the size limit or
   expect(Buffer.from(runtime.disk.readFile('/highwater/preferences.json')).toString()).toBe('{"entr');
 });
 
-test('a Connect password is not listed, is exported only on request, and is not sent to a new address', async () => {
+test('a Kafka Connect password is not revealed to the UI, a default export or a new address', async () => {
   const { handlers } = open();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: {} } });
   const settings = { url: 'https://connect.example', login: 'basic', user: 'ann', readOnly: false } as const;
@@ -337,7 +337,7 @@ test('the next launch resumes the clusters that were running at exit, but not th
   expect(await resumedBy({ onlyExternal: false })).toEqual(['kept', 'theirs']);
 });
 
-test('at launch, a failed connection to one of the app’s own clusters is retried once that cluster has started', async () => {
+test('at launch, a saved connection that points to a local cluster is retried once that cluster has started', async () => {
   let isListening = true;
   const { app, launch, handlers, cluster } = open((id) =>
     id === 'mine' && !isListening ? Promise.reject(new ClusterError('CLUSTER_UNREACHABLE', 'no broker answers')) : null,
@@ -358,7 +358,7 @@ test('at launch, a failed connection to one of the app’s own clusters is retri
   expect(stateOfConnection()).toMatch(/starting|running/);
 });
 
-test('a stopped cluster is not resumed at the next launch, even if a broker had to be killed', async () => {
+test('a stopped cluster is not restarted at the next launch, even if stopping it reported an error', async () => {
   const { launch, handlers, cluster } = open();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   await handlers['workspaces.start']({ id });

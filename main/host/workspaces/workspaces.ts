@@ -36,9 +36,9 @@ export type WorkspaceManagerOptions = {
   readonly root: string;
   /** If true, the `root` directory and all workspaces in it are deleted when the app exits. */
   readonly isRootEphemeral: boolean;
-  /** The path of the broker bundle, which is used to run brokers while a clone is built. */
+  /** The path of the broker bundle. Cloning a cluster uses it to start the brokers of the new local copy. */
   readonly brokerScript: string;
-  /** The "home" cluster, which the app was launched with. The caller has prepared it but not started it. */
+  /** The cluster that the app was launched with. It is not running yet, and `startHome` starts it. */
   readonly home: {
     readonly dataDir: string;
     readonly ephemeral: boolean;
@@ -64,7 +64,7 @@ const coalesceMs = 50;
  * next launch can start the workspace again.
  */
 const runningPreferenceName = (id: string): string => `running:${id}`;
-/** The status of a workspace that has not been started since the app opened. */
+/** The status of a saved cluster that has not been started since the app was launched. */
 const neverStartedView = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
 
 export class WorkspaceManager implements AppApi {
@@ -115,9 +115,8 @@ export class WorkspaceManager implements AppApi {
   }
 
   /**
-   * Starts the workspaces that were running when the app last exited. Skips the one that the launch command itself
-   * starts (`homeId`), and any that another process is running. A failure to start one does not make this method
-   * reject. Pass `api` to start the workspaces through a wrapper of this class.
+   * Starts the workspaces that were running when the app last exited, and ignores failures to start. Skips those that
+   * another process is running, and the one that `startHome` starts. The start requests go through `api`.
    */
   async resume({ api = this, onlyExternal = false }: { api?: AppApi; onlyExternal?: boolean } = {}): Promise<void> {
     const resumed = this.#store.list().workspaces.filter(({ id, settings, runBy }) => {
@@ -128,8 +127,8 @@ export class WorkspaceManager implements AppApi {
     const results = await Promise.allSettled(resumed.map(start));
     const unreachable = resumed.filter((_, index) => isUnreachable(results[index]));
     if (unreachable.length === 0) return;
-    // An unreachable external connection may point to one of the app's own local clusters, so retry it once those have
-    // started. Skip connections that the user has started or stopped in the meantime.
+    // The user may have saved a connection to one of the app's own local clusters, so retry unreachable connections
+    // once those clusters have started. Skip any that the user has started or stopped in the meantime.
     await Promise.allSettled([...this.#hosted.values()].map(({ lastStart }) => lastStart));
     await Promise.allSettled(unreachable.filter(({ id }) => this.#hosted.get(id)?.state === 'failed').map(start));
   }
@@ -141,8 +140,7 @@ export class WorkspaceManager implements AppApi {
   }
 
   #rememberRunning(id: string, isRunning: boolean): void {
-    // This preference tells the next launch which workspaces to restart. It is not needed for the one that the launch
-    // command itself starts.
+    // Do not record the cluster that the app was launched with as running, because `resume` never starts it.
     if (id === this.homeId && isRunning) return;
     const location = this.#preferenceLocation('app');
     ignorePreferenceErrors(() =>
@@ -233,8 +231,8 @@ export class WorkspaceManager implements AppApi {
       },
       'workspaces.stop': async ({ id }) => {
         store.get(id);
-        // Clear the "running" mark even if `stop` rejects. It rejects if a broker had to be killed, but the cluster has
-        // stopped in that case too.
+        // Record the cluster as stopped even if `stop` rejects, so that the next launch does not restart it. `stop`
+        // rejects if a broker had to be killed, but the cluster has stopped in that case too.
         await this.#workspace(id)
           .stop()
           .finally(() => this.#rememberRunning(id, false));
@@ -322,7 +320,7 @@ export class WorkspaceManager implements AppApi {
     const { root, isRootEphemeral, home } = this.#options;
     if (scope === 'app') return { directory: root, isEphemeral: isRootEphemeral };
     const id = scope.workspace ?? this.homeId;
-    // Do not look up an ephemeral cluster in the store, because its directory is deleted when it stops.
+    // Do not look up an ephemeral cluster in the WorkspaceStore, because its directory is deleted when it stops.
     if (id === this.homeId && home.ephemeral) return { directory: home.dataDir, isEphemeral: true };
     return { directory: `${this.#store.get(id).path}/highwater`, isEphemeral: isRootEphemeral };
   }
@@ -342,7 +340,10 @@ export class WorkspaceManager implements AppApi {
     });
   }
 
-  /** Returns the secrets that the connection may use. `id` is null for a new workspace. Throws ClusterError. */
+  /**
+   * Combines the secrets that the user entered with the saved ones that still apply to `settings`. `id` is null for a
+   * new connection. Throws ClusterError, for example if a secret must be entered again.
+   */
   #secretsFor(
     id: string | null,
     settings: ExternalSettings,
@@ -421,8 +422,8 @@ export class WorkspaceManager implements AppApi {
   }
 
   /**
-   * Throws while the workspace takes part in a data copy or is being built as a clone, because a change would make the
-   * result inconsistent.
+   * Throws while data is being copied from or into the workspace, for a duplicate or a clone. Starting or changing the
+   * workspace at that time could corrupt the copy.
    */
   #requireNotBeingCopied({ id, name }: StoredWorkspace): void {
     if (!this.#store.isBeingCopied(id) && this.#clones.stateOf(id) !== 'building') return;

@@ -20,7 +20,7 @@ const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
 const sent = { subject: 'orders', kind: 'AVRO' as const, text: avro(id, note), references: [] };
 
-test('Apicurio: tolerates a missing /schemas endpoint and error code 0, and treats the level NONE as unknown', async () => {
+test('works with Apicurio, which implements only part of Confluent’s schema registry API', async () => {
   const gone = { message: 'RESTEASY003210: Could not find resource for full path', error_code: 0 };
   const first = [200, { id: 1, subject: 'orders', version: 1, schema: avro(id), references: [] }] as const;
   const handlers = await startMockRegistry(

@@ -92,7 +92,7 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
   const tls = { authority: authority.certificate, certificate: client.certificate };
   const mutual = createTestRegistryAccess(url, { tls }, { registryKey: client.privateKey });
   expect(await describeFailedSteps(mutual)).toBe('');
-  // Consecutive requests reuse the connection.
+  // Consecutive requests with a client certificate also succeed.
   const handlers = createRemoteSchemaHandlers(mutual);
   for (let count = 0; count < 3; count++) expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 

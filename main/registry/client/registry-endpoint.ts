@@ -38,8 +38,8 @@ export type RegistryConnectionOptions = {
 };
 
 /**
- * Identifies an HTTP service in errors: `noun` appears in the message, and `code` in the error code. The Kafka Connect
- * client also uses this module, and passes its own values.
+ * How errors name an HTTP service, which is a schema registry or Kafka Connect. `noun` is used in messages ("the schema
+ * registry needs an address"). `code` is the middle part of error codes such as `BAD_REGISTRY_ADDRESS`.
  */
 export type HttpServiceErrorLabels = { readonly noun: string; readonly code: string };
 const schemaRegistry: HttpServiceErrorLabels = { noun: 'schema registry', code: 'REGISTRY' };

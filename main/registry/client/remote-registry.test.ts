@@ -12,7 +12,7 @@ const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
 const sent = (subject: string, text: string) => ({ subject, kind: 'AVRO' as const, text, references: [] });
 
-test('registers, checks, lists, reads and deletes schemas, and describes their changes', async () => {
+test('manages a subject on a remote registry from registration to deletion', async () => {
   const { url, requests } = await startTestRegistry();
   const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   expect(await handlers['schemas.list']({})).toEqual({ level: 'BACKWARD', subjects: [] });

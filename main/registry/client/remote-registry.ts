@@ -41,8 +41,8 @@ const eagerVersions = 3;
  */
 const checkedVersionsMax = 100;
 /**
- * The maximum number of referencing schemas that a "used by" list shows by subject and version. Each costs one request,
- * so further entries show only the schema id.
+ * The "used by" list of a schema looks up the subject and version for at most this many entries, because each lookup
+ * costs a request. The remaining entries show only a schema id.
  */
 const referrerLookupsMax = 20;
 const concurrentRequestsMax = 8;
@@ -254,8 +254,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Returns the compatibility conflict that the remote registry reports, or null. The reasons come from Highwater's
-   * own, more detailed check where it finds any, and from the registry otherwise.
+   * Returns the compatibility conflict that the remote registry reports, or null. The reasons come from Highwater's own
+   * check, which is more detailed. If that check finds nothing, the registry's reasons are used.
    */
   async #conflict(
     sent: SubmittedSchema,
@@ -310,9 +310,9 @@ export class RemoteRegistry {
       // Treat its NONE as unknown.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
       if (!hasSettingsBesidesLevel(config)) return { level };
-      // If a subject has a config without a compatibility level, Confluent's registry reports the global level but
-      // enforces its built-in default. Despite its name, `defaultToGlobal=true` returns the level that is really
-      // enforced.
+      // If a subject's config has no compatibility level, Confluent's registry reports the global level, although the
+      // built-in default level applies. Request the level that really applies, which `defaultToGlobal=true` returns
+      // despite its name.
       const effectiveLevel = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
       return effectiveLevel === null || effectiveLevel === level
         ? { level }
@@ -438,8 +438,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Collects references depth-first, so that each comes after its own dependencies. `ancestors` lists the versions
-   * through which `parent` was reached. Throws InvalidSchema if the references form a cycle.
+   * Adds the schemas in `references` to `found`, each after its own dependencies. `parent` is the subject that declares
+   * the references. `ancestors` is the chain of references followed so far, and a cycle throws InvalidSchema.
    */
   async #collect(
     parent: string,

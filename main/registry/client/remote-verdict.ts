@@ -1,4 +1,4 @@
-// Requests a compatibility check of a new schema from a remote registry.
+// Sends a new schema to a remote registry for a compatibility check.
 
 import type { InputOf } from '../../contract/contract.ts';
 import { isJsonObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
@@ -46,8 +46,8 @@ function readConflict(response: Json, requestedVersion: number | 'latest'): Remo
   if (isCompatible === true) return null;
   const texts = arrayOrEmpty(messages).filter((each) => typeof each === 'string');
   const version = texts.map((each) => /^\{oldSchemaVersion: (\d+)\}$/.exec(each)?.[1]).find((each) => each);
-  // Keep only the descriptions. Confluent's registry also returns the whole old schema, the compatibility level and
-  // error type names.
+  // Keep only the text that describes each incompatibility. Confluent's registry also returns the whole old schema, the
+  // compatibility level and error type names.
   const reasons = texts
     .filter((each) => !/^\{(?:oldSchema|validateFields|compatibility)/.test(each))
     .map((each) => /description:'([\s\S]*?)'(?:, additionalInfo:[\s\S]*)?\}$/.exec(each)?.[1] ?? each);

@@ -14,7 +14,7 @@ function changes(type: SchemaType, old: unknown, next: unknown): readonly string
   );
 }
 
-test('Avro: lists added, removed and changed fields, and warns about changed units', () => {
+test('Avro: lists added, removed and changed fields, and warns if a decimal scale or timestamp unit changed', () => {
   const money = (scale: number) => ({ type: 'bytes', logicalType: 'decimal', precision: 9, scale });
   const record = (fields: object[]) => ({ type: 'record', name: 'Order', fields });
   const old = record([
@@ -63,7 +63,7 @@ test('Protobuf: matches fields by number', () => {
   ]);
 });
 
-test('JSON Schema: describes properties with their limits', () => {
+test('JSON Schema: lists changes to property types and to constraints such as maxLength', () => {
   const old = { type: 'object', properties: { id: { type: 'integer' }, note: { type: 'string', maxLength: 5 } } };
   const next = {
     type: 'object',

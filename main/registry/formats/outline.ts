@@ -60,7 +60,10 @@ export function listSchemaFields(schema: {
 export type SchemaChange = {
   readonly kind: 'added' | 'removed' | 'changed';
   readonly text: string;
-  /** Set if a unit or scale changed. Compatibility checks allow this, although readers then misinterpret old values. */
+  /**
+   * A warning if the field's time unit or decimal scale changed, and otherwise null. Compatibility checks allow such a
+   * change, although readers then misinterpret old values.
+   */
   readonly warning: string | null;
 };
 

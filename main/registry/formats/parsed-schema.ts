@@ -17,7 +17,7 @@ export type ResolvedReference = { readonly name: string; readonly schema: string
 export type Incompatibility = {
   /** The error type, such as `TYPE_CHANGED`. It follows the naming of Confluent's registry. */
   readonly type: string;
-  /** The location in the schema. */
+  /** The location in the schema, or null if the problem has none, such as a change of the schema type. */
   readonly path: string | null;
   readonly message: string;
 };
@@ -33,7 +33,10 @@ export type ParseOptions = {
 
 export type ParsedSchema = {
   readonly type: SchemaType;
-  /** The schema's text in canonical form. This text is stored, unless the schema is registered with normalization. */
+  /**
+   * The schema's text with standard formatting. Unlike `normalized`, it does not sort JSON properties or Protobuf
+   * fields. The registry stores this text by default, and the normalized text if normalization is on.
+   */
   readonly canonical: string;
   /** Returns the normalized text, which is the same for schemas that differ only in details such as property order. */
   normalized(): string;

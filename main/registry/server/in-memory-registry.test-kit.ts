@@ -5,7 +5,10 @@ import { Registry } from './operations/registry.ts';
 import { parseRegistryRecord, serializeRegistryRecord, type SerializedRegistryRecord } from './state/records.ts';
 import { RegistryState } from './state/registry-state.ts';
 
-/** Every record is serialized and parsed again, as it would be by the topic, and gets the timestamp `writtenMs`. */
+/**
+ * Creates a registry for tests. Every record is serialized and parsed again, to mimic a round trip through the
+ * `_schemas` topic, and gets the timestamp `writtenMs`.
+ */
 export function createInMemoryRegistry(clusterId: string, writtenMs: number) {
   const registry = new Registry(new RegistryState());
   const log: SerializedRegistryRecord[] = [];

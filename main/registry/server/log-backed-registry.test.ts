@@ -102,7 +102,7 @@ test("waits for a new leader's high watermark to catch up before it replays the 
   }
 });
 
-test('recreates a deleted topic and drops the old state', async () => {
+test('if the _schemas topic is deleted, the next write recreates it and the earlier subjects are forgotten', async () => {
   const cluster = new SimulatedCluster(7);
   const { world } = cluster;
   await cluster.startAll();

@@ -111,7 +111,7 @@ test('registers a Protobuf schema in which a qualified type name is split across
 });
 
 test.each(['AVRO', 'PROTOBUF', 'JSON'] as const)(
-  'a chain of 5,000 %s types is registered or rejected without an internal error',
+  'causes no internal error for a %s schema with 5,000 types, each referring to the next',
   async (kind) => {
     for (const length of [5000, 5001]) {
       const { body } = await register(`chain-${kind}`, kind, buildChainedTypesSchema(kind, length));

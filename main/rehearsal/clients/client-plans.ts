@@ -1,4 +1,5 @@
-// The settings of the built-in clients that drills and labs run, such as producers and consumer groups.
+// The settings of the built-in clients, such as producers and consumer groups, that generate load during a drill or
+// lab.
 
 import type { ProducerSettings } from './producer-presets.ts';
 

@@ -1,6 +1,5 @@
-// Manages the processes of a copier, which is a drill's read-process-write program. Normally one process runs at a
-// time, but a frozen process can resume as a zombie after its replacement has started. After the run, this class counts
-// how often each input record was copied.
+// Manages the processes of a copier: a read-process-write program that copies one topic to another during a drill.
+// Normally one process runs at a time, but a frozen process can resume as a zombie after its replacement has started.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
@@ -37,7 +36,10 @@ export class CopierWorkload {
   #workedAgain = 0;
   /** The totals of copied, lost and duplicated records. Null until `countCopies` has run. */
   count: CopierOutputCounts | null = null;
-  /** The copies of each input record. Empty until `countCopies` has run. */
+  /**
+   * Each record of the input topic, with the offsets of its copies in the output topic. Empty until `countCopies` has
+   * run.
+   */
   copiesByInput: readonly InputRecordCopies[] = [];
 
   constructor(options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>) {
@@ -48,7 +50,7 @@ export class CopierWorkload {
     return this.#options.plan;
   }
 
-  /** The number of records that the processes report as copied. */
+  /** The number of records copied to the output topic, as reported by the `Copier` instances themselves. */
   get copied(): number {
     return this.#copied;
   }
@@ -57,7 +59,10 @@ export class CopierWorkload {
     return this.#fenced;
   }
 
-  /** How many times an input record was processed again, which repeats its simulated external side effect. */
+  /**
+   * The total number of times that input records were processed again. In a real application, each repeat would
+   * duplicate a side effect, such as charging a card.
+   */
   get workedAgain(): number {
     return this.#workedAgain;
   }
@@ -84,8 +89,8 @@ export class CopierWorkload {
   }
 
   /**
-   * Starts a new process to replace the running ones. In exactly-once mode, the new process fences them. The other
-   * modes have no fencing, so stop them first. Frozen processes are skipped, so that they can resume later as zombies.
+   * Starts a replacement `Copier`. In exactly-once mode, it fences the old ones. The other modes have no fencing, so
+   * the old ones are stopped first, unless they are frozen and can resume later as zombies.
    */
   async restart(): Promise<void> {
     if (this.plan.mode !== 'exactly-once') {
@@ -94,7 +99,7 @@ export class CopierWorkload {
     if (!this.#isStopped) this.startProcess();
   }
 
-  /** The newest process that is neither ended nor frozen, or null. */
+  /** The newest `Copier` that has not ended and is not paused by `freeze`, or null. */
   get activeProcess(): Copier | null {
     return this.#processes.findLast((each) => !each.isEnded && !each.isFrozen) ?? null;
   }
@@ -104,8 +109,8 @@ export class CopierWorkload {
   }
 
   /**
-   * Resumes frozen processes, and starts a process if none is active, so that the remaining input is copied before
-   * `countCopies` runs.
+   * Lets the rest of the input topic be copied before `countCopies` runs. Resumes each frozen `Copier`, and starts a
+   * new one if none is active.
    */
   beginDrain(): void {
     for (const process of this.#processes) process.thaw();

@@ -128,18 +128,15 @@ export class Copier {
     this.#done = this.#run();
   }
 
-  /**
-   * Crashes the process the next time it has done only one of its two writes: the output records and the offset commit.
-   * Resolves when the process has ended.
-   */
+  /** Simulates a crash between the next batch's output write and its commit. Resolves when the process has ended. */
   async crash(): Promise<void> {
     this.#isCrashRequested = true;
     await this.#done;
   }
 
   /**
-   * Freezes the process at the point where `crash` would end it: between the output write and the commit, in either
-   * order. This simulates a long garbage collection pause.
+   * Pauses the process between the next batch's output write and its commit, until `thaw` is called. This simulates a
+   * long garbage collection pause.
    */
   async freeze(): Promise<void> {
     this.#isFreezeRequested = true;
@@ -150,7 +147,7 @@ export class Copier {
     this.#thaw?.();
   }
 
-  /** Stops after the current cycle, or abandons the cycle if its requests keep failing. */
+  /** Stops after the current batch is written and committed, or abandons the batch if its requests keep failing. */
   async stop(): Promise<void> {
     if (this.#state === 'running') {
       this.#state = 'stopping';
@@ -291,8 +288,8 @@ export class Copier {
   }
 
   /**
-   * Performs a requested crash or freeze. Called between the output write and the commit, whichever of the two comes
-   * first.
+   * Performs a requested crash or freeze. Called when a batch is written but not yet committed (in at-most-once mode,
+   * committed but not yet written).
    */
   async #betweenWrites(): Promise<void> {
     if (this.#isCrashRequested) {
@@ -360,10 +357,10 @@ export class Copier {
   }
 
   /**
-   * Repeats `attempt` until it succeeds. Throws Fenced on a fencing error code, and Ended if `attempt` still fails
-   * `stopRetryMs` after `stop` was called.
+   * Repeats `attempt` until it succeeds. In at-most-once mode, only retriable error codes are retried.
    *
-   * In at-most-once mode, only retriable error codes are retried.
+   * Throws `Fenced` on a fencing error code. After a call to `stop`, it retries for `stopRetryMs` more and then throws
+   * `Ended`.
    */
   async #withRetries(what: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#options.runtime.clock.monotonicMs() < this.#retryUntilMs) {
@@ -394,8 +391,8 @@ export class Copier {
 }
 
 /**
- * Returns an output value that identifies its input record, such as `copy of orders 0 42`. Drill producers never use
- * this format, so their records cannot be mistaken for copies.
+ * Returns the value of an output record, such as `copy of orders 0 42`. It names the input record's topic, partition
+ * and offset, so that lost and duplicated records can be counted.
  */
 function outputValue(topic: string, partition: number, offset: number): Buffer {
   return Buffer.from(`copy of ${topic} ${partition} ${offset}`);

@@ -58,7 +58,8 @@ async function isFreeOrOwn(client: ClusterClient, clock: Clock): Promise<boolean
   const { topic } = defaultDemoNames;
   await client.refresh([topic]);
   if (client.topic(topic) === null) return true;
-  // Treat an unreadable topic as empty. Only a topic that contains demo records is reused.
+  // An existing topic is reused only if its first records are demo records, so an empty or unreadable topic is never
+  // reused.
   const messages = await readFirstMessages(client, clock, topic).catch(() => []);
   return messages.length > 0 && messages.every(({ value }) => isDemoValue(value));
 }

@@ -34,12 +34,11 @@ const keys = 500;
 const resendPauseMs = 50;
 const disconnectMsMax = 2000;
 /**
- * kafkajs's metadata.max.age.ms. Requests to a former leader may simply time out or return no records, and neither
- * makes kafkajs refresh its metadata. It then finds the new leader only when the metadata expires, so this value is
- * short.
+ * kafkajs's metadata.max.age.ms. It is short because kafkajs does not refresh its metadata when a former leader times
+ * out or returns no records.
  *
- * After a producer request times out, the demo also avoids that broker for this long, so that the refresh goes to
- * another broker.
+ * A broker that times out on a producer request is also avoided for this long, so that the next metadata request goes
+ * to another broker.
  */
 const metadataMaxAgeMs = 2000;
 

@@ -164,12 +164,14 @@ export class ConsumerGroupWorkload {
     this.#workPerRecordMs = perRecordMs;
   }
 
-  /** Whether the processing time per record still has the value that the drill file configured. */
+  /**
+   * Whether the processing time per record equals its initial value. `setWork` changes it to simulate slow consumers.
+   */
   get hasInitialSettings(): boolean {
     return this.#workPerRecordMs === this.plan.workPerRecordMs;
   }
 
-  /** Makes the next record that a member receives unprocessable. */
+  /** Turns the next received record into a poison record, which no member can process. */
   poison(): void {
     this.#poison = 'next';
   }

@@ -45,7 +45,7 @@ export async function createKafkaJsClient(options: KafkaJsClientOptions): Promis
     logCreator: () => (entry) => {
       if (entry.level === kafkajs.logLevel.DEBUG) endOrphanedFetcher(entry);
       if (entry.level !== kafkajs.logLevel.ERROR || !retryingNamespaces.has(entry.namespace)) return;
-      // Despite its type, the message is sometimes an Error.
+      // kafkajs declares `log.message` as a string, but sometimes passes an Error.
       options.onRetriedError(errorMessage(entry.log.message));
     },
     connectionTimeout: 1000,

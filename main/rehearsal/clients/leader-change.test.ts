@@ -1,5 +1,5 @@
-// A leader that steps down returns NOT_LEADER_OR_FOLLOWER both for new batches and for batches that it has already
-// appended. Both of Highwater's producers must distinguish the two cases.
+// A leader that steps down returns NOT_LEADER_OR_FOLLOWER for new batches, and also for batches that it has already
+// appended. `BatchingProducer` and `MessageProducer` must distinguish these cases by the base offset in the response.
 
 import { expect, test } from 'vitest';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -42,7 +42,7 @@ test.each([
   [false, { baseOffset: 100 }],
   [true, { code: 'REQUEST_TIMED_OUT' }],
 ])(
-  'MessageProducer does not duplicate a non-idempotent record after a leader change (appended: %s)',
+  'MessageProducer writes a record only once across a leader change (old leader appended it: %s)',
   async (appended, outcome) => {
     const { world, log, options } = await start(appended);
     await prepareCompression();

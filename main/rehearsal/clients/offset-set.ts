@@ -1,4 +1,4 @@
-// A bit set of one partition's offsets, starting at 0. Tracks the records that a drill's group has processed.
+// A bit set of one partition's offsets, starting at 0. Tracks which records a consumer group has processed.
 
 const offsetsMax = 64_000_000;
 

@@ -12,7 +12,10 @@ import { createKeyGenerator, type KeyGenerator, stripHotKeySuffix } from './keys
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
   readonly number: number;
-  /** The record's key without any `|n` suffix (`vip|3` is stored as `vip`), or null if the record has no key. */
+  /**
+   * The record's key, or null if it has none. A hot key that is spread over several keys (`vip|0`, `vip|1`) is stored
+   * without the suffix (`vip`).
+   */
   readonly key: string | null;
   partition: number;
   readonly sentMs: number;
@@ -39,7 +42,7 @@ export type PacedProducerOptions = {
 
 const tickMs = 10;
 const restartMs = 1000;
-/** How far back `isAnswered` looks, in addition to its `withinMs` argument. */
+/** The health check in `isAnswered` covers the records sent in the last `withinMs + responseWindowMs` milliseconds. */
 const responseWindowMs = 1000;
 /** The producer stops sending after this many records in one run. */
 const recordsMax = 200_000;
@@ -54,7 +57,7 @@ export class PacedProducer {
   readonly sentRecords: SentRecord[] = [];
   readonly #options: PacedProducerOptions;
   #producer: BatchingProducer;
-  /** Producers replaced by a restart that are still delivering their last records. */
+  /** One promise for each producer that a restart replaced. It resolves when that producer has closed. */
   readonly #closing: Promise<void>[] = [];
   #nextKey: KeyGenerator;
   #keys: ProducerKeyPlan;

@@ -35,8 +35,8 @@ export type ProducerPreset = {
   readonly name: PresetName;
   readonly title: string;
   /**
-   * Whether acknowledged records survive the loss of a broker, in order and without duplicates. This also requires
-   * min.insync.replicas of 2 or more on the topic.
+   * Whether acknowledged records survive the loss of a broker, in order and without duplicates, assuming that the
+   * topic's min.insync.replicas is at least 2.
    */
   readonly isSafe: boolean;
   /** A short description for the user. It gives the use case of a safe preset, and the risk of an unsafe one. */

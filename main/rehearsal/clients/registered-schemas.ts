@@ -9,8 +9,8 @@ import { readTopic } from './read-topic.ts';
 import type { SchemaRegistrationWorkload } from './schema-registration-load.ts';
 
 /**
- * Sets each client's `lost` field to the registrations that were acknowledged but are missing from the `_schemas`
- * topic. Throws ClusterError if the topic cannot be read.
+ * Finds the schemas that the registry acknowledged but that are missing from the `_schemas` topic, and stores them in
+ * the `lost` field of each of `registrars`. Throws ClusterError if the topic cannot be read.
  */
 export async function findLostSchemas(
   client: ClusterClient,

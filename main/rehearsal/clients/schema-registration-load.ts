@@ -39,7 +39,7 @@ export class SchemaRegistrationWorkload {
   readonly #options: SchemaRegistrationWorkloadOptions;
   readonly #client: RegistryClient;
   /**
-   * The argument of `schemaText` for this run's first schema. It is the wall-clock start time, so that no schema
+   * Each schema contains a number that makes it unique. Numbering starts at the wall-clock time, so that no schema
    * repeats one from an earlier run.
    */
   readonly #firstNumber: number;
@@ -67,8 +67,8 @@ export class SchemaRegistrationWorkload {
   }
 
   /**
-   * Returns the longest time that a registration had to wait for its acknowledgement. Time before `sinceMs` and
-   * registrations that are still pending are ignored.
+   * Returns the longest time that an acknowledged registration waited for its response. Only the time after `sinceMs`
+   * counts.
    */
   unansweredMs(sinceMs: number): number {
     return this.acknowledged
@@ -76,7 +76,7 @@ export class SchemaRegistrationWorkload {
       .reduce((most, { sentMs, endMs }) => Math.max(most, endMs - Math.max(sentMs, sinceMs)), 0);
   }
 
-  /** Resolves when the pending registration has completed or timed out. */
+  /** Stops registering schemas. Resolves when the registration in progress, if any, has succeeded or timed out. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#untilMs = this.#options.clock.monotonicMs() + closeMs;

@@ -184,7 +184,7 @@ describe('records lost in a power failure', () => {
     expect(report.counts.lostExcused).toBe(1);
   });
 
-  it('a non-idempotent record may be stored at a different offset than acknowledged if a power failure destroyed one copy', () => {
+  it('without idempotence, a retried record may survive at another offset if a power failure destroys the acknowledged write', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 6, broker: 2 },
@@ -196,7 +196,7 @@ describe('records lost in a power failure', () => {
     expect(rules(history(twice('plain'), log(stored(0, 0, 'plain')), { ...facts, diskLosses: [] }))).toEqual(['moved']);
   });
 
-  it("an idempotent producer's record at an unacknowledged offset is allowed only if written in an older leader epoch", () => {
+  it('with idempotence, a record may survive a power failure at another offset only if an earlier leader wrote it', () => {
     const diskLosses = [
       { atMs: 15, broker: 1 },
       { atMs: 16, broker: 2 },
@@ -218,7 +218,7 @@ describe('records lost in a power failure', () => {
     expect(rules(history(events, log(), { inSync: [inSync(0, 1, 1, 2)], diskLosses }))).toEqual(['lost']);
   });
 
-  it('a lost record is a violation if a replica that joined the ISR later still holds it', () => {
+  it('a missing record is a violation if a replica copied it before all the original replicas lost their data', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 7, broker: 2 },
@@ -233,7 +233,8 @@ it('a record read from a deposed leader may be lost if the topic allows unclean 
   const inSync = [{ ...orders, atMs: 0, leader: 1, leaderEpoch: 0, inSyncReplicas: [1] }, elected];
   const shown = (leaderEpoch: number) => history([read([stored(0, 0)], 10, leaderEpoch)], log(), { inSync });
   const uncleanTopics = [orders.topic];
-  // The read happens at 3 ms, after the election, but is served by the previous leader.
+  // Both reads happen after the unclean election of leader epoch 2. Only the record served by the deposed leader (epoch
+  // 0) may be lost.
   expect(rules({ ...shown(0), uncleanTopics })).toEqual([]);
   expect(rules({ ...shown(2), uncleanTopics })).toEqual(['read-changed']);
   expect(rules(shown(0))).toEqual(['read-changed']);
@@ -273,16 +274,16 @@ describe('losses that Kafka permits (KIP-966)', () => {
     expect(rules(history(events, log(), { inSync: stays, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('still reports a lost record if the last in-sync replica had no unclean shutdown', () => {
+  it('a loss is not permitted unless the last in-sync replica also shut down uncleanly', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     expect(rules(history(events, log(), { inSync, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('a loss is a violation if no unclean election took place', () => {
+  it('a loss is not permitted unless an unclean election took place', () => {
     expect(rules(history(events, log(), { inSync: inSync.slice(0, 4), diskLosses, uncleanEnds }))).toEqual(['lost']);
   });
 
-  it('counts a lost record as `lostExcused`, not `lostGivenUp`, if every replica lost its unsynced data', () => {
+  it('attributes a loss to the power failure, not to KIP-966, if every replica lost its unsynced data', () => {
     const all = [...diskLosses, end(6, 2), end(7, 3)];
     const report = checkHistory(history(events, log(), { inSync, diskLosses: all, uncleanEnds }));
     expect(report.violations).toEqual([]);
@@ -309,11 +310,11 @@ describe('deleted records, compaction and group ownership', () => {
     expect(rules(history([deleted, begins(4)], log(), { inSync: inSync([]) }))).toEqual(['log-start-fell']);
   });
 
-  it('does not report a lower log start offset on a leader that was outside the ISR during DeleteRecords', () => {
+  it('allows deleted records to reappear on a leader that was outside the ISR during DeleteRecords', () => {
     expect(rules(history([deleted, begins(4)], log(), { inSync: inSync([1]) }))).toEqual([]);
   });
 
-  it('reports compaction that removes the latest record of a key', () => {
+  it('reports a violation if compaction removes the latest record of a key', () => {
     const keyed = (number: number, offset: number, key: string) => ({ ...acknowledged(number, offset), key });
     const events = [sent(0), sent(1), sent(2), keyed(0, 0, 'a'), keyed(1, 1, 'a'), keyed(2, 2, 'b')];
     const compacted = (...records: StoredRecord[]): FinalLog => ({ ...log(...records), isCompacted: true });
@@ -340,8 +341,8 @@ describe('deleted records, compaction and group ownership', () => {
     expect(rules(history([owned('a', 1), owned('a', 1), owned('b', 2)], log()))).toEqual([]);
     const committed = { type: 'committed', startMs: 0, atMs: 0, ...orders, group: 'g', offset: 0 } as const;
     expect(rules(history([committed, owned('a', 1), owned('b', 1)], log()))).toEqual(['owned-twice']);
-    // A group without committed offsets may have been deleted and recreated, which restarts its epochs. Two owners in
-    // the same epoch are then allowed.
+    // A group without committed offsets may have been deleted and recreated, which restarts its epochs. Two members may
+    // then own the partition in the same epoch.
     expect(rules(history([owned('a', 1), owned('b', 1)], log()))).toEqual([]);
   });
 
@@ -365,7 +366,7 @@ describe('deleted records, compaction and group ownership', () => {
   });
 });
 
-it("parseRecordName parses the name that formatRecordName puts in a record's value", () => {
+it("parseRecordName reads the producer name and record number that formatRecordName puts in a record's value", () => {
   expect(parseRecordName(`${formatRecordName({ producer: 'p', number: 12 })}padding`)).toEqual({
     producer: 'p',
     number: 12,

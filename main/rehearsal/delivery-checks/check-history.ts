@@ -189,9 +189,9 @@ class HistoryCheck {
   /**
    * Whether a record may legitimately have been written twice. Without idempotence, that is always possible.
    *
-   * With idempotence, it takes this sequence: a new leader lacks the first copy, so it accepts the retry. A replica
-   * truncates its first copy, but loses power before the truncation reaches the disk, and so gets that copy back. Every
-   * copy in the final log must therefore have a lower leader epoch than the acknowledgement.
+   * With idempotence, it is possible only if an earlier leader wrote the surviving copies. For example, leader A writes
+   * the record. Its successor B lacks the record, so B accepts and acknowledges the retry. A truncates its copy, but
+   * gets it back by losing power before the truncation reaches the disk.
    */
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
@@ -271,8 +271,8 @@ class HistoryCheck {
   }
 
   /**
-   * Checks one fetch response for its order, its bounds, and its agreement with earlier reads. A record that has been
-   * read must be as durable as an acknowledged one.
+   * Checks one fetch response. Its offsets must ascend and stay below the high watermark and the last stable offset.
+   * Each offset must hold the same record as in earlier reads, unless Kafka permits the loss of that record.
    */
   #checkRead(event: HistoryEventOfType<'read'>, seen: Map<number, Seen>): void {
     let previous = -1;

@@ -62,7 +62,10 @@ function tookPartInDeletion(
   );
 }
 
-/** Checks that the log holds each key's latest acks=all record, or a newer one, unless Kafka permits its loss. */
+/**
+ * Checks that compaction kept the latest record of each key, among those acknowledged with acks=all. Such a record may
+ * be missing only if a newer one replaced it or Kafka permits the loss.
+ */
 function checkKeys(log: FinalLog, history: ClientHistory, report: HistoryViolationCallback): void {
   const newest = new Map<string, number>();
   for (const { key, offset } of log.records) {
@@ -113,8 +116,8 @@ function checkOwners(history: ClientHistory, report: HistoryViolationCallback): 
 }
 
 /**
- * Whether the group may have been deleted and recreated before this event, which restarts its epochs. That is possible
- * until its first offset commit, because the coordinator deletes an empty group that has no offsets.
+ * Whether the group's epochs may have restarted before this event. The coordinator deletes an empty group that has no
+ * offsets, so a group can be deleted and recreated until its first offset commit.
  */
 function mayBeRecreated({ group, atMs }: HistoryEventOfType<'owned'>, { events }: ClientHistory): boolean {
   return !events.some((event) => event.type === 'committed' && event.group === group && event.atMs < atMs);

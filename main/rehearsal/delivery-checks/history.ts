@@ -23,8 +23,8 @@ export type HistoryEvent =
         readonly type: 'acknowledged';
         readonly atMs: number;
         /**
-         * When the produce request was sent. If the record is lost, this time selects the ISR that held it. Defaults to
-         * `atMs`.
+         * When the produce request was sent. Defaults to `atMs`. To decide whether Kafka permits a loss of the record,
+         * the checker assumes that the ISR at that moment stored it.
          */
         readonly startMs?: number;
         /** The record's offset. Null with acks=0, or if the broker reported a duplicate without the original offset. */
@@ -44,7 +44,10 @@ export type HistoryEvent =
   | (TopicPartition & {
       readonly type: 'read';
       readonly atMs: number;
-      /** When the fetch request was sent. The checks use it to order the fetch against events such as DeleteRecords. */
+      /**
+       * When the fetch request was sent. Defaults to `atMs`. It shows, for example, whether the fetch began after a
+       * DeleteRecords was acknowledged.
+       */
       readonly startMs?: number;
       readonly reader: string;
       /** The consumer's group, or null for a consumer that does not commit offsets. */
@@ -164,11 +167,14 @@ export type IsrSnapshot = TopicPartition & {
   readonly leader: number;
   /** The partition's leader epoch. Absent if the run did not capture it. */
   readonly leaderEpoch?: number;
-  /** The ISR. If the run captured the eligible leader replicas (KIP-966), they are included too. */
+  /**
+   * The brokers that are known to hold all committed records: the ISR, plus the eligible leader replicas (KIP-966) if
+   * those were recorded.
+   */
   readonly inSyncReplicas: readonly number[];
   /**
-   * The eligible leader replicas (KIP-966), which may be offline. `inSyncReplicas` lists them together with the ISR,
-   * and this field tells them apart. Absent if the run did not capture them.
+   * The entries of `inSyncReplicas` that are only eligible leader replicas (KIP-966), not ISR members. They may be
+   * offline. Absent if eligible leader replicas were not recorded.
    */
   readonly eligibleOnly?: readonly number[];
   /**
@@ -194,14 +200,14 @@ export type ClientHistory = {
   readonly events: readonly HistoryEvent[];
   readonly logs: readonly FinalLog[];
   /**
-   * The partitions' ISR snapshots in chronological order. They are used to decide whether Kafka permits a loss, so a
-   * run that expects no losses may leave them empty.
+   * The partitions' ISR snapshots in chronological order. The checker uses them to recognize failures in which Kafka
+   * may lose data. If the list is empty, no loss of an acks=all record is excused.
    */
   readonly inSync: readonly IsrSnapshot[];
   readonly diskLosses: readonly DiskLoss[];
   /**
-   * The unclean shutdowns, each dated when the broker registered again. If this field is present, the checker assumes
-   * that `inSync` has a snapshot for every partition change.
+   * The unclean shutdowns. Each `atMs` is when the broker registered again. Set this field only if `inSync` has a
+   * snapshot for every partition change, because the checker then relies on a complete ISR history.
    */
   readonly uncleanEnds?: readonly UncleanShutdown[];
   /** Topics that allow unclean elections. The resulting losses are counted but are not violations. */
@@ -255,9 +261,9 @@ export type HistoryCounts = {
    */
   readonly lostExcused: number;
   /**
-   * The number of acks=all records that were lost although a disk still held them. This happens under KIP-966 when all
-   * in-sync replicas shut down uncleanly, and the controller elects one that lost the records. Apache Kafka behaves the
-   * same way.
+   * The number of acks=all records lost under KIP-966: all in-sync replicas shut down uncleanly, and the controller
+   * elected a leader that lacked the records, although another replica still had them. Apache Kafka behaves the same
+   * way.
    */
   readonly lostGivenUp: number;
   /** The number of acks=all records lost to an unclean leader election, in topics that allow such elections. */
@@ -269,8 +275,8 @@ export type HistoryCounts = {
   readonly duplicated: number;
   readonly duplicatedIdempotent: number;
   /**
-   * The number of records that are stored after a record that the same producer sent later. `reorderedIdempotent`
-   * counts only the records of idempotent producers.
+   * The number of records that are out of send order in the final log. `reorderedIdempotent` counts only the records of
+   * idempotent producers.
    */
   readonly reordered: number;
   readonly reorderedIdempotent: number;
@@ -297,7 +303,7 @@ export type HistoryReport = {
 export const formatTopicPartition = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
 export const recordIdToString = ({ producer, number }: SentRecordId): string => `${producer}#${number}`;
 
-/** Returns the prefix of a record's value that identifies it. `parseRecordName` parses it. */
+/** Formats a record's id, such as `checkout#12;`, for the start of the record's value. */
 export function formatRecordName({ producer, number }: SentRecordId): string {
   return `${producer}#${number};`;
 }

@@ -8,8 +8,8 @@ import type { DiskLoss, ClientHistory, IsrSnapshot } from './history.ts';
 type GuaranteedWrite = {
   readonly topic: string;
   /**
-   * The partition that was written to, or null if it is unknown. For null, the topic's first partition in the ISR
-   * snapshots serves as an approximation.
+   * The partition that was written to, or null if it is unknown. For null, the ISR history of one of the topic's
+   * partitions is used instead.
    */
   readonly partition: number | null;
   readonly atMs: number;
@@ -72,11 +72,11 @@ function inOrder(write: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: re
 }
 
 /**
- * Whether every broker that is known to have held the record has lost it.
+ * Whether every known copy of the record has been lost. The known copies are on the ISR at the time of the write, and
+ * on replicas that later catch up with a leader that has one.
  *
- * The holders start as the ISR at the time of the write. While the leader is a holder, replicas that join the ISR
- * become holders too. A broker stops being a holder when it loses its unsynced data or its replica is reassigned. If
- * the ISR history has gaps (`areComplete` is false), a broker that leaves the ISR also stops being a holder.
+ * A copy is lost in a power failure or a reassignment. If the ISR history has gaps (`areComplete` is false), a copy on
+ * a broker that leaves the ISR also counts as lost.
  */
 function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
   const holders = new Set(isrAtWrite.inSyncReplicas);
@@ -93,9 +93,9 @@ function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areCom
 }
 
 /**
- * Whether KIP-966 permits the loss of an acknowledged write. The controller assumes that ISR members and eligible
- * leader replicas hold the write, unless they shut down uncleanly. If all of them do, an unclean election may pick a
- * replica that lacks the write.
+ * Whether KIP-966 permits the loss of an acknowledged write. The controller trusts ISR members and eligible leader
+ * replicas to hold the write until they shut down uncleanly. Once no trusted replica is left, an unclean election may
+ * pick one that lacks the write.
  */
 function isPermittedByKip966(isrAtWrite: IsrSnapshot, steps: readonly Step[]): boolean {
   const trusted = new Set(isrAtWrite.inSyncReplicas);

@@ -15,7 +15,7 @@ export type LedgerCounts = {
   readonly reordered: number;
   /** The number of records that were reported as failed but are in the log. */
   readonly failedButInLog: number;
-  /** The numbers of the first few lost records. */
+  /** The first few lost records, each identified by its zero-based position in send order. */
   readonly lostExamples: readonly number[];
 };
 

@@ -1,4 +1,5 @@
-// Performs drill actions on the cluster and the clients. Also creates a drill's topics and starts its clients.
+// Performs the actions in a drill's steps, such as killing a broker or changing a producer's rate. Also creates the
+// drill's topics and starts its clients.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -191,8 +192,8 @@ async function actOnCopier(
 }
 
 /**
- * Creates the drill's topics, except those with `exists: true`. Returns a map from each topic's unprefixed name to its
- * id. `onMade` is called after each creation, so that the caller can clean up if a later one fails.
+ * Creates the drill's topics, except those with `exists: true`. Returns the topic ids, keyed by the names in the drill
+ * file. `onMade` is called after each creation, so that the caller can clean up if a later one fails.
  */
 export async function createDrillTopics(
   plan: DrillPlan,

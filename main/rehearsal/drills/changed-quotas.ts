@@ -16,9 +16,7 @@ type Change = v.InferOutput<typeof changeSchema>;
 export class QuotaChangeTracker {
   readonly #changes: PersistedList<Change>;
 
-  /**
-   * `location` identifies the file that records the changes. Pass null for a temporary cluster, which needs no file.
-   */
+  /** `location` identifies the file that records the quota changes. With null, they are kept only in memory. */
   constructor(location: PersistedListLocation | null = null) {
     this.#changes = new PersistedList(location, 'changed-quotas.json', changeSchema);
   }

@@ -5,8 +5,8 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
 /**
- * Picks an incident of the given difficulty `level`, or of any difficulty if it is null. Throws ClusterError if none
- * matches.
+ * Picks an incident (an exercise in finding a hidden fault) of difficulty `level`, or of any difficulty if `level` is
+ * null. Throws ClusterError if none matches.
  */
 export function chooseIncident(plans: readonly DrillPlan[], level: string | null, seed: number): DrillPlan {
   const fitting = plans.filter((plan) => plan.incident !== null && (level === null || plan.level === level));

@@ -4,8 +4,8 @@ import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
 /**
- * Cluster state changes are timestamped with their earliest event, ignoring events older than this. Such an old event
- * was probably held up on an unreachable broker, so its timestamp would put the change too far in the past.
+ * The longest expected delay between a broker event and its arrival here. An event that arrives later was probably held
+ * up on an unreachable broker, so its timestamp is not used to date a change of the cluster view.
  */
 const telemetryMsMax = 400;
 const deltasMax = 6000;
@@ -32,8 +32,8 @@ export class ClusterRecording {
   }
 
   /**
-   * Estimates when a cluster state change happened. Telemetry arrives with a delay, so the estimate uses the timestamps
-   * of the change's events. The result is never earlier than that of the previous change.
+   * Estimates when `delta` happened, in milliseconds since `originMs`. Telemetry arrives late, so the estimate uses the
+   * timestamps in `delta.events`. Successive estimates never decrease.
    */
   #momentOf(delta: ClusterDelta, nowMs: number): number {
     let happenedMs = nowMs;

@@ -34,7 +34,7 @@ export type RunObservations = {
   readonly lastFault: PreFaultSnapshot;
   /** The clients' counters at the start of the drill's current `wait` step. */
   readonly baseline: ClientCounterSnapshot;
-  /** Journal events since the last fault or repair, oldest first. */
+  /** The cluster events since a drill step last injected or repaired a fault, oldest first. */
   readonly events: readonly JournalEvent[];
 };
 
@@ -61,10 +61,7 @@ export function takePreFaultSnapshot(view: ClusterView, atMs: number): PreFaultS
   return { atMs, leaders, quorumEpoch: view.quorum.epoch };
 }
 
-/**
- * A snapshot with all client counters at zero. Conditions that are checked against it count records from the start of
- * the run.
- */
+/** Client counters that are all zero. Use them as the baseline to count records from the start of the run. */
 export const zeroClientCounters: ClientCounterSnapshot = {
   acknowledged: 0,
   failed: 0,

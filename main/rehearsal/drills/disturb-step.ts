@@ -7,15 +7,16 @@ import { runFaultTrial } from '../program/trial.ts';
 import type { DrillAction } from './drill-plan.ts';
 
 /**
- * Returns a summary of the records that were lost or duplicated. Throws ClusterError if an attempt was inconclusive, so
- * that the drill cannot pass without having tested anything.
+ * Injects a fault when the program under test sends the request that `moment` names, up to `tries` times. Returns a
+ * summary of lost and duplicated records. Throws ClusterError if a try is inconclusive, so that a drill cannot pass
+ * without having tested anything.
  */
 export async function injectFaultOnProgramRequest(
   program: ProgramUnderTest,
   { moment, isAtStart, tries, until }: Extract<DrillAction, { kind: 'disturb' }>,
 ): Promise<string> {
   const total = { records: 0, recordsLost: 0, recordsTwice: 0, standstills: 0 };
-  // Wait until the program has processed its pending records, so that the first attempt starts with no backlog.
+  // Let the program process its pending records, so that it has no backlog before the first fault is injected.
   await program.drain();
   let tried = 0;
   while (tried < tries && (until === null || total[until] === 0)) {

@@ -24,7 +24,7 @@ steps:
   'loads.yaml',
 );
 
-/** Starts a broker that has only the given topics, and the drill's producer. */
+/** Starts one broker, creates the given topics, and starts the `shop` producer. */
 async function start(topicNames: readonly string[]) {
   const cluster = new SimulatedCluster(1, 1, singleBrokerSettings);
   await cluster.startAll();
@@ -41,7 +41,7 @@ async function start(topicNames: readonly string[]) {
   return { world, clients };
 }
 
-test('a copier can be stopped while its output topic is missing', async () => {
+test('a read-process-write client can be stopped while its output topic is missing', async () => {
   const { world, clients } = await start(['orders']);
   clients.startCopier('ledger');
   await world.runUntil(() => clients.marks.some(({ text }) => text.startsWith('Produce: ')), 20_000);
@@ -50,7 +50,7 @@ test('a copier can be stopped while its output topic is missing', async () => {
   expect(clients.copiers.get('ledger')?.activeProcess).toBeNull();
 });
 
-test('a graceful restart of an at-least-once copier does not process any record twice', async () => {
+test('an at-least-once read-process-write client processes no record twice when it is restarted gracefully', async () => {
   const { world, clients } = await start(['orders', 'copies']);
   clients.startCopier('ledger');
   const copied = () => clients.copiers.get('ledger')?.copied ?? 0;

@@ -37,7 +37,10 @@ export class DrillClients {
   readonly #marks: ClientTimelineEvent[] = [];
   readonly #offsets = new TopicOffsets();
   #marksTaken = 0;
-  /** The indexes of timeline events whose repeat count has increased since they were last published. */
+  /**
+   * The indexes of already published timeline events that have since been repeated, and must be published again with
+   * their new count.
+   */
   readonly #updatedMarks = new Set<number>();
 
   constructor(plan: DrillPlan, world: DrillEnvironment, seed: number, originMs: number) {
@@ -52,7 +55,8 @@ export class DrillClients {
   }
 
   /**
-   * Returns the timeline events that are new or whose count has increased since the last call. See `mergeClientMarks`.
+   * Returns the timeline events that are new or were repeated since the last call. A repeat increases the `count` of
+   * the existing event. See `mergeClientMarks`.
    */
   newMarks(): readonly ClientTimelineEvent[] {
     const again = [...this.#updatedMarks].flatMap((index) => this.#marks[index] ?? []);
@@ -98,7 +102,9 @@ export class DrillClients {
     for (let count = 0; count < plan.members; count++) group.addMember();
   }
 
-  /** Starts another process of a read-process-write program, and returns the name of the process. */
+  /**
+   * Starts a new instance of the named copier, a client that copies one topic to another. Returns the instance's name.
+   */
   startCopier(name: string): string {
     const plan = this.#plan.copiers.find((each) => each.name === name);
     if (plan === undefined) return '';

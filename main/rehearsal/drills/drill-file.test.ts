@@ -45,7 +45,7 @@ test('accepts CR line endings and Markdown code fences, and rejects tab indentat
   expect(() => plan(drill.replace('teaches: ', 'teaches:\u00a0'))).toThrow(/line [34]: there is a no-break space/);
 });
 
-test('accepts a UTF-16 file, and reports the line of a string that needs quotes', () => {
+test('reads a UTF-16 file, and gives the line number of an unquoted string containing a colon', () => {
   expect(plan(decodeTextFile(Buffer.from(`\ufeff${drill}`, 'utf16le'))).title).toBe('The leader dies: Zürich');
   expect(() => plan(drill.replace('teaches: What', 'teaches: Cost: what'))).toThrow(
     'line 3: a string that contains ": " must be in quotes',

@@ -61,7 +61,7 @@ const producer = v.strictObject({
   rate: v.optional(v.pipe(v.number(), v.minValue(1), v.maxValue(20_000)), 200),
   keys: v.optional(keys, 100),
   valueBytes: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_536)), 100),
-  /** If false, the producer does not start with the drill, but only when a `startProducer` step runs. */
+  /** If false, this producer waits for a `startProducer` step instead of starting when the run begins. */
   atStart: v.optional(v.boolean(), true),
 });
 
@@ -129,10 +129,7 @@ const wait = v.strictObject({
     }),
   ),
   failed: v.optional(more),
-  /**
-   * Met when none of the producer's recent records has failed or has waited longer than `within` for its
-   * acknowledgement.
-   */
+  /** Waits until the producer is healthy: its recent records have had no failure and no wait longer than `within`. */
   answered: v.optional(v.strictObject({ by: drillIdentifierSchema, within: durationSchema })),
   writesResume: v.optional(drillIdentifierSchema),
   writesStall: v.optional(v.strictObject({ by: drillIdentifierSchema, for: durationSchema })),
@@ -152,7 +149,10 @@ const wait = v.strictObject({
     }),
   ),
   groupStable: v.optional(v.strictObject({ of: drillIdentifierSchema, members: positiveIntegerSchema })),
-  /** Waits for a journal event that has these fields. Only events since the last fault or repair count. */
+  /**
+   * Waits for a cluster event that matches `kind` and any other given fields. Only events since a step last injected or
+   * repaired a fault count.
+   */
   event: v.optional(v.looseObject({ kind: v.string() })),
   within: v.optional(durationSchema),
 });
@@ -170,8 +170,8 @@ const actions = {
   rollingRestart: v.strictObject({ between: v.optional(wait) }),
   ...faultSteps,
   /**
-   * Makes a broker hold back a protocol message. For compatibility with older files, a plain duration such as `hold:
-   * 10s` means `wait: 10s`.
+   * Makes a broker hold back a protocol message. For compatibility with older files, the step `hold: 10s` only waits
+   * for 10 seconds.
    */
   hold: scalarOrObjectSchema(durationSchema, faultSteps.hold),
   /** Drops the messages that are being held back by a `hold` step. */
@@ -226,7 +226,7 @@ const step = v.strictObject({
 });
 
 /**
- * Turns the drill into an on-call exercise (an "incident"). The steps are hidden, and the user must diagnose the
+ * A drill file with an `incident` section is an on-call exercise: its steps are hidden, and the user must diagnose the
  * resulting failure.
  */
 const incident = v.strictObject({
@@ -269,8 +269,8 @@ const bound = v.union([
 const question = v.strictObject({
   ask: v.string(),
   /**
-   * The multiple-choice answers, sorted by `upTo`. The correct answer is the first one whose `upTo` is at least the
-   * measured value, or else the last one.
+   * The multiple-choice answers, in ascending order. Each covers values of the question's `measure` up to its `upTo`.
+   * The correct answer is the first that covers the run's value, or else the last.
    */
   answers: v.pipe(
     v.array(v.strictObject({ say: v.string(), upTo: v.optional(v.number()) })),
@@ -289,8 +289,8 @@ export const drillSchema = v.pipe(
     situation: v.optional(v.string()),
     story: v.string(),
     /**
-     * The chart shown at the top of the drill's results. By default, it is chosen from the expectations and the
-     * outcome.
+     * The chart shown at the top of the run's results. By default, it is chosen from the measures listed under `expect`
+     * and from what happened in the run.
      */
     chart: v.optional(v.picklist(drillChartKinds)),
     level: v.optional(v.picklist(['first', 'basic', 'advanced']), 'basic'),
@@ -301,8 +301,8 @@ export const drillSchema = v.pipe(
         profile: v.optional(v.picklist(['laptop', 'kafka']), 'laptop'),
         configs: v.optional(configsSchema, {}),
         /**
-         * Whether to start a schema registry. It is also started if the drill has `registrars`, whatever this setting
-         * says.
+         * Whether to start a schema registry. It is always started if the file defines clients that register schemas
+         * (`registrars`).
          */
         schemaRegistry: v.optional(v.boolean(), false),
         /**

@@ -28,7 +28,10 @@ export type DrillServiceOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
   readonly catalogDirectory: string;
   readonly runsDirectory: string;
-  /** The directory that holds the saved fault-test runs of users' programs. They use the same format as drill runs. */
+  /**
+   * The directory of saved probe runs. A probe injects faults into a user's program, and its runs are stored in the
+   * same format as a drill's.
+   */
   readonly probesDirectory: string;
   world(): DrillEnvironment;
   /** Opens a temporary cluster for drills that cannot run on the current one. */
@@ -39,7 +42,7 @@ export type DrillServiceOptions = {
 type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${string}`>;
 
 const seedsMax = 1_000_000;
-/** When choosing a random incident, try to avoid this many of the most recently run incidents. */
+/** A random choice of incident tries not to repeat any of the last N incidents that were run. */
 const recentIncidentsAvoided = 4;
 const choicesMax = 20;
 
@@ -122,8 +125,8 @@ export class DrillService {
   }
 
   /**
-   * Runs a built-in drill or a drill file to completion, without user input. An on-call exercise is repaired
-   * automatically by the steps in its file.
+   * Runs a built-in drill or a drill file to completion, without user input. If the drill hides a fault for the user to
+   * find, its `cure` steps fix the fault automatically.
    */
   async run(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     const { runId } = await this.#start(this.#library.find(nameOrFile).source, seed, { isOnCall: false });
@@ -175,7 +178,7 @@ export class DrillService {
     return this.#starting;
   }
 
-  /** Starts the run on the temporary cluster `own`, or on the current cluster if `own` is null. */
+  /** Starts running the drill. `own` is a temporary cluster opened for it, or null to use the current cluster. */
   #begin(
     plan: DrillPlan,
     seed: number | null,
@@ -262,8 +265,8 @@ type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 const incidentRunIdPrefix = 'incident-';
 
 /**
- * Throws if the drill runs programs. A drill file can run any command, so call this unless the user has allowed
- * programs.
+ * Throws if the drill file would launch a program. Such a program can be any command, so it needs the user's
+ * permission.
  */
 function requireNoPrograms({ programs: [program] }: DrillPlan): void {
   if (program === undefined) return;

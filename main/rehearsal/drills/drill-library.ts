@@ -34,7 +34,7 @@ export class DrillLibrary {
     return this.plans().filter((plan) => plan.incident !== null);
   }
 
-  /** Returns all built-in drills, including the on-call exercises, sorted by difficulty and then by name. */
+  /** Returns every drill in the built-in catalog, sorted by difficulty and then by name. */
   plans(): readonly DrillPlan[] {
     this.#plans ??= this.#disk
       .list(this.#directory)

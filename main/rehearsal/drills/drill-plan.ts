@@ -21,8 +21,8 @@ export type WaitCondition =
   | { readonly kind: 'refused'; readonly by: string; readonly error: string | null; readonly more: number }
   | { readonly kind: 'answered'; readonly by: string; readonly withinMs: number }
   /**
-   * `well` is met when all the listed conditions hold, which means that the clients are healthy. `unwell` is its
-   * negation.
+   * A `well` condition waits until every condition in `all` holds, which means that the clients are healthy. An
+   * `unwell` condition waits until one of them does not.
    */
   | { readonly kind: 'well' | 'unwell'; readonly all: readonly WaitCondition[] }
   | { readonly kind: 'writesResume'; readonly by: string }
@@ -55,8 +55,8 @@ export type DrillAction =
       readonly fault: FaultKind;
       readonly of: BrokerRole;
       /**
-       * The fault affects the connections between the broker `of` and these peers. If the list is empty, the fault
-       * kind's default peer is used.
+       * The peers whose connections to the target broker (`of`) are affected. If the list is empty, `defaultFaultPeer`
+       * chooses them.
        */
       readonly from: readonly NetworkFaultPeer[];
       readonly direction: FaultDirection;
@@ -110,8 +110,8 @@ export type TopicPlan = {
   readonly partitions: number;
   readonly replicationFactor: number;
   /**
-   * The preferred leader of every partition, or null if unspecified. With `rotateLeaders`, it is the leader of
-   * partition 0 and the others rotate from there.
+   * The preferred leader of every partition, or null if unspecified. With `rotateLeaders`, it applies only to partition
+   * 0.
    */
   readonly leadBy: BrokerRole | null;
   /** Whether the leaders of the partitions are spread round-robin over the replica list. */
@@ -134,7 +134,10 @@ export type IncidentSymptomPlan = {
 /** An incident's cause, its visible signs and the steps that fix it. */
 export type IncidentPlan = {
   readonly cause: IncidentCauseKind;
-  /** The brokers, topics or clients that cause the incident. Topics and clients are given by name. */
+  /**
+   * The brokers, topics or clients that the user may name as the location of the fault. Topics and clients are given by
+   * name.
+   */
   readonly at: readonly (BrokerRole | string)[];
   readonly why: string;
   readonly well: readonly WaitCondition[];
@@ -166,7 +169,7 @@ export type DrillPlan = {
   readonly registrars: readonly SchemaRegistrationPlan[];
   readonly questions: DrillFile['predict'];
   readonly steps: readonly PlannedStep[];
-  /** Null for an ordinary drill. */
+  /** Set if the drill is an incident: an exercise in which the user must find a hidden fault. Null otherwise. */
   readonly incident: IncidentPlan | null;
   readonly expectations: readonly { readonly measure: string; readonly bound: ExpectedValueOrRange }[];
   readonly source: string;

@@ -4,7 +4,7 @@ import type { DrillProgress } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { mergeClientTimelineEvents } from '../timeline/drill-marks.ts';
 
-/** The maximum number of journal events in a progress update from a temporary cluster. The newest events are kept. */
+/** `filterViewByTopics` keeps only this many of the newest cluster events, to limit the size of a progress update. */
 const temporaryClusterEventsMax = 300;
 
 export function filterViewByTopics(view: ClusterView, topics: readonly string[]): ClusterView {

@@ -41,8 +41,8 @@ export type DrillRunOptions = {
   /** The answer that the user predicted for each of the drill's questions, or null for an unanswered question. */
   readonly predictions?: readonly (string | null)[];
   /**
-   * Applies to on-call exercises. If true, the fault is hidden and the user must find and fix it. If false, the run
-   * fixes the fault itself.
+   * Whether a user handles the incident. If true, the fault is hidden and the user must find and fix it. If false, the
+   * run fixes the fault itself. Ignored unless `plan.incident` is set.
    */
   readonly isOnCall?: boolean;
   readonly onProgress?: (progress: DrillProgress) => void;
@@ -57,8 +57,8 @@ export type DrillRunOptions = {
    */
   readonly quotas?: QuotaChangeTracker;
   /**
-   * If true, aborting the run skips undoing its faults and reading the logs. Use it for a cluster that is deleted after
-   * the run.
+   * If true, an aborted run ends at once: its faults stay in place and the logs are not read. Use it for a cluster that
+   * is deleted after the run.
    */
   readonly skipsSettlingOnAbort?: boolean;
   /** Called with the id of each created topic. */
@@ -67,11 +67,11 @@ export type DrillRunOptions = {
 
 const sampleMs = 100;
 const topicReadyTimeoutMs = 30_000;
-/** In an on-call exercise, the hidden fault is injected after a random delay in this range. */
+/** When the user must diagnose an incident, its fault is injected after a random delay in this range. */
 const incidentDelayMs = { least: 3000, most: 12_000 };
 /**
- * The time limit of an on-call exercise. It keeps the producers of the built-in exercises below their limit of 200,000
- * records.
+ * How long the user has to diagnose and fix an incident. A producer stops after 200,000 records, which takes a little
+ * longer than this at the 150 records per second of the built-in incidents.
  */
 const onCallMsMax = 1_200_000;
 /**
@@ -171,7 +171,7 @@ export class DrillRun {
         await this.#clock.pause(
           incidentDelayMs.least + this.#random.below(incidentDelayMs.most - incidentDelayMs.least),
         );
-      // Inject no fault if the user ended the exercise during the initial delay.
+      // Skip the steps if the user closed the incident during the random delay before its fault.
       const steps = this.onCall?.isClosed === true ? [] : plan.steps;
       for (const step of steps) await this.#step(step);
       if (plan.incident !== null && steps.length > 0) await this.#awaitIncidentEnd(plan.incident);
@@ -264,8 +264,8 @@ export class DrillRun {
   }
 
   /**
-   * Waits until the user ends the exercise or time runs out, then determines whether the fault was fixed. An unattended
-   * run applies the scripted fix instead of waiting for the user.
+   * Waits until the user closes the incident or time runs out, then determines whether the fault was fixed. If there is
+   * no user, it runs the steps in `incident.cure` instead.
    */
   async #awaitIncidentEnd(incident: IncidentPlan): Promise<void> {
     const { world } = this.#options;
@@ -392,7 +392,7 @@ export class DrillRun {
       source: plan.source,
       profile: view.profile ?? '',
       brokers: view.brokers.length,
-      // Omit the snapshot's journal events, which happened before the run began.
+      // Omit the events in the initial cluster view, because they happened before the run began.
       snapshot: { ...snapshot, events: [] },
       deltas: this.#recording.deltas,
       events: this.#recording.timedEvents(),

@@ -19,8 +19,8 @@ export function listDisplayedTopics(plan: Pick<DrillPlan, 'topics' | 'registrars
 }
 
 /**
- * Whether every partition of the drill has a leader and a full ISR. `ids` maps the topic names in the drill file to
- * topic ids.
+ * Whether every partition of the topics in `plan` has a leader and a full ISR. `ids` maps their names, without
+ * `prefix`, to topic ids.
  */
 export function areTopicsReady(
   plan: Pick<DrillPlan, 'topics'>,

@@ -11,18 +11,21 @@ import { parseSourcePartitionAndOffset } from '../clients/copier.ts';
 import { parseRecordName } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
-/** Looks up which topics on the current cluster belong to earlier drill runs, so that they can be deleted safely. */
+/**
+ * The saved information about topics that earlier drills created. It distinguishes their leftover topics, which may be
+ * deleted, from the user's own.
+ */
 export type EarlierRunLookup = {
   wasCreatedByDrill(topicId: string): boolean;
-  /** Whether a saved run had a topic with this name. */
+  /** Whether the saved results of any earlier drill list a topic with this name. */
   hadTopic(name: string): boolean;
-  /** Reports the topics that currently exist, so that the ids of deleted ones can be forgotten. */
+  /** Forgets every saved topic id that is not in `topicIds`. Pass the ids of all topics that currently exist. */
   notePresent(topicIds: ReadonlySet<string>): void;
 };
 
 /**
- * Deletes the topic if it exists. To protect user data, it first reads the first record of each partition. Throws
- * ClusterError if that read fails, or if such a record was not written by a drill.
+ * Deletes the topic if it exists. To protect user data, it checks that the first record of each partition came from a
+ * drill's client. Throws ClusterError if the check fails or the topic cannot be read.
  */
 export async function removeLeftoverDrillTopic(client: ClusterClient, clock: Clock, name: string): Promise<void> {
   await client.refresh([name]);
@@ -84,8 +87,8 @@ export async function removeEarlierRunResources(
 }
 
 /**
- * Whether every non-empty partition starts with a record that a drill wrote. Returns false for an empty or unreadable
- * topic, which might belong to the user.
+ * Whether the topic has records, and the first record of each partition came from a drill's client. Returns false if
+ * the topic is unreadable, because it might belong to the user.
  */
 async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: string): Promise<boolean> {
   const messages = await readFirstMessages(client, clock, name).catch(() => []);

@@ -1,5 +1,5 @@
-// The drill steps that inject faults: one per fault kind, with the settings from core/fault-kinds.ts, plus their legacy
-// names.
+// The drill steps that inject faults: one per fault kind, with the settings from core/fault-kinds.ts. Step names from
+// earlier versions are still accepted.
 
 import * as v from 'valibot';
 import { type FaultParameter, faultKindNames, faultKindDefinition } from '../../core/fault-kinds.ts';
@@ -16,10 +16,7 @@ import {
 export type FaultStep = {
   readonly kind: FaultKind;
   readonly broker: string;
-  /**
-   * The fault affects the connections between `broker` and these peers. If the list is empty, the fault kind's default
-   * peer is used.
-   */
+  /** The peers whose connections to `broker` are affected. If the list is empty, `defaultFaultPeer` chooses them. */
   readonly from: readonly string[];
   readonly direction: FaultDirection;
   readonly amounts: Readonly<Record<string, unknown>>;
@@ -59,7 +56,7 @@ export const legacyFaultStepSchemas = {
   ),
 };
 
-/** Lists a step's settings, other than its target, for docs/FAULTS.md. */
+/** Lists the YAML settings that are specific to a fault kind, as Markdown for docs/FAULTS.md. */
 export function formatFaultStepSettings(kind: FaultKind): string {
   return Object.values(faultKindDefinition(kind).amounts)
     .map(({ setting }) => `\`${setting}\``)
@@ -84,7 +81,7 @@ function stepSchema(kind: FaultKind): StepSchema {
   );
   const needsNone = requiresAnyParameter !== true && own.every(({ otherwise }) => otherwise !== undefined);
   if (!needsNone) return settings;
-  // A fault without required settings can be written with only its broker, as in `diskFull: leader of payments-0`.
+  // If a fault has no required settings, its YAML step can name just the target broker, as in `diskFull: broker 1`.
   const shortForm = v.pipe(
     brokerRoleSchema,
     v.transform((broker) => toStep(kind, { of: broker })),

@@ -8,12 +8,12 @@ const plan = planDrill(readFileSync(new URL('catalog/leader-crash.yaml', import.
 const cluster = (profile: ClusterView['profile']) =>
   ({ profile, brokers: [1, 2, 3].map((id) => ({ id, process: 'running' })) }) as unknown as ClusterView;
 
-test('a drill with the kafka profile does not run on brokers with shortened timeouts', () => {
+test("a drill that needs Kafka's default timeouts gets a temporary cluster if the current one has shortened timeouts", () => {
   expect(needsTemporaryCluster({ ...plan, profile: 'kafka' }, cluster('laptop'))).toBe(true);
   expect(needsTemporaryCluster({ ...plan, profile: 'kafka' }, cluster('kafka'))).toBe(false);
 });
 
-test('a drill with the default profile runs on the current cluster, whatever its profile', () => {
+test("a drill that does not require Kafka's default timeouts runs on the current cluster, with or without shortened timeouts", () => {
   expect(needsTemporaryCluster(plan, cluster('laptop'))).toBe(false);
   expect(needsTemporaryCluster(plan, cluster('kafka'))).toBe(false);
 });

@@ -1,4 +1,5 @@
-// Decides when a drill needs a temporary cluster, and declares how the host creates one for a drill or probe.
+// Decides whether a drill can run on the user's current cluster or needs a temporary one, and declares the interface
+// for starting a temporary cluster.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterView } from '../../contract/views.ts';
@@ -16,15 +17,16 @@ export type TemporaryCluster = {
 export type TemporaryClusterFactory = (needs: ClusterRequirements) => Promise<TemporaryCluster>;
 
 /**
- * Whether the drill needs a temporary cluster. Throws ClusterError if the current cluster would be suitable, but too
- * many of its brokers are down.
+ * Whether the drill needs a temporary cluster. If it does not, throws ClusterError when the current cluster has too few
+ * running brokers.
  */
 export function needsTemporaryCluster(plan: DrillPlan, { brokers, profile, schemaRegistryUrl }: ClusterView): boolean {
   const lacksRegistry = plan.registrars.length > 0 && !schemaRegistryUrl?.startsWith('http:');
   if (
     lacksRegistry ||
     (plan.profile === 'kafka' && profile === 'laptop') ||
-    // A user's program needs its exact topic names, but drills add a prefix to topic names on the current cluster.
+    // A user's program needs a temporary cluster, because it expects its exact topic names. On the current cluster,
+    // those names would get a prefix.
     plan.programs.length > 0 ||
     plan.port !== undefined ||
     Object.keys(plan.configs).length > 0 ||

@@ -42,6 +42,6 @@ test.each<[string, Partial<PostIncidentState>]>([
   expect(await check(name, repaired)).toBe(true);
 });
 
-test("isCauseRemoved accepts a topic setting that was set to the scripted fix's value instead of being deleted", async () => {
+test('a changed topic setting also counts as restored when it is set to the value in the `cure` steps', async () => {
   expect(await check('topic-setting', { ...repaired, events: sizeLimits('70', '1048588') })).toBe(true);
 });

@@ -1,5 +1,5 @@
-// Checks whether the fault injected by an on-call exercise has been undone. It inspects state and settings, because
-// latency and lag depend on the speed of the machine.
+// Checks whether the fault that an incident injected has been undone. It inspects state and settings rather than
+// latency and lag, which depend on the speed of the machine.
 
 import type { ClusterView, JournalEvent } from '../../contract/views.ts';
 import type { DrillAction, PlannedStep } from './drill-plan.ts';
@@ -19,8 +19,8 @@ export type PostIncidentState = {
 };
 
 /**
- * Returns true only if every step of the incident is known to be undone. A step whose effect cannot be checked counts
- * as not undone.
+ * Returns true only if the effects of all `steps`, which caused the incident, are known to be undone. A step whose
+ * effect cannot be checked counts as not undone.
  */
 export async function isCauseRemoved(
   steps: readonly PlannedStep[],
@@ -34,7 +34,8 @@ export async function isCauseRemoved(
 
 async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: PostIncidentState): Promise<boolean> {
   switch (action.kind) {
-    // These actions either change nothing, or are covered by the checks of brokers and faults in `isCauseRemoved`.
+    // Nothing is left to undo for these actions: `isCauseRemoved` has already checked that all brokers are running and
+    // that no fault is active.
     case 'broker':
     case 'rollingRestart':
     case 'fault':
@@ -62,8 +63,8 @@ async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state
 }
 
 /**
- * Whether the last change to the topic setting either deleted it or set it to the value that the scripted fix (`cure`)
- * uses.
+ * Whether the last change to the config `name` of `topic` either deleted it or set it to the same value as a step in
+ * `cure`, the incident's scripted fix.
  */
 function isSettingRestored(
   topic: string,

@@ -1,5 +1,5 @@
-// Tests whether a fault counts as fixed when the user ends an on-call exercise before the fix has taken effect. The
-// tests use a virtual clock.
+// A user may close an incident while the clients are still recovering. These tests check, on a virtual clock, whether
+// `IncidentMonitor` then reports the fault as fixed.
 
 import { expect, test } from 'vitest';
 import { areClientsHealthy } from '../../contract/incident-views.ts';
@@ -23,15 +23,15 @@ const plan: IncidentPlan = {
 const closedAtMs = 5000;
 
 /**
- * Describes how the clients behave over time. Each function takes the number of seconds since the user ended the
- * on-call exercise.
+ * How the clients behave while the monitor waits for them to recover. Each function takes the number of seconds since
+ * the user closed the incident.
  */
 type Scenario = {
   readonly isAnswered?: (seconds: number) => boolean;
   readonly lag?: (seconds: number) => number;
   readonly isRepairing?: (seconds: number) => boolean;
   readonly isCauseRemoved?: boolean;
-  /** The age of the oldest pending record. */
+  /** Returns the age of the oldest pending record, `seconds` after the user closed the incident. */
   readonly pendingMs?: (seconds: number) => number;
   readonly failed?: (seconds: number) => number;
   readonly consumed?: (seconds: number) => number;
@@ -102,7 +102,7 @@ test.each<[string, Scenario, number]>([
   ['the symptom keeps returning', { isAnswered: (s) => s > 0 && s % 2 > 1 }, 16],
   ['the symptom first appears after closing', { isAnswered: (s) => s < 3 }, 15],
   ['the repair never ends', { isRepairing: () => true, isAnswered: () => false }, 120],
-])('a closed incident counts as not fixed when %s', async (_, scenario, afterSeconds) => {
+])('reports the injected fault as not fixed when %s', async (_, scenario, afterSeconds) => {
   expect(await close(scenario)).toEqual({ isFixed: false, afterSeconds });
 });
 
@@ -114,7 +114,7 @@ test.each<[string, Scenario]>([
     { isAnswered: () => false, pendingMs: (s) => (s < 40 ? 5000 + s * 1000 : 0) },
   ],
   ['the consumers cannot keep up', { lag: (s) => 1000 + 10 * s }],
-])('counts an incident as fixed once its cause is removed, even if %s', async (_, scenario) => {
+])('reports an injected fault as fixed once it is removed, even if %s', async (_, scenario) => {
   expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(true);
 });
 
@@ -122,6 +122,6 @@ test.each<[string, Scenario]>([
   ['records keep failing', { isAnswered: () => false, failed: (s) => Math.floor(s) }],
   ['a record is never acknowledged', { isAnswered: () => false, pendingMs: (s) => 5000 + s * 1000 }],
   ['the consumers read nothing', { lag: () => 1000, consumed: () => 0 }],
-])('removing the cause does not fix the incident if %s', async (_, scenario) => {
+])('does not report an injected fault as fixed, although it was removed, if %s', async (_, scenario) => {
   expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(false);
 });

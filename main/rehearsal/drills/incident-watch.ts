@@ -1,5 +1,5 @@
-// Tracks when an injected fault affected the clients and when each expected symptom first appeared, and builds the
-// report of the on-call exercise.
+// Monitors an incident, an exercise in which the user must find and fix a hidden fault. It records when symptoms
+// appeared and when the clients recovered, and builds the report.
 
 import {
   areClientsHealthy,
@@ -15,14 +15,14 @@ import { SymptomTracker } from '../incidents/symptoms.ts';
 /** Stop waiting for the clients to recover if consumer lag has not reached a new low for this long. */
 const progressTimeoutMs = 15_000;
 /**
- * How long to wait for a first symptom after the user ends the exercise. If none appears, the fault is assumed to have
- * been fixed before it affected any client.
+ * The user may close an incident before the clients show any symptom. If they then stay healthy for this long, the
+ * injected fault is assumed to be fixed.
  */
 const symptomTimeoutMs = 8000;
-/** The timeout for each wait for client recovery after the user ends the exercise. */
+/** The longest that a wait for the clients to recover may take, after the user has closed the incident. */
 const closingMsMax = 120_000;
 /**
- * A slow producer counts as working once the records that it sent in the first `workingMs` of the check have been
+ * A slow producer still counts as making progress once this many milliseconds' worth of its new records have been
  * acknowledged, regardless of their latency.
  */
 const workingMs = 2500;
@@ -31,7 +31,7 @@ export class IncidentMonitor {
   readonly #plan: IncidentPlan;
   readonly #originMs: number;
   readonly #symptoms = new SymptomTracker();
-  /** The time at which each expected symptom (the plan's `signals`) first appeared, or null if it has not. */
+  /** For each symptom listed in `IncidentPlan.signals`, the time at which it first appeared, or null if it has not. */
   readonly #seenMs: (number | null)[];
   #faultAtMs: number | null = null;
   #faultTargets: readonly string[] = [];
@@ -39,8 +39,8 @@ export class IncidentMonitor {
   #severity = 0;
   #observations: RunObservations | null = null;
   /**
-   * The recovery time to report if the fault is gone but the clients stay slow, as on an overloaded machine. It is the
-   * time at which the user ended the exercise, or the end of a repair that was still running then.
+   * The moment to report as the recovery if the fault was removed but the clients are still slow, as on an overloaded
+   * machine. Null otherwise.
    */
   #fixedMs: number | null = null;
 
@@ -50,7 +50,7 @@ export class IncidentMonitor {
     this.#seenMs = plan.signals.map(() => null);
   }
 
-  /** Saves when the fault was injected, and into which brokers, topics or clients. */
+  /** Stores the time at which the fault was injected, and the brokers, topics or clients that it targets. */
   broke(atMs: number, places: readonly string[]): void {
     this.#faultAtMs = atMs;
     this.#faultTargets = places;
@@ -69,9 +69,8 @@ export class IncidentMonitor {
   }
 
   /**
-   * Waits until it is known whether the fault was fixed. It counts as fixed if the clients' latency and lag return to
-   * normal. On an overloaded machine they may not, so it also counts as fixed if the fault is gone and the clients make
-   * progress.
+   * Waits until it is known whether the fault was fixed. Normally, the clients' latency and lag must return to normal.
+   * An overloaded machine can prevent that, so it is also enough that the fault is gone and the clients make progress.
    */
   async untilDecided(
     clock: DrillClock,

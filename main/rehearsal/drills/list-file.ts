@@ -24,8 +24,8 @@ export class PersistedList<Item> {
   }
 
   /**
-   * Replaces the list. A disk error is ignored so that it does not stop a drill, and the list then exists only in
-   * memory.
+   * Replaces all items and saves them to the file. A disk error is ignored so that it does not abort the caller, and
+   * the items then exist only in memory.
    */
   write(notes: readonly Item[]): void {
     this.#items = notes;

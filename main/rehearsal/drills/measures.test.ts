@@ -7,6 +7,6 @@ test.each([
   ['lost.billing', false],
   ['lost.checkout.x', false],
   ['elections.checkout', false],
-])('isValidMeasureName(%s) is %s', (name, isValid) => {
+])('reports whether %s is a valid drill metric name (%s)', (name, isValid) => {
   expect(isValidDrillMetricName(name, ['checkout'])).toBe(isValid);
 });

@@ -1,4 +1,4 @@
-// The names of the metrics ("measures") that a drill's expectations and questions can refer to.
+// The names of the metrics that a drill file can use in its `expect` and `predict` sections.
 
 const perClient = [
   'sent',
@@ -64,7 +64,9 @@ const perRun = [
 
 export const drillMetricNames: readonly string[] = [...perClient, ...perRun];
 
-/** Whether `name` is a known metric, either alone (`lost`) or followed by one of `clients` (`lost.my-producer`). */
+/**
+ * Whether `name` is a known metric (`lost`), or a per-client metric followed by one of `clients` (`lost.my-producer`).
+ */
 export function isValidDrillMetricName(name: string, clients: readonly string[]): boolean {
   const [measure = '', client, extra] = name.split('.');
   if (extra !== undefined) return false;

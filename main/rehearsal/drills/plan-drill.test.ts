@@ -112,7 +112,7 @@ ${steps}
     ['slowDisk: { of: broker 1, write: 5ms }', 'Slow the disk of broker 1: each write takes 5 ms more'],
     ['diskError: { of: broker 1, on: [sync] }', 'Fail every sync on the disk of broker 1'],
     ['clockSkew: { of: broker 1, by: -2m }', 'Set the clock of broker 1 back by 120 s'],
-  ])('describes the fault step %s', (step, text) => {
+  ])('generates a readable description for the fault step %s', (step, text) => {
     expect(planDrill(file(`  - ${step}`), 'mine').steps[0]?.text).toBe(text);
   });
 

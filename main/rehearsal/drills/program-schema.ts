@@ -1,5 +1,5 @@
-// The drill file schemas for a user's application under test, and for the `disturb` step, which injects a fault at one
-// of that application's requests.
+// Validates two parts of a drill file: the settings of the user's program under test, and the `disturb` step, which
+// injects a fault when that program sends a given Kafka request.
 
 import * as v from 'valibot';
 import { probeFaultKinds } from '../../contract/probe-views.ts';
@@ -10,7 +10,8 @@ const command = v.pipe(v.array(v.string()), v.minLength(1));
 const topics = v.union([text, v.pipe(v.array(text), v.minLength(1))]);
 
 /**
- * A user's program. `{bootstrap}`, `{registry}`, `{port}` and `{instance}` are replaced in its commands and in `env`.
+ * The drill file settings for a user's program under test. Its commands and `env` may contain placeholders such as
+ * `{bootstrap}` and `{registry}`.
  */
 export const programSchema = v.strictObject({
   command,
@@ -40,7 +41,7 @@ export const programSchema = v.strictObject({
   /** Templates for record headers, by header name. */
   headers: v.optional(v.record(v.string(), v.string())),
   ids: v.optional(v.picklist(recordIdKinds)),
-  /** An Avro, Protobuf or JSON Schema file with which the input records are encoded. */
+  /** The path of a schema file (Avro, Protobuf or JSON Schema) that is used to encode the input records. */
   schema: v.optional(text),
   /** The Protobuf message type in `schema`. Defaults to the first one. */
   message: v.optional(text),
@@ -48,7 +49,7 @@ export const programSchema = v.strictObject({
   file: v.optional(text),
   /** The schema registry's port. Set it if the program has a hard-coded registry address. */
   registryPort: v.optional(portSchema),
-  /** The template for record values, in which `{id}` and `{number}` are replaced. */
+  /** The template for record values, in which `{id}`, `{number}` and `{partition}` are replaced. */
   record: v.optional(v.string()),
   /** If set, no input records are written until the program prints this text. */
   ready: v.optional(text),
@@ -63,12 +64,15 @@ export const programFaultStepSchema = v.strictObject({
   /** The name of the Kafka API, such as OffsetCommit. */
   request: v.pipe(v.string(), v.regex(/^[A-Z][A-Za-z]+$/, 'a request needs Kafka’s API name, like OffsetCommit')),
   /**
-   * Set this for a request that the program sends only at startup. The drill then restarts the program to trigger the
-   * request.
+   * Set to true if the program under test calls the API named in `request` only at startup. The program is then
+   * restarted to trigger the call.
    */
   atStart: v.optional(v.boolean(), false),
   /** The maximum number of times that the fault is injected. A race condition may not show on the first attempt. */
   tries: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100)), 1),
-  /** Stop repeating the fault as soon as it has caused this outcome: a lost record, a duplicate or a stall. */
+  /**
+   * Stops repeating the fault once the named counter is above zero. The counters are for lost records, duplicated
+   * records and stalls, in that order.
+   */
   until: v.optional(v.picklist(['recordsLost', 'recordsTwice', 'standstills'])),
 });

@@ -26,8 +26,8 @@ const kinds = {
 } as const;
 
 /**
- * Parses a broker reference such as "leader of orders-0", or returns an error message. A single word other than
- * `controller` is treated as an alias for a broker.
+ * Parses a broker reference such as "leader of orders-0", or returns an error message. A single lowercase word other
+ * than `controller` is treated as an alias for a broker.
  */
 export function parseBrokerRole(text: string): BrokerRole | string {
   const words = text.trim();
@@ -79,7 +79,7 @@ export type BrokerLookupContext = {
   /** Maps each broker alias defined earlier in the drill to its broker id. */
   readonly remembered: ReadonlyMap<string, number>;
   readonly random: Random;
-  /** Maps a topic name in the file to its name in the cluster. */
+  /** Maps a topic name used in the drill file to the topic's actual name in the cluster. */
   topicName(name: string): string;
   groupName(name: string): string;
 };

@@ -111,7 +111,7 @@ function votersUnderControl() {
   return { processes, own, endNow: () => waiting.splice(0).forEach((end) => end()) };
 }
 
-test('heal() restarts a broker that was still stopping, and later calls to start() or addFault() throw', async () => {
+test('heal() restarts a broker that was still stopping, and blocks any further changes by the drill', async () => {
   const { processes, own, endNow } = votersUnderControl();
   const restart = own.control.stop(2).then(() => own.control.start(2));
   const healed = own.heal();

@@ -15,13 +15,15 @@ type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: r
 
 export class DrillChangeTracker {
   /**
-   * A ClusterControl that tracks the run's changes. Its `listFaults` and `clearFaults` cover only this run's faults.
+   * A ClusterControl that records the faults that the drill injects and the brokers that it stops. Its `listFaults` and
+   * `clearFaults` ignore all other faults.
    */
   readonly control: ClusterControl;
   readonly #cluster: ClusterControl;
   readonly #view: Cluster['view'];
   /**
-   * The brokers that were not running when the run began. `brokerIds` excludes them, and `heal` does not start them.
+   * The brokers that were not running when the drill began. The drill does not use them, and its cleanup does not start
+   * them.
    */
   readonly #initiallyDown: ReadonlySet<number>;
   /**
@@ -38,8 +40,8 @@ export class DrillChangeTracker {
   readonly #pendingChanges: Promise<void>[] = [];
   readonly #quotas: QuotaChangeTracker;
   /**
-   * Whether this run has changed a quota yet. Its first change also restores any quotas that an interrupted earlier run
-   * left behind.
+   * Whether this drill has changed a quota yet. Before the first change, any quotas left over from an interrupted
+   * earlier drill are reset to their original values.
    */
   #hasSetQuota = false;
   #isOver = false;
@@ -53,12 +55,12 @@ export class DrillChangeTracker {
     this.control = this.#wrapControl(cluster.control);
   }
 
-  /** The brokers that the run may use. */
+  /** The brokers that the drill may use: all except those that were not running when it began. */
   get brokerIds(): readonly number[] {
     return this.#view().brokers.flatMap(({ id }) => (this.#initiallyDown.has(id) ? [] : [id]));
   }
 
-  /** The brokers that the run froze and that are still frozen. */
+  /** The ids of the brokers that this drill has paused and that are still paused. */
   get frozen(): readonly number[] {
     return this.#view().brokers.flatMap(({ id, process }) =>
       process === 'paused' && this.#stoppedByRun.has(id) ? [id] : [],
@@ -66,8 +68,8 @@ export class DrillChangeTracker {
   }
 
   /**
-   * Sets a quota and saves its previous value, so that it can be restored. The user's own applications may use the same
-   * client id.
+   * Sets a quota and saves its previous value. That value must be restored after the drill, because the user's own
+   * applications may use the same client id.
    */
   setQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
     return this.#trackPending(this.#changeQuota(client, clientId, bytesPerSecond));
@@ -157,7 +159,10 @@ export class DrillChangeTracker {
   }
 }
 
-/** The drill's environment, plus the tracker that undoes the run's changes. */
+/**
+ * The environment in which a drill runs, extended with `own`, which tracks the drill's own changes to the cluster so
+ * that they can be undone.
+ */
 export type TrackedDrillEnvironment = DrillEnvironment & { readonly own: DrillChangeTracker };
 
 function isDown(process: Broker['process']): boolean {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { DrillClock } from './run-clock.ts';
 
-test('a wait polls repeatedly, and fails if the poll callback throws', async () => {
+test('the clock calls the poll callback repeatedly while waiting, and rejects if the callback throws', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   let pollCount = 0;
   const clock = new DrillClock(world.runtimeFor(1).clock, () => {

@@ -11,7 +11,10 @@ export class DrillClock {
   readonly #clock: Clock;
   readonly #poll: () => void;
 
-  /** `poll` is called repeatedly during every wait. If it throws, the wait fails with that error. */
+  /**
+   * `poll` is called repeatedly while `pause`, `until` or `pollWhile` is waiting. If it throws, that method rejects
+   * with the same error.
+   */
   constructor(clock: Clock, poll: () => void) {
     this.#clock = clock;
     this.#poll = poll;

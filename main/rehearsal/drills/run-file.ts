@@ -18,7 +18,7 @@ export function serializeRun(run: DrillRunRecord): string {
     ...steps.map((step) => ({ type: 'step', ...step })),
     ...samples.map((sample) => ({ type: 'sample', ...sample })),
     ...marks.map((mark) => ({ type: 'mark', ...mark })),
-    // Events are stored on their own lines, with times relative to the start of the run, so omit them from the deltas.
+    // Omit each delta's events, because all events are written separately below.
     ...deltas.map(({ atMs, delta }) => ({ type: 'delta', atMs, delta: { ...delta, events: undefined } })),
     ...events.map((event) => ({ type: 'event', event })),
     { type: 'verdict', verdict },
@@ -26,7 +26,7 @@ export function serializeRun(run: DrillRunRecord): string {
   return `${lines.map((line) => JSON.stringify(line)).join('\n')}\n`;
 }
 
-/** Throws ClusterError if the text is not a valid run file. */
+/** Throws ClusterError if a line is malformed, or if the header or the cluster snapshot is missing. */
 export function parseRunFile(text: string, where: string): DrillRunRecord {
   const lists: Record<string, unknown[]> = { step: [], sample: [], mark: [], delta: [], event: [] };
   let head: Record<string, unknown> | null = null;
@@ -63,7 +63,8 @@ function parseLine(line: string, where: string, number: number): { type: string;
 }
 
 /**
- * The id under which one fault test of a user's program is saved. The dots distinguish it from the ids of drill runs.
+ * The id under which one fault test of a user's program is saved. The `probe.` prefix distinguishes it from the id of a
+ * saved drill.
  */
 export const probeTrialRunId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
 export const isProbeTrialRunId = (runId: string): boolean => runId.startsWith('probe.');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RunProgress } from './run-progress.ts';
 
-test('takeChanges reports a running step, and reports that step once more after the step ends', () => {
+test('takeChanges reports a drill step while it is running, and one last time after it ends', () => {
   const progress = new RunProgress();
   const index = progress.beginStep({ text: 'Kill the leader', kind: 'fault', startMs: 5 });
   expect(progress.takeChanges().steps).toMatchObject([{ index: 0, outcome: 'running' }]);

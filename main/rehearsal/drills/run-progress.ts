@@ -1,4 +1,4 @@
-// The progress of a run: its steps, samples and live commentary ("narration").
+// The progress of a running drill: its steps, its samples, and the status sentence shown on screen (`narration`).
 
 import type { DrillProgress, DrillSample, DrillStepRecord, DrillRunState } from '../../contract/drill-views.ts';
 import type { CommentarySentence } from '../timeline/run-narrator.ts';
@@ -13,7 +13,7 @@ export class RunProgress {
   #narration = '';
   /** The priority of the status sentence currently on screen, and the time at which it appeared. */
   #narrated = { weight: 0, atMs: -Infinity };
-  /** How many steps and samples have been published in their final form. The next update starts at these indexes. */
+  /** The indexes of the first step and the first sample that the next `takeChanges` call returns. */
   #published = { steps: 0, samples: 0 };
 
   get steps(): readonly DrillStepRecord[] {

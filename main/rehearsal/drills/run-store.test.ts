@@ -22,7 +22,7 @@ const run = (runId: string, startedWallMs: number) =>
     verdict: null,
   }) as unknown as DrillRunRecord;
 
-test('a run that cannot be saved to a full disk stays readable in memory until the next run is stored', () => {
+test('when the disk is full, the unsaved drill run stays readable in memory until the next one is stored', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };

@@ -1,5 +1,5 @@
-// Stores the records of the most recent drill runs on disk. It also reads the saved fault tests of users' programs,
-// which have the same format.
+// Saves the most recent drill runs on disk. It also reads the saved trials of probes (fault tests of a user's program),
+// which use the same file format.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord, DrillRunSummary } from '../../contract/drill-views.ts';
@@ -12,7 +12,7 @@ const runsKeptMax = 40;
 export type DrillRunStoreOptions = {
   readonly disk: Disk;
   readonly runsDirectory: string;
-  /** The directory that holds the saved fault tests of users' programs. */
+  /** The directory in which probes (fault tests of a user's program) are saved. */
   readonly probesDirectory: string;
 };
 
@@ -21,8 +21,8 @@ export class DrillRunStore {
   /** The summaries of the saved runs, newest first. Null until the directory has been read. */
   #summaries: DrillRunSummary[] | null = null;
   /**
-   * The topic names, with their prefix, of every run that this store has listed or saved. Names are not removed when a
-   * run is deleted.
+   * The names of all topics used by the drill runs that this store has listed or saved. A name stays in the set after
+   * its run is deleted.
    */
   readonly #topics = new Set<string>();
   /** The latest run, if saving it to disk failed. It stays readable from memory until the next run ends. */
@@ -67,7 +67,9 @@ export class DrillRunStore {
     return this.#summaries;
   }
 
-  /** Whether any run that this store has listed or saved had a topic with this name. */
+  /**
+   * Whether a stored drill run used a topic with this name. Runs deleted since this store was first read also count.
+   */
   hadTopic(name: string): boolean {
     this.list();
     return this.#topics.has(name);

@@ -1,4 +1,4 @@
-// The last phase of a run: ends all faults, lets every client finish and reads the logs.
+// The last phase of a drill: ends its faults, lets every client finish, and reads back the records in its topics.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { readFinalLogs } from '../clients/read-back.ts';
@@ -18,7 +18,7 @@ export type FinishRunOptions = {
 
 const drainMs = 30_000;
 const readBackMs = 30_000;
-/** How long to wait for a run's last events. Brokers send telemetry ten times per second. */
+/** How long to wait for a drill's last events, which the brokers report periodically rather than immediately. */
 export const telemetryDelayMs = 300;
 
 /**

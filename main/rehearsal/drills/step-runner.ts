@@ -67,8 +67,8 @@ export class StepRunner {
         const kind = stepKindOf(action);
         const resolve = (role: BrokerRole): number => {
           const brokerId = this.resolve(role);
-          // Record the alias now, before the action finishes. "other follower of …" skips brokers that have an alias,
-          // and this step may use it to name a second broker.
+          // Record the alias as soon as the first broker is resolved. The same step may also refer to `other follower
+          // of TOPIC-N`, which selects a follower that has no alias and so must skip this broker.
           if (as !== null && !this.#brokerAliases.has(as)) this.#brokerAliases.set(as, brokerId);
           return brokerId;
         };

@@ -6,7 +6,7 @@ import type { DrillAction, NetworkFaultPeer, WaitWithTimeout, WaitCondition } fr
 import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { roleText } from './roles.ts';
 
-/** The timeout of a wait without `within`. */
+/** How long a drill step waits for its condition if the drill file sets no timeout. */
 export const defaultWaitTimeoutMs = 30_000;
 
 export function describeStep(action: DrillAction): string {

@@ -10,8 +10,8 @@ export class TopicOffsets {
   readonly #lastKnown = new Map<string, TopicSample>();
 
   /**
-   * Sums the offsets of a topic's partitions. A partition without a leader reports no offsets, so its last known
-   * offsets are used. Counting them as zero would look like a loss of committed records.
+   * Sums the log end offsets and the high watermarks of a topic's partitions. A partition without a leader reports
+   * neither, so its last known values are used. Otherwise the sums would drop as if committed records had been lost.
    */
   sample(topic: string, partitions: readonly PartitionOffsets[]): TopicSample {
     const sum = { logEndOffset: 0, highWatermark: 0 };

@@ -7,7 +7,7 @@ const event = (entry: JournalEntry): JournalEvent => {
   return { id: 'supervisor:1', source: 'supervisor', sequence: 1, wallMs: 0, monotonicMs: 0, cause: null, entry };
 };
 
-/** A fake three-broker cluster whose control methods update its view and journal. */
+/** A fake three-broker cluster. Its control methods change the state that `view` returns and append to `events`. */
 function cluster() {
   const processes = new Map<number, BrokerView['process']>([1, 2, 3].map((id) => [id, 'running']));
   const events: JournalEvent[] = [];
@@ -40,7 +40,7 @@ function cluster() {
 
 const cut = (brokerId: number): Fault => ({ kind: 'cut', brokerId, peer: 'clients', direction: 'both' });
 
-test('hides faults injected through over() until lift() is called, but shows faults injected directly', async () => {
+test('omits faults injected through the wrapped control from the view until the filter is lifted, and keeps other faults', async () => {
   const { control, view, incidentFilter } = cluster();
   await incidentFilter.over(control).addFault(cut(1));
   await control.addFault(cut(2));
@@ -72,7 +72,7 @@ test('shows a killed broker as crashed', async () => {
   expect(filteredView.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
 });
 
-test('stops disguising a killed broker as crashed once that broker has been restarted', async () => {
+test('after a broker has restarted, a later kill by the user is shown as killed, not as crashed', async () => {
   const { control, view, incidentFilter, processes } = cluster();
   await incidentFilter.over(control).kill(2);
   processes.set(2, 'running');

@@ -1,6 +1,6 @@
-// Filters the cluster view during an incident, so that screens and commands show only what an operator of a real
-// cluster would see. The incident's injected faults and process signals, such as SIGKILL, are hidden until `lift` is
-// called.
+// Filters the cluster view during an incident, an exercise in which the user has to diagnose an injected failure.
+// Screens and commands then show only what an operator of a real cluster would see. The injected faults and process
+// signals, such as SIGKILL, are hidden until `lift` is called.
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';
@@ -9,15 +9,18 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 type ProcessAction = 'paused' | 'killed' | 'stopped';
 type Process = { readonly id: number; readonly state: BrokerView['process'] };
 
-/** The journal event that would reveal each action to the user, who is supposed to diagnose it from its symptoms. */
+/**
+ * The event that is logged when a broker process is paused, killed or stopped. These events are hidden because they
+ * would give away the injected failure that the user has to diagnose.
+ */
 const eventOf = { paused: 'process.paused', killed: 'process.killed', stopped: 'process.stopping' } as const;
 
 export class IncidentFilter {
-  /** Returns the true process states from the supervisor. */
+  /** Returns the actual state of each broker process, before this filter alters it. */
   readonly #processes: () => readonly Process[];
   /**
-   * The faults to hide. Journal events and the cluster's fault list contain the same Fault objects, so they can be
-   * compared by identity.
+   * The injected faults that must be hidden from the user, who has to diagnose them. Lookup by identity works because
+   * events and the cluster's fault list refer to these same Fault objects.
    */
   readonly #faults = new Set<Fault>();
   readonly #brokers = new Map<number, ProcessAction>();
@@ -51,7 +54,7 @@ export class IncidentFilter {
     return brokerId;
   }
 
-  /** Stops filtering, so that the UI and the CLI show the injected faults. Returns false if nothing was hidden. */
+  /** Stops hiding the injected faults and broker failures from the user. Returns false if nothing was hidden. */
   lift(): boolean {
     const wasHiding = !this.#isEmpty;
     this.#faults.clear();
@@ -79,15 +82,18 @@ export class IncidentFilter {
       ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.broker(broker)) }),
       ...(events === undefined ? {} : { events: events.flatMap((event) => this.#event(event)) }),
     };
-    // The filter disguises brokers that the exercise killed, stopped or froze. Stop doing so once such a broker is
-    // started or resumed.
+    // Once a broker is started or resumed, its injected failure is over, so report its state and events unfiltered
+    // again.
     for (const { entry } of events ?? []) {
       if (entry.kind === 'process.started' || entry.kind === 'process.resumed') this.#brokers.delete(entry.brokerId);
     }
     return filtered;
   }
 
-  /** Removes the incident's faults, leaving those that the user injected. */
+  /**
+   * Returns `faults` without the hidden ones, which the user has to diagnose. Faults that the user injected stay in the
+   * list.
+   */
   faults(faults: readonly ActiveFault[]): readonly ActiveFault[] {
     return faults.filter(({ fault }) => !this.#faults.has(fault));
   }
@@ -106,8 +112,8 @@ export class IncidentFilter {
   }
 
   /**
-   * Reports `ready` if the cluster is degraded only by a hidden broker freeze, because `degraded` would reveal that
-   * fault.
+   * Returns `ready` instead of `degraded` if every broker appears to be running. Otherwise the cluster state would give
+   * away a paused broker that the user has to find.
    */
   state(state: ClusterView['state']): ClusterView['state'] {
     if (state !== 'degraded') return state;
@@ -150,7 +156,10 @@ const emptyMetrics = {
   messagesInPerSecond: 0,
 };
 
-/** Removes the "frozen" events from a client timeline, because a real client could not log that it is frozen. */
+/**
+ * Removes the "frozen" events from a client timeline. The user must diagnose an incident from realistic symptoms, and a
+ * real client cannot log that it is frozen.
+ */
 export function removeClientFreezeEvents(marks: readonly ClientTimelineEvent[]): readonly ClientTimelineEvent[] {
   return marks.filter(({ kind }) => kind !== 'frozen');
 }

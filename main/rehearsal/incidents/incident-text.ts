@@ -1,4 +1,5 @@
-// Renders an incident's cause and the on-call response as text for terminals and reports.
+// Renders the result of an on-call exercise as text: the cause of the injected failure, and the user's diagnoses and
+// repairs.
 
 import {
   areClientsHealthy,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { IncidentTargets } from '../../contract/incident-views.ts';
 import { OnCallSession } from './on-call.ts';
 
-test('OnCallSession throws if the user submits more than 100 diagnoses or more than 100 repairs', async () => {
+test('an on-call exercise accepts at most 100 diagnosis attempts and 100 repair attempts', async () => {
   const places = { broker: ['1'] };
   const session = new OnCallSession({
     level: 'basic',

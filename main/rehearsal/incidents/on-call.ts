@@ -69,7 +69,7 @@ export class OnCallSession {
     this.#options.addNote('noticed that something is wrong');
   }
 
-  /** Adds a diagnosis. The most recent diagnosis is the user's answer. */
+  /** Records the user's guess at the cause of the failure. The exercise is passed only if the last guess is correct. */
   diagnose(cause: IncidentCauseKind, place: string): void {
     this.#requireTarget(incidentCauses[cause].at, place);
     this.notice();
@@ -79,8 +79,8 @@ export class OnCallSession {
   }
 
   /**
-   * Performs a repair and records the attempt. Resolves even if the repair did not fix the incident, and rejects if it
-   * could not be performed.
+   * Performs an action that the user chose to fix the failure, such as restarting a broker, and records the attempt.
+   * Rejects if the action could not be performed, but not if it merely did not help.
    */
   async repair(repair: RepairKind, place: string): Promise<void> {
     this.#requireTarget(repairChoices[repair].at, place);

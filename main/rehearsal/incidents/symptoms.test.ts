@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { SymptomTracker } from './symptoms.ts';
 
-/** Feeds one sample per character, 100 ms apart. `!` means that the clients were affected. */
+/**
+ * Returns a tracker that has received one client health sample per character of `text`, 100 ms apart. `!` is an
+ * unhealthy sample.
+ */
 function trackSamples(text: string): SymptomTracker {
   const symptoms = new SymptomTracker();
   [...text].forEach((sign, index) => symptoms.note(index * 100, sign !== '!'));

@@ -1,6 +1,9 @@
 // Uses periodic health samples to track the periods in which clients were affected by a fault.
 
-/** A client stall shorter than this is not a symptom, because a busy machine also causes short stalls. */
+/**
+ * Client stalls shorter than this are not attributed to the injected fault, because a busy machine also causes short
+ * stalls.
+ */
 const symptomMsMin = 400;
 /** The clients must stay healthy for this long to count as recovered. */
 const steadyMs = 2500;
@@ -29,15 +32,15 @@ export class SymptomTracker {
   }
 
   /**
-   * Returns the last time at which the clients were affected, or null if they were not affected since `sinceMs` or have
-   * not recovered.
+   * Returns the recovery time, which is the end of the last symptom since `sinceMs`. Null if there was no symptom, or
+   * if the clients have not yet been healthy for `steadyMs`.
    */
   recoveredAt(sinceMs: number): number | null {
     const last = this.#symptomsSince(sinceMs).at(-1);
     return last === undefined || !this.isSteady ? null : last.toMs;
   }
 
-  /** Whether no sample in the last `steadyMs` was unhealthy. */
+  /** Whether every sample in the last `steadyMs` was healthy. */
   get isSteady(): boolean {
     return this.#isHealthy && this.#lastMs - (this.#spans.at(-1)?.toMs ?? -Infinity) >= steadyMs;
   }

@@ -23,8 +23,8 @@ export class BrokerBandwidthLimiter {
   }
 
   /**
-   * Returns the broker's effective bandwidth limit, or null if it has none. It is computed from the active faults,
-   * because the user may have cleared or added one.
+   * Returns the broker's effective bandwidth limit, or null if it has none. The limit is read from the cluster's active
+   * faults, because the user can add or clear bandwidth faults at any time.
    */
   limitOf(brokerId: number): number | null {
     return computeLinkCondition(this.#control.listFaults(), brokerId, 'clients').bytesPerSecond;

@@ -41,8 +41,8 @@ const runMsMax = 600_000;
 /** Once a fix by the user has drained the group's lag, the run ends after this delay. */
 const endDelayMs = 4000;
 /**
- * The consumers' session timeout. It is long because their request timeout is a third of it, and fetch responses are
- * slow on a saturated link.
+ * The consumers' session timeout. Their request timeout is derived from this value, and must be long enough for slow
+ * fetch responses on a saturated link.
  */
 const sessionTimeoutMs = 15_000;
 
@@ -115,7 +115,10 @@ export class KeySkewLabRun {
     return this.#view(this.#samples);
   }
 
-  /** Resolves after the run has ended and cleaned up. Errors are reported in the view. */
+  /**
+   * Resolves after the run has ended and cleaned up. An error does not reject the promise but is reported in the
+   * `problem` field of `view()`.
+   */
   async run(): Promise<void> {
     try {
       await this.#prepare();

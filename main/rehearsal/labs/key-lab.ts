@@ -1,4 +1,5 @@
-// Implements the key-skew lab's endpoints. Allows one run at a time and keeps the results of the last one.
+// Implements the endpoints of the key-skew lab, a live experiment that shows how skewed record keys overload a
+// partition. Only one experiment can run at a time, and the results of the last one are kept.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { KeySkewLabRunView } from '../../contract/lab-views.ts';

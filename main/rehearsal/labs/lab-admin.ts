@@ -1,4 +1,4 @@
-// Admin requests that labs need in addition to those of drills: adding partitions and cleaning up.
+// Admin requests for the labs (interactive experiments): adding partitions, and deleting topics and groups.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { requireOk } from '../../cluster/cluster-error.ts';

@@ -55,7 +55,7 @@ export class KeyDistributionProducer {
     this.#tick();
   }
 
-  /** Resolves when every sent record is acknowledged or has failed. */
+  /** Stops sending, and waits up to `closeMs` for the outstanding records to be acknowledged or to fail. */
   async stop(): Promise<void> {
     this.#timer?.cancel();
     this.#timer = null;

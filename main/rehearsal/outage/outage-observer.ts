@@ -28,17 +28,18 @@ export type OutageObserverOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   /**
-   * The groups whose offset commits are tested. A coordinator rejects a commit from a non-member if the group has
-   * members, so such a group is tested through another group id with the same `__consumer_offsets` partition.
+   * The groups whose offset commits are tested. If a group has members, its coordinator would reject the test's commit.
+   * The test then commits for a substitute group id that maps to the same `__consumer_offsets` partition, and therefore
+   * to the same coordinator.
    */
   readonly groups: readonly { readonly groupId: string; readonly hasMembers: boolean }[];
 };
 
 export type OutageObservation = {
   readonly isQuorumLost: boolean;
-  /** The partitions that cannot be read, by `topic-partition`, with the response to the attempt. */
+  /** Maps each partition that cannot be read (`topic-partition`) to the error that the read returned. */
   readonly unreadable: ReadonlyMap<string, ProbeErrorName>;
-  /** The partitions that can be read but not written with acks=all. */
+  /** Maps each partition that is readable, but rejects acks=all writes, to the error that the write returned. */
   readonly unwritable: ReadonlyMap<string, ProbeErrorName>;
   /** The groups that cannot commit. */
   readonly cannotCommit: ReadonlyMap<string, ProbeErrorName>;
@@ -71,9 +72,7 @@ const transientResponses: ReadonlySet<ProbeErrorName> = new Set([
 
 const nameOf = ({ topic, partition }: Partition): string => `${topic}-${partition}`;
 
-/**
- * Whether the observer can test writes to the topic. It cannot for `__share_group_state`, which only brokers write to.
- */
+/** Whether writes to the topic can be tested. False for `__share_group_state`, which only brokers write to. */
 export function canProbeWrites(topic: string): boolean {
   return !isInternalTopic(topic) || topic === offsetsTopic || topic === transactionsTopic;
 }
@@ -87,15 +86,15 @@ export class OutageObserver {
     this.#options = options;
   }
 
-  /** Ends a running observation, which then throws. */
+  /** Closes all connections. Any availability check that is still in progress rejects. */
   close(): void {
     this.#isClosed = true;
     for (const client of this.#clients) client.close();
   }
 
   /**
-   * Waits until every partition and group works. Without this baseline, a later failure could have a cause other than
-   * the outage. Throws ClusterError if something keeps failing.
+   * Waits until all read, write and offset commit checks succeed. Without this baseline, a later failure could have a
+   * cause other than the outage. Throws ClusterError if a check still fails after `settleMsMax`.
    */
   async requireAvailable(): Promise<void> {
     const deadlineMs = this.#nowMs + settleMsMax;
@@ -112,7 +111,7 @@ export class OutageObserver {
 
   /**
    * Resolves when the controller has fenced the brokers in `down`, or when the quorum has had no leader for
-   * `patienceMs`. Throws ClusterError if neither happens in time.
+   * `patienceMs`. Throws ClusterError if neither happens within `settleMsMax`.
    */
   async waitForReaction(down: readonly number[], patienceMs = quorumTimeoutMs): Promise<'fenced' | 'leaderless'> {
     const deadlineMs = this.#nowMs + settleMsMax;
@@ -135,8 +134,8 @@ export class OutageObserver {
     const isLost = async () => (await this.waitForReaction(down, 0)) === 'leaderless';
     if (await isLost()) {
       const failures = await this.#probeUntilStable();
-      // Check the quorum again. If a controller was elected while the probes ran, which can happen on an overloaded
-      // machine, their results are outdated and must be measured again.
+      // Check the quorum again. On an overloaded machine, a controller may have been elected in the meantime.
+      // `failures` is then outdated, so fall through and measure again.
       if (await isLost()) return { isQuorumLost: true, ...failures };
     }
     return { isQuorumLost: false, ...(await this.#probeUntilStable()) };
@@ -229,7 +228,7 @@ export class OutageObserver {
     });
   }
 
-  /** Runs one probe for each item, and returns the failures. */
+  /** Calls `probe` for every element of `items`, each time with a new client. Returns the errors, keyed by `keyOf`. */
   async #each<Item>(
     items: readonly Item[],
     keyOf: (item: Item) => string,
@@ -302,9 +301,9 @@ async function refreshMetadata(client: ClusterClient): Promise<boolean> {
 
 /**
  * Returns the state of the controller quorum after the brokers in `down` were stopped:
- * - `fenced`: those brokers are missing from Metadata. Fencing is a committed metadata change, so a majority of the
- *   voters works.
- * - `led`: the quorum has a leader, which has not fenced all of them yet.
+ * - `fenced`: Metadata lists none of those brokers. Fencing must be committed, so this proves that a majority of the
+ *   voters is up.
+ * - `led`: the quorum has a leader, but at least one of those brokers is not fenced yet.
  * - `leaderless`: the quorum has no running leader, or could not be queried.
  */
 async function readQuorumState(

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { rotateOrderForRound } from './preset-measurements.ts';
 import { medianOf } from './preset-trial.ts';
 
-test('rotates the order of the presets in every round', () => {
+test('rotateOrderForRound starts each benchmark round with the next producer preset', () => {
   const presets = ['a', 'b', 'c'];
   expect([1, 2, 3, 4].map((round) => rotateOrderForRound(presets, round).join(''))).toEqual([
     'abc',

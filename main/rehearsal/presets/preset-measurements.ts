@@ -67,7 +67,9 @@ export class PresetBenchmarkService {
     };
   }
 
-  /** Cancels the measurement. If it has killed a broker, that broker is still restarted. */
+  /**
+   * Cancels the benchmark. If its failover test has already killed a broker, the test will restart that broker anyway.
+   */
   stop(): void {
     this.#waiting = [];
     this.#abort?.abort();

@@ -28,7 +28,7 @@ export type ProducerPresetBenchmarkOptions = BenchmarkLoadOptions & {
 };
 
 const warmUpMs = 700;
-/** The time that each round's new producer gets to open its connections before measuring starts. */
+/** How long a new producer sends unmeasured records, so that its connections are open before throughput is measured. */
 const connectedMs = 150;
 const latencyRatePerSecond = 1000;
 const killRatePerSecond = 10_000;
@@ -85,7 +85,7 @@ export class ProducerPresetBenchmark {
     if (!this.#options.signal.aborted) this.#kill = kill;
   }
 
-  /** Returns the result of the rounds so far, or null before the first has ended. */
+  /** Returns the combined result of all completed `measureRound` calls, or null if there are none yet. */
   result(): PresetBenchmarkResult | null {
     if (this.#rounds.length === 0) return null;
     const { preset, recordBytes, replicationFactor } = this.#options;
@@ -111,7 +111,7 @@ export class ProducerPresetBenchmark {
     };
   }
 
-  /** Deletes the trial's topic. */
+  /** Deletes the benchmark's topic. */
   close(): Promise<void> {
     return deleteTrialTopic(this.#options.client, this.#topic);
   }

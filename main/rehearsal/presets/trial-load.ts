@@ -37,7 +37,10 @@ export class BenchmarkLoadGenerator {
   #sent = 0;
   /** The time of each partition's last acknowledgement. */
   readonly #lastAckMs: number[] = [];
-  /** The periods longer than `gapFromMs` in which a partition acknowledged no record. */
+  /**
+   * The periods in which a partition acknowledged no record. Short ones are left out. `fromMs` is the start time and
+   * `ms` the duration.
+   */
   readonly #gaps: { readonly fromMs: number; readonly ms: number }[] = [];
 
   private constructor(options: BenchmarkLoadOptions, topic: string, recorders: BenchmarkRecorders) {

@@ -14,8 +14,8 @@ const leadersTimeoutMs = 10_000;
 const pollMs = 50;
 
 /**
- * Returns the benchmark topic's `min.insync.replicas`. With Kafka's default of 1, acks=all can succeed with a single
- * replica.
+ * Returns the benchmark topic's `min.insync.replicas`: one less than the replication factor, but at least 1. Kafka's
+ * default of 1 would let acks=all succeed with a single replica.
  */
 export function minInSyncReplicas(replicationFactor: number): number {
   return Math.max(1, replicationFactor - 1);
@@ -54,7 +54,9 @@ export async function createTrialTopic(
   throw new ClusterError('NO_LEADER', `timed out waiting for the partition leaders of ${name}`);
 }
 
-/** Deletes the topic. It ignores errors, so it is safe to call for an interrupted trial or a missing topic. */
+/**
+ * Deletes the topic. Errors are ignored, so it is safe to call after an interrupted benchmark or for a missing topic.
+ */
 export async function deleteTrialTopic(client: ClusterClient, name: string): Promise<void> {
   await client
     .sendToAny(deleteTopicsApi, { topics: [{ name }], timeoutMs: adminTimeoutMs }, adminTimeoutMs)

@@ -28,8 +28,8 @@ export type TestedProgramTraits = {
   readonly hasExternalSink: boolean;
   readonly usesShareGroup: boolean;
   /**
-   * Whether the program only produces to Kafka. Its test input is delivered by a user-supplied command instead of
-   * through a topic.
+   * True if the program only produces to Kafka, and therefore receives its test input through the `send` command
+   * instead of a topic.
    */
   readonly onlyProduces: boolean;
 };

@@ -32,33 +32,33 @@ const losing = { ...sound, count: () => ({ ...counts, lost }) };
 const stalled = { ...sound, stoodStill: true };
 const outcomeOf = (...attempts: FaultTrialResult[]) => combineAttempts(killed, attempts, context, 0).outcome;
 
-test('tests a crash after OffsetCommit twice, or more often if the program is suspected of committing too early', () => {
+test('makes two attempts at a kill after OffsetCommit, and more if the program is suspected of committing too early', () => {
   expect(needsAnotherAttempt(killed, [sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [sound, sound], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [sound, sound], { ...context, isOrderOpen: true })).toBe(true);
 });
 
-test('a failed trial is repeated until it has failed twice, but not if its cause is already known', () => {
+test('injects a fault again until it has exposed a new bug twice, and skips this for a known bug', () => {
   expect(needsAnotherAttempt(killed, [losing, sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [losing, sound, losing], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [losing], { ...context, knownCauses: new Set(['unknown-loss']) })).toBe(false);
 });
 
-test('reports a bug after a single lost record, but only after two stalls', () => {
+test('one lost record is enough to report a bug, but a stall must occur twice', () => {
   expect(outcomeOf(sound, losing, sound)).toBe('broken');
   expect(outcomeOf(stalled, sound, sound)).toBe('undecided');
   expect(outcomeOf(stalled, stalled)).toBe('broken');
 });
 
-test('the outcome is "sound" even if the tested program exited and was restarted during the fault test', () => {
+test('a fault test passes even if the tested program exited and was restarted during the test', () => {
   expect(outcomeOf({ ...sound, ended: 7 })).toBe('sound');
 });
 
-test('the outcome is "undecided" if an attempt reports a doubt, such as an instance that exited', () => {
+test('the outcome is "undecided" if an attempt was inconclusive, for example because the program exited', () => {
   expect(outcomeOf({ ...sound, doubt: 'an instance exited' })).toBe('undecided');
 });
 
-test('a trial that kills the leader is undecided, not passed, if a program with acks=1 lost nothing', () => {
+test('losing no record when the leader dies is inconclusive for a program that uses acks=1', () => {
   const moment: ProbeMoment = { disturbance: 'unreplicated', api: 'Produce', when: 'before' };
   const producers = [{ acks: 1, isIdempotent: false }];
   expect(combineAttempts(moment, [sound], { ...context, producers }, 0).outcome).toBe('undecided');

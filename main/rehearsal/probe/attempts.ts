@@ -1,4 +1,5 @@
-// Decides how often a probe repeats a trial (one fault at one request), and combines the attempts into one result.
+// Decides how many times a fault is injected into the program under test, and combines the results of those attempts
+// into one.
 
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { meetsGuarantee } from '../program/judge.ts';
@@ -9,32 +10,33 @@ import { isRequiredTrial } from './moments.ts';
 export type TrialRepeatCriteria = Omit<ProbeEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
   /**
-   * Whether the number of output records varies between input records, as with a filter. Faults are then repeated more
-   * often, because one may hit a filtered-out record and so lose nothing.
+   * Whether the number of output records varies between input records, for example because the program filters some
+   * out. A kill cannot lose the output of a record that has none, so more attempts are needed to expose a bug.
    */
   readonly hasSeveralPatterns: boolean;
   /**
-   * Whether a suspected bug is still unconfirmed: the tested program commits offsets before writing its output, but no
-   * injected fault has made it lose a record that way. Always false for at-most-once.
+   * Whether it is still an open question if the tested program's commit order loses records. True if the program
+   * commits offsets before writing its output, but no injected fault has confirmed a resulting loss. Always false for
+   * at-most-once.
    */
   readonly isOrderOpen: boolean;
   /**
-   * Whether the program commits on a timer. The commit then only sometimes covers an unfinished record, so it may take
-   * several kills to expose a loss.
+   * Whether the tested program appears to commit offsets on a timer. Such a commit only sometimes includes a record
+   * that is still being processed, so the program may have to be killed several times before a record is lost.
    */
   readonly commitsOnTimer: boolean;
-  /** The causes of the bugs that earlier faults have already exposed in the tested program. */
+  /** The kinds of bug already found in the tested program, such as `commits-first`. */
   readonly knownCauses: ReadonlySet<string>;
 };
 
 const examplesMax = 20;
 const wordsMax = 240;
-/** The maximum number of attempts per trial. */
+/** The maximum number of times that one fault test is repeated, including the first attempt. */
 const attemptsMax = 8;
 const raceAttempts = 3;
 /**
- * The number of failed attempts that confirm a bug. A fault that exposes a new bug is injected again to show whether
- * the bug is reproducible. A single stall does not count as a bug.
+ * How many attempts must show a bug for it to count as reproduced. A stall is reported as a bug only after it has
+ * occurred this many times.
  */
 const confirmingFailures = 2;
 
@@ -57,8 +59,9 @@ export function needsAnotherAttempt(
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
   if (!isKillAfterCommit) return false;
-  // Use all remaining attempts if early commits are possible and the output goes outside Kafka. Unlike a Produce
-  // request, an external write cannot be held back, so a kill lands before it only by chance.
+  // A program that may commit too early loses a record only if it is killed between the commit and the write. If it
+  // writes outside Kafka, the broker cannot delay that write, so the kill hits this window only by chance. Keep trying
+  // up to `attemptsMax` times.
   if ((context.isOrderOpen || context.commitsOnTimer) && context.producers.length === 0) return true;
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }
@@ -74,8 +77,8 @@ export function combineAttempts(
   const [lost, twice] = [counts.flatMap((each) => each.lost), counts.flatMap((each) => each.twice)];
   const struck = attempts.filter(({ struckMs }) => struckMs !== null);
   const stalls = attempts.filter(({ stoodStill }) => stoodStill);
-  // One record that violates the guarantee proves a failure. A stall is detected only by a timeout, so it must happen
-  // twice to count.
+  // A stall is detected only by a timeout, so it must happen twice to count as a bug. In contrast, one record that
+  // violates the delivery guarantee is enough.
   const stoodStill = stalls.length >= confirmingFailures;
   const violations = attempts.filter((attempt) => violates(attempt, promise));
   const [failed] = [...violations, ...(stoodStill ? stalls : [])];
@@ -117,8 +120,8 @@ function findDoubt(
   const doubt = attempts.find((attempt) => attempt.doubt !== null)?.doubt ?? null;
   if (doubt !== null) return doubt;
   if (attempts.some(({ stoodStill }) => stoodStill)) return 'the program stalled once, but not when this was repeated';
-  // This fault kills the leader before it has replicated a write. With acks=0 or acks=1, a program that loses nothing
-  // was only lucky, so do not report a pass.
+  // The `unreplicated` fault kills the leader before a write is replicated. With acks=0 or acks=1 such a write can be
+  // lost, so seeing no loss is inconclusive and must not count as a pass.
   if (moment.disturbance === 'unreplicated' && context.producers.some(({ acks }) => acks !== -1)) {
     return 'the program does not use acks=all, but no write was lost';
   }

@@ -18,25 +18,25 @@ const traits: TestedProgramTraits = {
   onlyProduces: false,
 };
 
-test('the cause is "commits-first" if a lost record\'s offset was committed before the program was killed', () => {
+test("attributes a loss to committing too early if the record's offset was committed before the kill", () => {
   expect(lost(killed, { commits: [buildObservedCommit(99, 6), buildObservedCommit(400, 9)] })).toBe('commits-first');
 });
 
-test('the cause is "commits-first" if a share consumer acknowledged a lost record before being killed', () => {
+test('attributes a loss to committing too early if a share consumer acknowledged the record before the kill', () => {
   const moment = { ...killed, api: 'ShareAcknowledge' };
   expect(lost(moment, { commits: [buildObservedCommit(99, 6, { firstOffset: 5 })] })).toBe('commits-first');
 });
 
-test('the cause is "starts-at-end" if a record was lost in a partition that had no committed offset', () => {
+test('attributes a loss to starting at the log end if the partition had no committed offset', () => {
   expect(lost(killed, { commits: [buildObservedCommit(400, 9)] })).toBe('starts-at-end');
 });
 
-test('the cause is "unknown-loss" if the program\'s commits do not explain a lost record', () => {
+test('reports the cause of a loss as unknown if the record was not committed before the kill', () => {
   expect(lost(killed, { commits: [] })).toBe('unknown-loss');
   expect(lost(killed, { commits: [buildObservedCommit(50, 3), buildObservedCommit(400, 9)] })).toBe('unknown-loss');
 });
 
-test('the cause is "goes-on-after-errors" if the program committed an offset after a failed write', () => {
+test('attributes a loss to ignoring errors if the offset was committed after a failed write', () => {
   const failing: ProbeMoment = { disturbance: 'refuse', api: 'Produce', when: 'before' };
   expect(lost(failing, { commits: [buildObservedCommit(12_000, 6)] })).toBe('goes-on-after-errors');
 });
@@ -64,7 +64,7 @@ test.each<[Partial<TestedProgramTraits>, string]>([
   [{ hints: ['apache-kafka-java', ':: Spring Boot ::'] }, 'kafkaTemplate'],
   [{ hints: ['aiokafka', 'faststream-0.6'] }, 'AckPolicy'],
   [{ hints: ['confluent-kafka-go'] }, 'enable.auto.offset.store'],
-])('the advice on early commits for a program with the traits %j mentions %s', (change, text) => {
+])('given a program with %j, the advice against committing too early mentions %s', (change, text) => {
   const { advice } = explainCause('commits-first', { when: null, traits: { ...traits, ...change }, lastWords: null });
   expect(advice).toContain(text);
 });

@@ -8,10 +8,13 @@ import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { explainCause, type ProgramFailureCause, type TestedProgramTraits } from './advice.ts';
 
 export type ProbeEvidence = {
-  /** Whether the program committed input offsets before writing the corresponding output, in the run without faults. */
+  /**
+   * Whether the program under test was seen committing input offsets before writing the corresponding output, before
+   * any fault was injected.
+   */
   readonly commitsEarly: boolean;
   readonly commits: readonly ObservedCommit[];
-  /** The settings with which the program writes its results. */
+  /** The producer settings with which the program under test writes its output. */
   readonly producers: readonly ProducerSettings[];
   /**
    * The wall-clock time at which the tested program was killed. For a fault that does not kill it, the time at which
@@ -67,8 +70,9 @@ function hasDied({ disturbance }: ProbeMoment): boolean {
 }
 
 /**
- * Returns one finding per cause, sorted by the number of failed trials. `hasUnsafeOrder` means that the program commits
- * before it writes its output. That is reported as a finding even if no trial lost a record.
+ * Groups the failed fault tests by their cause and returns one finding (a bug with advice) per cause, most frequent
+ * first. If `hasUnsafeOrder` is set, committing before writing the output is reported as a bug even if no record was
+ * lost.
  */
 export function buildFindings(
   moments: readonly ProbeMomentResult[],
@@ -93,8 +97,8 @@ export function buildFindings(
 }
 
 /**
- * Estimates the probability that injecting the fault once exposes the bug. The estimate is deliberately low: one
- * failure in one attempt gives 1/3, and two in two give 1/2.
+ * Estimates the probability that one more injection of a fault reproduces a bug in the tested program. The estimate is
+ * deliberately low: a bug seen in 1 of 1 attempts gives 1/3, and in 2 of 2 gives 1/2.
  */
 export function estimateFailureRate({
   attempts = 1,

@@ -75,7 +75,7 @@ const report: ProbeReport = {
   ],
 };
 
-test('generates a valid drill file that repeats the fault that exposed the first bug', () => {
+test('generates a valid drill file that reproduces the first bug in the report', () => {
   const drill = planDrill(generateDrillForFirstFinding(report, plan, 2) ?? '', 'found.yaml');
   expect(drill.programs).toEqual([plan]);
   expect(drill.steps.map(({ action }) => action)).toEqual([
@@ -92,7 +92,7 @@ test('generates a valid drill file that repeats the fault that exposed the first
   expect(generateDrillForFirstFinding({ ...report, findings: [] }, plan, 2)).toBeNull();
 });
 
-test('text and HTML reports show the bug, the advice and the number of faults that were not tried', () => {
+test('text and HTML reports include each finding with its advice, and the number of untried faults', () => {
   const text = probeReportText(report);
   const html = renderProbeReportHtml(report);
   for (const each of [text, html]) {

@@ -15,8 +15,8 @@ export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonl
 };
 
 /**
- * A generated regression test repeats its fault until the chance of not reproducing the bug falls to this value, but at
- * most `triesMax` times.
+ * The accepted probability that a generated regression test misses the bug. It determines how many times the test
+ * injects the fault, up to `triesMax`.
  */
 const missRate = 0.002;
 const triesMax = 40;
@@ -31,8 +31,8 @@ export function generateDrillForFirstFinding(
   if (finding === undefined) return null;
   const [first] = finding.moments;
   if (first !== undefined) return generateDrillForProbeTrial(report, plan, partitions, first);
-  // No injected fault exposed this bug: it was found by observing that the program commits before it writes its output.
-  // Generate a test that checks the commit order instead.
+  // This finding has no fault to replay: the program was simply observed committing before it wrote its output.
+  // Generate a test that checks for such early commits.
   return formatDrill(plan, partitions, {
     title: finding.title,
     teaches: `${finding.title}.`,
@@ -85,8 +85,8 @@ function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...
 }
 
 /**
- * Returns how many times the generated test injects its fault (`tries`), and the outcome that stops it early (`until`).
- * A bug that showed up rarely needs more tries to reproduce.
+ * Returns the repeat settings for a regression test: the maximum number of fault injections (`tries`), and the counter
+ * that ends the repetition once it is above zero (`until`). A bug that showed up rarely gets more tries.
  */
 function repetitionOf(found: ProbeMomentResult, promise: DeliveryGuarantee) {
   if (found.outcome !== 'broken') return {};

@@ -1,5 +1,5 @@
-// Records the cluster's events and the program's output while a fault is injected into a user's program, so that each
-// such test (a trial) can be replayed later.
+// Records the cluster's events and the program's output during each fault test of a user's program, so that the test
+// can be replayed later.
 
 import type {
   ClientTimelineEvent,
@@ -27,7 +27,10 @@ export type ProbeTrialRecorderOptions = {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'follow' | 'view'>;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
-  /** Called with the recording of each fault test when that test ends. */
+  /**
+   * Called at the end of each fault test with the cluster events, the program output and the result recorded during
+   * that test.
+   */
   readonly keep: (run: Omit<DrillRunRecord, 'runId'>) => void;
 };
 

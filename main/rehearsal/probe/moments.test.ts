@@ -10,7 +10,7 @@ const step = (api: string, phase: ApiUsageSummary['phase'] = 'work'): ApiUsageSu
   count: 1,
 });
 
-test('lists each fault once, starting with those that kill the program just after or before a commit or write', () => {
+test('lists each fault once, starting with the kills at offset commits and writes', () => {
   const steps = [
     step('Metadata', 'start'),
     step('JoinGroup', 'start'),
@@ -37,7 +37,8 @@ test('lists each fault once, starting with those that kill the program just afte
   expect(texts.at(-1)).toContain('poison');
   expect(texts.join()).not.toContain('replicated');
   expect(listProbeTrials({ ...features, hasWeakAcks: true })[4]?.disturbance).toBe('unreplicated');
-  // On a platform that cannot freeze processes, the freeze trials must be omitted rather than counted as passed.
+  // On a platform that cannot freeze processes, faults that freeze the program must be omitted rather than counted as
+  // passed.
   expect(
     listProbeTrials({ ...features, canFreeze: false })
       .map(describeInjectedFault)

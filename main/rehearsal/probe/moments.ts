@@ -1,5 +1,5 @@
-// Lists the trials ("moments") of a probe. A trial injects one fault into the user's program before or after one kind
-// of request.
+// Lists the faults to inject into a user's program. Each entry (a `ProbeMoment`) combines a kind of fault, a Kafka API,
+// and whether the fault occurs before or after the request.
 
 import type { ApiUsageSummary, DeliveryGuarantee, Disturbance, ProbeMoment } from '../../contract/probe-views.ts';
 
@@ -19,14 +19,14 @@ const routineApis = [
   'FindCoordinator',
 ];
 /**
- * The APIs for version negotiation, authentication and telemetry. They do not affect records, so no fault is injected
- * at them.
+ * The APIs for version negotiation, authentication and telemetry. They do not affect records, so they are excluded from
+ * fault injection.
  */
 const ignored = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTelemetrySubscriptions', 'PushTelemetry'];
 
 type Rank = { readonly disturbance: Disturbance; readonly when: ProbeMoment['when']; readonly rank: number };
 
-/** The faults to inject at commits and writes. Lower ranks are tried first. */
+/** The faults to inject at commits and writes. `rank` is a sort key: faults with a smaller value are tried earlier. */
 const commitAndWriteFaults: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 0 },
   { disturbance: 'kill', when: 'before', rank: 1 },
@@ -45,8 +45,8 @@ const commitAndWriteFaults: readonly Rank[] = [
 ];
 
 /**
- * The faults to inject at requests that are not commits, writes or startup requests, such as Fetch and Heartbeat. The
- * list is short because most faults would have the same effect there.
+ * The faults to inject at routine requests such as Fetch and Heartbeat. The list is short because most other faults
+ * would have the same effect there.
  */
 const routineFaults: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
@@ -66,7 +66,7 @@ const startupFaults: readonly Rank[] = [
 const poison: ProbeMoment = { disturbance: 'poison', api: 'Fetch', when: 'after' };
 
 export type ProgramFeatures = {
-  /** The Kafka APIs that the tested program called when it ran without faults. */
+  /** One entry for each Kafka API that the user's program called before any fault was injected. */
   readonly steps: readonly ApiUsageSummary[];
   readonly promise: DeliveryGuarantee;
   /** Whether the platform can freeze a process. */
@@ -102,16 +102,14 @@ export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment
   ];
 }
 
-/**
- * Whether this fault is mandatory: the tested program is not reported as passing unless the fault has been injected.
- */
+/** Whether the fault must be injected before the user's program can be reported as passing. */
 export function isRequiredTrial({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
   if (!decisive.includes(api)) return false;
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
   if (api !== 'Produce') return false;
   if (disturbance === 'refuse' || disturbance === 'fatal') return true;
-  // A lost Produce response makes the producer resend its batch, which can cause duplicates. At-least-once allows
-  // duplicates, so it does not require this fault.
+  // A lost Produce response makes the producer resend its batch, which can cause duplicates. Testing that is mandatory
+  // only for guarantees that forbid duplicates.
   return promise !== 'at-least-once' && disturbance === 'drop' && when === 'after';
 }
 

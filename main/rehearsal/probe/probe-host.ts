@@ -69,7 +69,7 @@ export class ProbeService {
     };
   }
 
-  /** Aborts the running fault test and resolves when its temporary cluster has been removed. */
+  /** Aborts the running probe and resolves when its temporary cluster has been removed. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#run?.abort();

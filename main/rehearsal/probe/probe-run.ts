@@ -29,9 +29,12 @@ export type ProbeRunOptions = {
   readonly world: ProbeEnvironment;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
-  /** No new trial starts after this much time. */
+  /**
+   * The time limit, measured from the creation of the ProbeRun. Once it has passed, testing of the current fault
+   * finishes and the remaining faults are skipped.
+   */
   readonly forMs: number;
-  /** Runs only the trials whose description contains this text, or all trials if null. */
+  /** Selects the faults whose description contains this text. Null selects all faults. */
   readonly only: string | null;
   readonly onProgress?: (progress: ProbeProgress) => void;
   readonly onResult?: (result: ProbeMomentResult) => void;
@@ -39,14 +42,14 @@ export type ProbeRunOptions = {
   readonly observer?: ProbeRunListener;
 };
 
-/** Receives callbacks while a probe runs. */
+/** Receives callbacks while faults are being injected into the program under test. */
 export type ProbeRunListener = {
   trying(): void;
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
   /**
-   * Called after each trial. `struckMs` is the wall-clock time at which the fault began, or null if it could not be
-   * injected.
+   * Called when the testing of one fault has finished. `struckMs` is the wall-clock time at which that fault was first
+   * injected, or null if it never was.
    */
   tried(result: ProbeMomentResult, struckMs: number | null): void;
 };
@@ -70,7 +73,7 @@ export class ProbeRun {
   #isAborted = false;
   /** A summary of the requests that the program sent before any fault was injected. */
   #apiUsage: readonly ApiUsageSummary[] = [];
-  /** Every fault that can be injected into this program, before filtering by `only`. */
+  /** Every fault that can be injected into this program, including those that the user did not select. */
   #possibleMoments: readonly ProbeMoment[] = [];
   #remainingTrials: readonly ProbeMoment[] = [];
   /**
@@ -98,13 +101,14 @@ export class ProbeRun {
     });
   }
 
-  /** Stops the probe. The results so far are still reported. */
+  /** Stops testing the program. The results so far are still reported. */
   abort(): void {
     this.#isAborted = true;
   }
 
   /**
-   * Runs the probe. An error while starting or testing the program is included in the report instead of being thrown.
+   * Tests the user's program under the selected faults. An error while starting or testing it is included in the report
+   * instead of being thrown.
    */
   async run(): Promise<ProbeReport> {
     const startedWallMs = this.#options.world.runtime.clock.wallMs();
@@ -159,8 +163,8 @@ export class ProbeRun {
           `the program did not resume after "${describeInjectedFault(moment)}", even when it was restarted`,
         );
       }
-      // If the program commits offsets before it writes its output, kill it to find out whether that loses records,
-      // even if the user did not select that fault.
+      // Committing offsets before writing the output may lose records. If the program does this, add a kill test to
+      // find out, even if the user did not select one.
       if (this.#remainingTrials.length === 0 && this.#isOrderOpen) this.#remainingTrials = this.#untriedOrderTest();
     }
   }
@@ -180,7 +184,10 @@ export class ProbeRun {
     return { attempts, result };
   }
 
-  /** The kill that tests whether the program loses records by committing offsets before it writes its output. */
+  /**
+   * The fault that best tests whether early offset commits lose records: a kill just before a Produce request if
+   * possible, otherwise any kill.
+   */
   get #orderTest(): ProbeMoment | undefined {
     const kills = this.#possibleMoments.filter(({ disturbance }) => disturbance === 'kill');
     return kills.find(({ api, when }) => api === 'Produce' && when === 'before') ?? kills[0];
@@ -201,9 +208,8 @@ export class ProbeRun {
   }
 
   /**
-   * A message explaining that the result is undecided because the program's committed offsets move backwards, which may
-   * lose records. Null if they never move backwards, if the guarantee allows losses, or if the program recovers
-   * committed records.
+   * Returns a warning if the tested program's committed offsets were seen moving backwards, which may lose records.
+   * Returns null if they were not, or if it does no harm (see `isHarmless`).
    */
   get #backwardCommitsReason(): string | null {
     const isHarmless = this.#recoversCommitted || this.#options.promise === 'at-most-once';
@@ -236,8 +242,8 @@ export class ProbeRun {
     const { plan, promise, only } = this.#options;
     const { conversation } = this.#program;
     const context = this.#context;
-    // Recount the trials that lost records. The missing output may have arrived since, in which case it was only
-    // delayed.
+    // Recompute each result that reported lost records. Their output may have arrived in the meantime, in which case it
+    // was only delayed.
     const moments = this.#trials.map(({ attempts, result }) =>
       result.lost === 0
         ? result
@@ -250,8 +256,9 @@ export class ProbeRun {
       usesShareGroup: [...conversation.groups.values()].includes('share'),
       onlyProduces: plan.send !== null,
     };
-    // Committing offsets before writing the output counts as a bug only once the program has been killed to test it.
-    // The program might save its input elsewhere and recover it after a restart.
+    // A program that commits offsets before writing its output may still be safe, if it saves its input elsewhere and
+    // recovers it after a restart. So report that order as a bug only after a kill test has run without showing such a
+    // recovery.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
     const coverage = { results: moments, left: this.#remainingTrials, isAborted: this.#isAborted };
     const failure = error ?? explainWhyNoFaultInjected({ ...coverage, only, heard: this.#possibleMoments });

@@ -6,7 +6,7 @@ import { ProbeStore } from './probe-store.ts';
 import { probeTrialRunId } from '../drills/run-file.ts';
 import { createProgramPlan } from '../program/program-plan.ts';
 
-test('keeps the last ten probes with their runs, and does not delete unrelated files', () => {
+test('keeps the ten newest probe reports and their recordings, and does not delete unrelated files', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/probes');
   disk.writeFileAtomic('/probes/notes.txt', Buffer.from('mine'));
@@ -21,7 +21,7 @@ test('keeps the last ten probes with their runs, and does not delete unrelated f
   } as unknown as ProbeReport;
   const runOf = (runId: string) =>
     ({ runId, steps: [], samples: [], marks: [], deltas: [], events: [] }) as unknown as DrillRunRecord;
-  // A recording without a report, as left behind by a crash.
+  // Simulate a probe that crashed after saving a recorded fault test but before writing its report.
   kept.keepRun(runOf(probeTrialRunId('a0', 0)));
   for (let number = 10; number < 22; number++) {
     kept.keepRun(runOf(probeTrialRunId(`b${number}`, 0)));

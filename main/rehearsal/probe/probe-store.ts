@@ -37,8 +37,8 @@ export class ProbeStore {
   }
 
   /**
-   * Saves the recording of one injected fault. Disk errors are ignored, so that testing continues without that
-   * recording.
+   * Saves the events and output that were recorded while one fault was tested. Disk errors are ignored, so that testing
+   * can continue.
    */
   keepRun(run: DrillRunRecord): void {
     this.#write(`${this.#directory}/${run.runId}${runFileExtension}`, serializeRun(run));
@@ -53,7 +53,7 @@ export class ProbeStore {
     this.#removeRunsBut(new Set(ids.slice(0, keptMax)));
   }
 
-  /** Returns the summaries of the saved probes, newest first. Unreadable files are skipped but not deleted. */
+  /** Returns a summary of each saved report, newest first. Unreadable files are skipped but not deleted. */
   list(): readonly ProbeSummary[] {
     const unwritten = this.#unwritten === null ? [] : [this.#unwritten.probeId];
     return [...unwritten, ...this.#ids()].flatMap((probeId) => {
@@ -98,7 +98,8 @@ export class ProbeStore {
   }
 
   /**
-   * Deletes the saved runs of every probe that is not in `kept`, including probes that crashed before writing a report.
+   * Deletes the recorded fault tests whose probe id is not in `kept`. This also removes recordings whose report was
+   * never written, for example because of a crash.
    */
   #removeRunsBut(kept: ReadonlySet<string>): void {
     for (const name of this.#disk.list(this.#directory)) {

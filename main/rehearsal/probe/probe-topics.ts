@@ -1,4 +1,4 @@
-// Prepares the input and output topics of a probe.
+// Prepares the input and output topics of the user's program under test.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -27,8 +27,8 @@ export function buildProbeClusterRequirements({ port }: ProgramPlan): ClusterReq
 }
 
 /**
- * Creates the topics that are missing. Existing topics must be empty, because other records would be mistaken for the
- * program's. Throws ClusterError otherwise.
+ * Creates the missing input and output topics of the program under test. Throws ClusterError if an existing topic is
+ * not empty, because its records would be mistaken for test input or output.
  */
 export async function createProbeTopics(
   { runtime, bootstrap, view }: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'view'>,
@@ -42,7 +42,7 @@ export async function createProbeTopics(
   const configs = { 'message.timestamp.type': 'LogAppendTime' };
   const replicationFactor = Math.min(3, view().brokers.length);
   try {
-    // Query the cluster directly, because the view may not yet show recent writes.
+    // Query the brokers directly, because the cached cluster state from `view()` may not yet show recent writes.
     await client.refresh(names);
     const known = client.topics().filter(({ name }) => names.includes(name));
     const topicPartitions = known.flatMap(({ name: topic, partitions: all }) =>

@@ -3,7 +3,8 @@ import { buildLostRecordHistory } from './record-story.ts';
 import { renderLostRecordHistory } from './story-html.ts';
 
 /**
- * Returns the labels on the timeline of a lost record that was sent at 1000 ms to a program that was killed at 1050 ms.
+ * Returns the labels on a lost record's timeline. The record is sent at 1000 ms, and the program under test is killed
+ * at 1050 ms.
  */
 function stepsOf(committedMs: number | null, copies = 0): readonly string[] {
   const record = { id: 'r1', number: 1, topic: 'orders', partition: 0, offset: 4, sentMs: 1000 };

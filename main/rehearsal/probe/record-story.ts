@@ -1,4 +1,5 @@
-// Reconstructs when a lost record was sent and committed, relative to the injected fault.
+// Reconstructs the history of a lost record: when it was sent, when the consumer committed its offset, and when the
+// fault was injected.
 
 import type { LostRecordHistory, RecordOutcome } from '../../contract/probe-views.ts';
 import type { InputRecord } from '../program/record-feed.ts';
@@ -16,8 +17,8 @@ type StoryEvidence = {
 };
 
 /**
- * Builds the timeline of one lost record. It prefers a record whose offset was committed before the fault, because that
- * is the clearest case.
+ * Builds the timeline of one of the lost records, or returns null if there is none. The clearest example is preferred:
+ * a record whose offset the consumer had already committed when the fault was injected.
  */
 export function buildLostRecordHistory({
   lost,

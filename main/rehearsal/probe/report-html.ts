@@ -1,4 +1,4 @@
-// Renders a probe's report as a self-contained HTML file without scripts.
+// Renders the report of a probe (fault tests of a user's program) as a self-contained HTML file without scripts.
 
 import type { ApiUsageSummary, ProbeFinding, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';

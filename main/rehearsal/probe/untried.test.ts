@@ -25,7 +25,7 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
     /the program repeated none of its requests/,
   ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
-])('explainNoFaultInjected returns the expected reason, or null, for %s', (_what, change, reason) => {
+])('explains why no fault was injected, or returns null if one was: %s', (_what, change, reason) => {
   const explanation = explainWhyNoFaultInjected({ ...nothing, ...change });
   if (reason === null) expect(explanation).toBeNull();
   else expect(explanation).toMatch(reason);
@@ -42,18 +42,15 @@ test.each<[string, Partial<InconclusiveProbeInput>, RegExp | null]>([
   ['no moment is decisive', { results: [{ moment: join, outcome: 'sound' }] }, /no commit and no write/],
   ['the second instance of a whole run cannot start', { results: [passed, noSecond] }, null],
   ['the selected second instance cannot start', { results: [noSecond], isSelection: true }, /an instance exited/],
-])(
-  'explainInconclusiveProbe decides whether the tested faults are enough for a pass when %s',
-  (_what, change, reason) => {
-    const gaps = {
-      results: [passed],
-      left: [],
-      promise: 'at-least-once',
-      isSelection: false,
-      isAborted: false,
-    } as const;
-    expect(explainInconclusiveProbe({ ...gaps, ...change })).toEqual(
-      reason === null ? null : expect.stringMatching(reason),
-    );
-  },
-);
+])('returns null if the fault tests suffice for a pass, and otherwise the reason: %s', (_what, change, reason) => {
+  const gaps = {
+    results: [passed],
+    left: [],
+    promise: 'at-least-once',
+    isSelection: false,
+    isAborted: false,
+  } as const;
+  expect(explainInconclusiveProbe({ ...gaps, ...change })).toEqual(
+    reason === null ? null : expect.stringMatching(reason),
+  );
+});

@@ -10,11 +10,14 @@ export type ProbeCoverage = {
   readonly left: readonly ProbeMoment[];
   readonly only: string | null;
   readonly isAborted: boolean;
-  /** Every fault that could be injected, given the requests that the tested program was seen to send. */
+  /**
+   * The candidate faults before the user's selection is applied. They are derived from the requests that the brokers
+   * received from the tested program.
+   */
   readonly heard: readonly ProbeMoment[];
 };
 
-/** Returns the reason why the probe never injected a fault into the program, or null if it injected at least one. */
+/** Returns the reason why no fault was injected into the program under test, or null if at least one was. */
 export function explainWhyNoFaultInjected({ results, left, only, isAborted, heard }: ProbeCoverage): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';
@@ -38,8 +41,8 @@ export type InconclusiveProbeInput = {
 };
 
 /**
- * Returns why a probe that found no violation is still inconclusive, for example because a required trial did not run.
- * Returns null if its trials are sufficient for a pass.
+ * Returns why the user's program cannot be reported as passing even though no bug was found, for example because a
+ * mandatory fault was never injected. Returns null if the testing was sufficient.
  */
 export function explainInconclusiveProbe({
   results,
@@ -56,7 +59,7 @@ export function explainInconclusiveProbe({
   }
   if (decisive.length === 0 && !isSelection) return 'the program sent no commit and no write that could be disturbed';
   const open = results.find(({ moment, outcome }) => {
-    // An inconclusive result is ignored unless its fault is mandatory or the user selected that fault.
+    // An inconclusive test prevents a pass only if the test is mandatory or the user selected it.
     if (outcome === 'undecided') return isSelection || isRequiredTrial(moment, promise);
     return outcome === 'not reached' && isRequiredTrial(moment, promise);
   });

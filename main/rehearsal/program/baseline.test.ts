@@ -12,12 +12,12 @@ import { deriveProgramTimeouts } from './patience.ts';
 
 const one = ['invoices'];
 
-test('chooseRecordsToResend picks records for a repeatability check only if the output count varies between input records', () => {
+test('resends input records only if they produced different numbers of output records', () => {
   expect(chooseRecordsToResend([buildRecordEvidence(1, one), buildRecordEvidence(2, one)])).toEqual([]);
   expect(chooseRecordsToResend([buildRecordEvidence(1, one), buildRecordEvidence(2, [])])).toHaveLength(2);
 });
 
-test('learnOutputPatterns recognizes a filter if each input record yields the same output count when sent again', () => {
+test('learns two valid output counts if one input record always yields an output and another never does', () => {
   const learned = learnOutputPatterns([
     buildRecordEvidence(1, one, { control: buildRecordEvidence(8, one) }),
     buildRecordEvidence(2, [], { control: buildRecordEvidence(9, []) }),
@@ -25,7 +25,7 @@ test('learnOutputPatterns recognizes a filter if each input record yields the sa
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]]), new Map()], irregularity: null });
 });
 
-test('learnOutputPatterns reports inconsistent behavior if the same input yields no output once and one output later', () => {
+test('reports an irregularity if an input record has no output at first but has one when resent', () => {
   const { irregularity } = learnOutputPatterns([
     buildRecordEvidence(1, one),
     buildRecordEvidence(2, [], { control: buildRecordEvidence(9, one) }),
@@ -33,7 +33,7 @@ test('learnOutputPatterns reports inconsistent behavior if the same input yields
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
-test('learnOutputPatterns expects one output per record if a duplicate output at startup does not recur', () => {
+test('learns the output count from the resent record, ignoring a duplicate on the first send', () => {
   const learned = learnOutputPatterns([
     buildRecordEvidence(1, [...one, ...one], { control: buildRecordEvidence(9, one) }),
   ]);
@@ -42,7 +42,7 @@ test('learnOutputPatterns expects one output per record if a duplicate output at
 
 const written = [10, 20, 30].map((absentUntilMs, offset) => ({ ...buildRecordEvidence(offset, one), absentUntilMs }));
 
-test('findEarlyCommits finds the records committed before their output was written, even if other records were not', () => {
+test('findCommitsBeforeOutput returns only the records whose offsets were committed before their output was written', () => {
   const early = findCommitsBeforeOutput(written, [
     buildObservedCommit(5, 1),
     buildObservedCommit(15, 2),
@@ -69,7 +69,7 @@ test.each([
     'the commits of a faster second group',
     [buildObservedCommit(1, 1), buildObservedCommit(2, 3), buildObservedCommit(35, 3, { group: 'slow' })],
   ],
-])('findEarlyCommits reports no commit-before-write problem for %s', (_what, commits) => {
+])('findCommitsBeforeOutput reports nothing for %s', (_what, commits) => {
   expect(findCommitsBeforeOutput(written, commits)).toEqual([]);
 });
 
@@ -84,7 +84,7 @@ test('deriveProgramTimeouts allows more time for a program that is slow to start
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
-test('deriveProgramTimeouts holds back Produce requests long enough for a timer-based offset commit to overtake them', () => {
+test("the time for which Produce requests are held grows with the program's offset commit delay", () => {
   const overtakeMs = (committedMs: number): number =>
     deriveProgramTimeouts(
       measureProgramTimings([buildRecordEvidence(1, one)], [buildObservedCommit(committedMs, 2)], 1000),

@@ -10,10 +10,7 @@ export type ProgramTimings = {
   readonly startMs: number;
   /** The longest time from sending an input record until the program writes the first output for that record. */
   readonly handlingMs: number;
-  /**
-   * The program's typical processing time per record: the median interval between the first outputs of consecutive
-   * input records.
-   */
+  /** The program's typical (median) processing time per record, measured from the intervals between its outputs. */
   readonly paceMs: number;
   /** The longest time from an input record's first output until the program commits that input record's offset. */
   readonly commitDelayMs: number;
@@ -29,15 +26,15 @@ const controlsPerPattern = 4;
  */
 const clockErrorMs = 2;
 /**
- * The minimum number of premature or backward offset commits that is reported as a problem. A single one may be a
- * measurement error on a busy machine.
+ * How many times offsets must be committed before the output is written, or move backwards, for this to be reported. A
+ * single occurrence may be a measurement error on a busy machine.
  */
 const earlyCommitsMin = 2;
 
 /**
- * Chooses input records to send again. If some inputs produced fewer outputs than others, resending shows whether that
- * is deliberate (a filter) or random. Returns a few records for each output count, or none if all inputs had the same
- * count.
+ * Chooses a sample of input records to send again, to check that each yields the same number of output records as
+ * before. If it does, the program is filtering deliberately rather than losing output at random. Returns an empty list
+ * if all inputs had the same number of outputs.
  */
 export function chooseRecordsToResend(records: readonly InputRecordWithOutput[]): readonly InputRecordWithOutput[] {
   const patterns = distinct(records.map(({ results }) => countByTopic(results)));
@@ -48,9 +45,11 @@ export function chooseRecordsToResend(records: readonly InputRecordWithOutput[])
 }
 
 /**
- * Learns how many records the tested program normally writes to each output topic per input record. A filter, for
- * example, has two patterns: one record or none. `irregularity` is set if the counts are not repeatable, in which case
- * missing output does not prove a loss.
+ * Learns how many output records the tested program normally writes per input record. Each entry of `patterns` is one
+ * observed set of counts by output topic.
+ *
+ * `irregularity` describes an input whose counts differed when it was resent. Losses cannot be detected in such a
+ * program, because the expected output is unknown.
  */
 export function learnOutputPatterns(records: readonly InputRecordWithOutput[]): {
   readonly patterns: readonly OutputCountsByTopic[];
@@ -62,8 +61,8 @@ export function learnOutputPatterns(records: readonly InputRecordWithOutput[]): 
       isOutputMissing(countByTopic(record.results), countByTopic(control.results)) ||
       (control.results.length === 0 && record.results.length > 0),
   );
-  // Prefer the output counts of the records that were sent a second time (`control`). A rebalance at startup may have
-  // duplicated the output of the first send.
+  // Some input records were resent as a check, and `control` is the resent copy. Learn from those copies if there are
+  // any, because a rebalance at startup may have duplicated the output of the originals.
   const sample = controlled.length === 0 ? records : controlled.map(({ control }) => control);
   const patterns = distinct(sample.map(({ results }) => countByTopic(results)));
   if (odd === undefined) return { patterns, irregularity: null };
@@ -92,8 +91,10 @@ export function measureProgramTimings(
 }
 
 /**
- * Returns the input records whose offsets were committed while their output was still incomplete (up to
- * `absentUntilMs`). Returns none if fewer than `earlyCommitsMin` commits did this. Transactional commits are ignored,
+ * Returns the input records whose offsets were committed before their output was complete. `absentUntilMs` is the last
+ * time at which a record's output is known to have been incomplete.
+ *
+ * The result is empty unless there were at least `earlyCommitsMin` such commits. Transactional commits are ignored,
  * because they take effect together with the output.
  */
 export function findCommitsBeforeOutput(
@@ -119,8 +120,8 @@ export function hasOutOfOrderCommits(commits: readonly ObservedCommit[]): boolea
   const latest = new Map<string, number>();
   let regressions = 0;
   for (const { group, topic, partition, firstOffset, offset } of commits.toSorted((a, b) => a.atMs - b.atMs)) {
-    // Only a share group acknowledgement has a `firstOffset` above 0. Skip it, because acknowledgements may
-    // legitimately arrive in any order.
+    // Skip share group acknowledgements, which may legitimately arrive in any order. They cover a range that starts at
+    // `firstOffset`, which is always 0 for an ordinary offset commit.
     if (firstOffset > 0) continue;
     const partitionKey = `${group} ${topic} ${partition}`;
     if (offset < (latest.get(partitionKey) ?? 0)) regressions += 1;

@@ -1,5 +1,5 @@
-// Fetches the program's committed offsets from the group coordinators. This is more reliable than the request log,
-// which may miss commits and includes those of open transactions.
+// Fetches the committed offsets of the program under test from the group coordinators. Watching its commit requests
+// would be less reliable: some may be missed, and a commit in an open transaction has not taken effect yet.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.ts';

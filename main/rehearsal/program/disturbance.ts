@@ -1,5 +1,5 @@
-// Injects one fault into a user's program, for example by killing it or dropping a message when it sends a chosen
-// request. A process that the fault kills or freezes is restarted or resumed afterwards.
+// Injects one fault into a user's program. For example, it waits for a chosen request and then kills the program or
+// drops the request. A process that the fault kills or freezes is restarted or resumed afterwards.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
@@ -28,15 +28,15 @@ const lateMs = 3000;
 /** How long Produce requests are dropped. This is longer than the 10 s after which kafkajs abandons a write. */
 const refusedMs = 12_000;
 /**
- * How long the broker keeps delaying the program's request after SIGTERM is sent, so that the shutdown begins while the
- * request is in flight.
+ * After the tested program is sent SIGTERM, its intercepted request is held for up to this long, so that the shutdown
+ * begins while the request is in flight.
  */
 const signalMs = 300;
 /** Kubernetes' default time between SIGTERM and SIGKILL. */
 const shutdownMs = 30_000;
 /**
- * How long to wait for a Produce response after the leader has been cut off from its followers. With acks=all, this
- * wait always times out.
+ * How long a leader that is cut off from its followers gets to acknowledge a write before it is killed. With acks=all
+ * it cannot acknowledge, so the full time elapses.
  */
 const isolatedMs = 1200;
 const failoverMsMax = 30_000;
@@ -53,7 +53,7 @@ const errorCodes: Readonly<Record<string, { readonly error: string; readonly fat
 const groupErrorCodes = { error: 'COORDINATOR_LOAD_IN_PROGRESS', fatal: 'UNKNOWN_MEMBER_ID' };
 
 /**
- * Waits for the tested program to send a request of type `moment.api`, and injects the fault at that request. Returns
+ * Injects the fault that `moment` describes when the tested program next sends a request of type `moment.api`. Returns
  * null if that fails, usually because no such request arrived. `isAtStart` means that the program sends the request
  * only at startup.
  */
@@ -116,16 +116,18 @@ async function kill(
   const findExposed = (): readonly InputRecord[] =>
     ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.judge(record)));
   if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
-    // Keep holding back Produce requests, to give the program time to commit an offset whose output is not written yet.
-    // Killing it at that point loses the record. Records that the program filtered out look the same, so wait until the
-    // count of such records grows.
+    // Keep holding the Produce requests until the program commits the offset of a record whose output is not written
+    // yet. A kill at that point loses the record.
+    //
+    // Input records that the program deliberately filtered out are also committed without output. Count them first
+    // (`filtered`), and wait for one more.
     await positions.refresh();
     const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
     await program.pollUntil(() => findExposed().length > filtered, program.patience.overtakeMs);
   }
   await program.instances.kill();
-  // If the fault is meant to occur before the broker handles the request, drop the delayed request. Otherwise the
-  // broker would still handle it after the client was killed.
+  // The broker is still holding the program's request. To simulate a kill before the request was sent, drop it.
+  // Otherwise the broker would handle it after the program has died.
   await holds.end(when === 'before' ? 'drop' : 'deliver');
   await positions.refresh();
   const exposed = findExposed();
@@ -157,8 +159,8 @@ async function freeze(program: ProgramUnderTest, holds: BrokerFaultSet): Promise
 }
 
 /**
- * Starts a second instance and waits until it has joined a group. If the program uses no group, the instance only has
- * to keep running for twice its usual start time.
+ * Starts a second instance of the program and waits until it has joined a group. If the program uses no group, the
+ * start counts as successful when no instance exits within twice the usual startup duration.
  */
 async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
   const { instances, conversation, patience, times } = program;
@@ -180,7 +182,9 @@ async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
   return { doubt: `an instance exited (${exitText(instances.lastExit)}) before the second one had started` };
 }
 
-/** Drops all writes, including retries, for `refusedMs`. */
+/**
+ * Makes the tested program's writes fail for `refusedMs`, by dropping each of its Produce requests, including retries.
+ */
 async function refuse(program: ProgramUnderTest, holds: BrokerFaultSet): Promise<void> {
   await program.pollUntil(async () => {
     for (const { id, fault, held } of holds.active) {
@@ -206,7 +210,10 @@ async function failRequest(program: ProgramUnderTest, api: string, code: string)
   return hasFailed ? { atMs } : null;
 }
 
-/** Cuts the leader off from its followers, releases the delayed Produce request to it, and then kills it. */
+/**
+ * Cuts the leader off from its followers, lets it handle the Produce request that `holds` intercepted, and then kills
+ * the leader.
+ */
 async function loseUnreplicatedWrite(
   program: ProgramUnderTest,
   { fault: { brokerId } }: ActiveFault,
@@ -216,14 +223,15 @@ async function loseUnreplicatedWrite(
   await cut.add({ kind: 'cut', brokerId, peer: 'brokers', direction: 'both' });
   const cutMs = program.world.runtime.clock.wallMs();
   await holds.end('deliver');
-  // Do not consume the output topics during this wait, because a fetch from the isolated broker would block.
+  // Use `sleepUntil` instead of `pollUntil`. The latter fetches the output topics, and would block on the leader that
+  // was just cut off.
   await program.sleepUntil(() => program.conversation.hasAcceptedWrite(brokerId, cutMs), isolatedMs);
   await crashBroker(program, brokerId, cut);
 }
 
 /**
- * Kills the broker, restarts it after the failover, and waits until it is in sync, so that the next trial starts with a
- * healthy cluster.
+ * Kills the broker, restarts it after the failover, and waits until it is in sync, so that the next fault is injected
+ * into a healthy cluster.
  */
 async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: BrokerFaultSet): Promise<void> {
   const { control, view } = program.world;
@@ -238,8 +246,8 @@ async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: 
 }
 
 /**
- * Writes a malformed record, followed by ordinary records. If the program gets stuck on the malformed record, this
- * skips it by committing the next offset. Being stuck loses no data, so it is not reported as a failure.
+ * Writes a malformed record, followed by ordinary records. If the program gets stuck, the malformed record is skipped
+ * by committing the next offset for the program's group. Being stuck loses no data, so it is not reported as a failure.
  */
 async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> {
   const { feed, ledger, instances, positions, patience, times } = program;

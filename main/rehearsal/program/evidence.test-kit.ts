@@ -3,7 +3,7 @@
 import type { InputRecordWithOutput } from './judge.ts';
 import type { ObservedCommit } from './observed-commits.ts';
 
-/** Builds the observations for a fully processed input record that has one output record in each of `topics`. */
+/** Builds a fully processed input record that has one output record in each of `topics`. */
 export function buildRecordEvidence(
   offset: number,
   topics: readonly (string | null)[],

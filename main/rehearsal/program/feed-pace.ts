@@ -1,5 +1,5 @@
-// Decides how many input records the probe may write to a partition. The program should always have a few records
-// waiting, but not so many that a slow program takes long to catch up.
+// Decides how many input records to write to a partition for the program under test. That program should always have a
+// few records waiting, but not so many that it takes long to catch up.
 
 import { inputPartitionName, type InputPartition, type InputRecord } from './record-feed.ts';
 
@@ -20,8 +20,8 @@ const burst = 3;
 /** If a program needs longer than this per record, records are written one at a time instead of in bursts. */
 export const slowProcessingThresholdMs = 400;
 /**
- * A partition with a backlog still gets new records after `starvedPeriods * idleMs` without any, even if the program is
- * busy with other partitions.
+ * Writing to a partition pauses while it has a backlog, but for no longer than `starvedPeriods * idleMs`. The backlog
+ * may consist only of records that the tested program has filtered out.
  */
 const starvedPeriods = 5;
 
@@ -31,8 +31,8 @@ export function countRecordsToWrite(inputPartition: InputPartition, input: Recor
   const backlog = own.length - 1 - own.findLastIndex(isReached);
   const size = paceMs > slowProcessingThresholdMs ? 1 : burst;
   if (backlog <= size) return size;
-  // A record that the program filtered out has no output, so it counts as backlog until its offset is committed. Write
-  // more records anyway if the program is idle.
+  // A larger backlog normally pauses writing. However, a record that the program filtered out has no output, and so
+  // counts as backlog until its offset is committed. Therefore resume writing if the program is idle.
   const waitedMs = nowMs - (own.at(-1)?.sentMs ?? 0);
   const isIdle = waitedMs > idleMs && (nowMs - progressMs > idleMs || waitedMs > starvedPeriods * idleMs);
   return isConnected && isIdle ? size : 0;

@@ -6,8 +6,8 @@ import type { ActiveFault, Fault } from '../../core/faults.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
 /**
- * The time after which a broker releases a delayed message by itself. The fault is always ended explicitly, but it must
- * not expire while a slow program is still starting.
+ * The time after which a broker releases a held message by itself. This is only a safety net, because the test releases
+ * the message explicitly. It is long so that it does not expire while a slow program is starting.
  */
 const holdMsMax = 600_000;
 const watchMs = 3;
@@ -45,14 +45,17 @@ export class BrokerFaultSet {
     return this.active.length < this.#ids.size;
   }
 
-  /** Clears the faults, except `keptId`. The messages that they hold are delivered or dropped. */
+  /**
+   * Clears every fault in this set except `keptId`. If a fault has intercepted a request or response, `messages`
+   * decides whether that message is delivered or dropped.
+   */
   async end(messages: 'deliver' | 'drop', keptId: string | null = null): Promise<void> {
     const { control } = this.#program.world;
     const endOne = async ({ id, held }: ActiveFault): Promise<void> => {
       try {
         await (messages === 'drop' && held !== undefined ? control.dropMessage(id) : control.clearFault(id));
       } catch (error) {
-        // The fault may have ended by itself in the meantime.
+        // Ignore the error if the fault has ended by itself in the meantime.
         if (this.active.some((each) => each.id === id)) throw error;
       }
     };
@@ -61,9 +64,11 @@ export class BrokerFaultSet {
 }
 
 /**
- * Adds a `hold` fault to every running broker, which delays the program's next matching request or response. Returns
- * the fault that delayed a message, or null if no such request arrived. The faults are added to `holds`, and the caller
- * must end them.
+ * Intercepts the tested program's next `api` request, or the response to it. Returns the fault that is holding the
+ * message, or null if none arrived.
+ *
+ * Every running broker gets a `hold` fault for this purpose. These faults are added to `holds`, and the caller must end
+ * them.
  *
  * Set `isAtStart` for a request that is sent only at startup. The program is then restarted to trigger it.
  */
@@ -75,8 +80,8 @@ export async function holdNextMessage(
 ): Promise<ActiveFault | null> {
   const message = when === 'before' ? 'request' : 'answer';
   if (isAtStart) {
-    // The program must be restarted to send this request again. Let it finish its backlog first, so that the kill
-    // itself cannot lose or duplicate records.
+    // A request that is sent only at startup can be triggered only by killing and restarting the program. Let the
+    // program finish its backlog first, so that this restart cannot lose or duplicate records.
     await program.drain();
     await program.kill();
   }
@@ -94,8 +99,8 @@ export async function holdNextMessage(
     program.instances.start();
   }
   const find = (): ActiveFault | null => holds.active.find(({ held }) => held !== undefined) ?? null;
-  // If the restarted program is already processing records, it has finished its startup without sending an `api`
-  // request, so stop waiting.
+  // Used to stop waiting for a startup request. Once the newly started process is handling records, its startup is over
+  // and the request will not come.
   const isPastStart = (): boolean => isAtStart && program.handlesAllSince(program.instances.startedMs);
   const stopWatching = disturbance === 'kill' && when === 'after' ? killOnceHeld(program, find) : null;
   try {
@@ -107,9 +112,11 @@ export async function holdNextMessage(
 }
 
 /**
- * Kills the program within a few milliseconds after a broker starts delaying a message. With a slower check, a program
- * that commits too early could still write the missing output, which would hide the bug. Returns a function that stops
- * watching.
+ * Kills the tested program as soon as a broker holds the response to its request. Returns a function that cancels the
+ * watch.
+ *
+ * The kill must follow within milliseconds. Otherwise a program that commits offsets before writing its output would
+ * have time to finish the write, and the bug would go unnoticed.
  */
 function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => ActiveFault | null): () => void {
   const { clock } = world.runtime;

@@ -1,4 +1,5 @@
-// Builds the key, value and headers of an input record from the plan's templates and the topic's schemas.
+// Builds the records that are fed to the program under test. Keys, values and headers come from the user's templates,
+// and keys and values are encoded with the topic's schemas if it has any.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -62,8 +63,8 @@ function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolea
     const given = parseOrText(text);
     if (!isObject(given)) return given instanceof JsonNumber ? [given, text] : [given];
     if (!isDefaultTemplate) return [overlay(generated, given)];
-    // The default record has the fields `id` and `number`. Drop those that the topic's schema lacks. Return two
-    // candidates for the encoder to try: one keeps a numeric id as a number, and the other makes it a string.
+    // The default value template has the fields `id` and `number`. Drop any that the topic's schema lacks. The schema
+    // may require either a number or a string for `id`, so return both variants for the encoder to try.
     const known = [...given].flatMap(([name, value]) => {
       const field = fields.find((each) => each.name === name);
       return field === undefined ? [] : [[name, field.type.kind === 'text' ? asText(value) : value] as const];

@@ -27,13 +27,16 @@ test.each<[string, Topics[], Topics, Topics, string, number]>([
   ['a repeated fan-out is duplicated', [two], [...two, ...two], two, 'handled', 2],
   ['a varying fan-out hides no loss', [one, two], one, two, 'lost', 0],
   ['a varying fan-out hides no duplicate', [one, two], two, one, 'handled', 1],
-])('judgeRecord: %s', (_title, patterns, actual, control, state, duplicates) => {
-  const verdict = judgeRecord(
-    buildRecordEvidence(1, actual, { control: buildRecordEvidence(9, control) }),
-    rules(...patterns),
-  );
-  expect(verdict).toMatchObject({ state, duplicates });
-});
+])(
+  'classifies an input record by comparing its output with that of a resent copy: %s',
+  (_title, patterns, actual, control, state, duplicates) => {
+    const verdict = judgeRecord(
+      buildRecordEvidence(1, actual, { control: buildRecordEvidence(9, control) }),
+      rules(...patterns),
+    );
+    expect(verdict).toMatchObject({ state, duplicates });
+  },
+);
 
 test('an input record with no output counts as waiting, not lost, until the program commits past it', () => {
   const counts = countOutcomes([buildRecordEvidence(1, [], { isFinished: false })], rules(one), new Map());
@@ -62,7 +65,7 @@ test('counts an input record with no output as lost, unless the broker never ack
   expect(meetsGuarantee('at-most-once', counts)).toBe(true);
 });
 
-test('a record counted after an earlier fault is reported again only if it has gained duplicates', () => {
+test('does not report a previously reported record again unless it has new duplicates', () => {
   const before = new Map([
     ['r1', 1],
     ['r2', 0],
@@ -81,7 +84,7 @@ test('a record counted after an earlier fault is reported again only if it has g
   expect(meetsGuarantee('at-least-once', counts)).toBe(true);
 });
 
-test('counts results that are out of order within a partition', () => {
+test('counts output records that are out of order within a partition', () => {
   const records = [buildRecordEvidence(7, one), buildRecordEvidence(5, one), buildRecordEvidence(6, one)];
   expect(countOutcomes(records, rules(one), new Map()).outOfOrder).toBe(2);
 });

@@ -26,13 +26,13 @@ export type InputRecordWithOutput = {
   readonly offset: number | null;
   readonly sentMs: number;
   /**
-   * The output that the program wrote for this record. Copies in intermediate topics, such as retry topics, are
-   * excluded.
+   * The output records that the program under test wrote for this input record. Records in intermediate topics, such as
+   * retry topics, are excluded.
    */
   readonly results: readonly OutputRecordPosition[];
   /**
-   * True once no more output is expected: the program has moved past the record, and all output up to that point has
-   * been read.
+   * True once no further output is expected for this input record: the program under test is done with it, and the
+   * output written up to that point has been read.
    */
   readonly isFinished: boolean;
   readonly control: InputRecordWithOutput | null;
@@ -46,13 +46,13 @@ export type OutputCountsByTopic = ReadonlyMap<string | null, number>;
 
 export type ExpectedOutputRules = {
   /**
-   * The normal outcomes for an input record, as seen in the run without faults. For example, a filter has two: one
-   * record in the output topic, or none.
+   * The output counts that an input record can normally have, as learned before any fault was injected. A program that
+   * filters its input has two entries: one output record, and none.
    */
   readonly patterns: readonly OutputCountsByTopic[];
   /**
-   * Whether duplicates must be counted exactly. If extra output could be either a duplicate or normal fan-out, the
-   * input record is sent again to find out.
+   * Whether duplicate output must be detected. If so, an input record with suspiciously many outputs is sent again
+   * after the fault. Any outputs beyond those of the resent copy are duplicates.
    */
   readonly countsDuplicates: boolean;
 };
@@ -83,14 +83,15 @@ export function judgeRecord(record: InputRecordWithOutput, rules: ExpectedOutput
   if (control === null) return { state: 'needs control' };
   const expected = countByTopic(control.results);
   if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
-  // `control` is a resent copy of the record. If it produced no output, the program under test may have dropped it as a
-  // duplicate, so prefer the counts from the run without faults (`complete`).
+  // `expected` is the output of a copy of the record that was resent after the fault. If it is empty, the program may
+  // have dropped the copy as a duplicate. In that case compare with the normal output counts (`complete`), if known.
   return compare(actual, expected.size === 0 ? (complete ?? expected) : expected);
 }
 
 /**
- * Counts the lost and duplicated input records of one fault-injection trial. A fault can also duplicate records from
- * earlier trials, so `before` maps their ids to their duplicate counts so far, and only new duplicates are counted.
+ * Counts the input records that were lost or duplicated during one fault test. A fault can also duplicate records from
+ * earlier tests. `before` maps the id of each such record to its known number of duplicates, so that only new ones are
+ * reported.
  */
 export function countOutcomes(
   records: readonly InputRecordWithOutput[],
@@ -135,15 +136,17 @@ export function hasSameOutputCounts(one: OutputCountsByTopic, other: OutputCount
 }
 
 /**
- * Whether some of a record's expected output is missing. A record with output in an unexpected topic, such as a
- * dead-letter topic, counts as diverted rather than lost.
+ * Whether some of a record's expected output is missing. Returns false if the record has output in an unexpected topic,
+ * such as a dead-letter topic, because the record was then not lost.
  */
 export function isOutputMissing(actual: OutputCountsByTopic, expected: OutputCountsByTopic): boolean {
   const isDiverted = [...actual.keys()].some((topic) => !expected.has(topic));
   return !isDiverted && !covers(actual, expected);
 }
 
-/** Returns the time from writing the record to its first result, or null if it has none. */
+/**
+ * Returns the time from sending an input record until its first output record was written, or null if it has no output.
+ */
 export function computeFirstOutputLatencyMs({ results: [first], sentMs }: InputRecordWithOutput): number | null {
   return first === undefined ? null : Math.max(0, first.atMs - sentMs);
 }
@@ -153,9 +156,11 @@ function covers(more: OutputCountsByTopic, fewer: OutputCountsByTopic): boolean 
 }
 
 /**
- * Each of `patterns` holds the per-topic output counts of a normally processed record. Returns one that `actual`
- * reaches or exceeds, or null. Empty patterns and subsets of another are skipped: if records normally produce one or
- * two outputs, seeing one does not prove that the output is complete.
+ * Checks whether an input record has all of its output. `patterns` lists the per-topic output counts that are normal
+ * for the program. Returns a pattern that `actual` satisfies, or null if more output may follow.
+ *
+ * Only the largest non-empty patterns qualify: if records normally produce one or two outputs, seeing one does not
+ * prove that the output is complete.
  */
 function findCompletePattern(
   actual: OutputCountsByTopic,

@@ -20,9 +20,10 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
   })),
 });
 
-test('findProgramGroups excludes groups that were already active at program start, unless they read an input topic', () => {
+test('attributes a group to the tested program if the group is new or reads one of its input topics', () => {
   const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
   expect(findProgramGroups(groups, ['orders'], new Set(['shop']))).toEqual(['service', 'service-2']);
-  // A group that was already active is normally excluded. `service` is returned because it reads the input topic.
+  // `service` was active before the tested program started, but still counts as one of its groups because it reads the
+  // input topic.
   expect(findProgramGroups(groups, ['orders'], new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
 });

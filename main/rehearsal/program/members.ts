@@ -1,5 +1,5 @@
-// Finds a program's groups, and lists or removes their members. Removing a dead or frozen member saves waiting for its
-// session timeout, which is 45 s by default.
+// Finds the consumer groups of the program under test, and lists or removes their members. Removing a dead or frozen
+// member avoids a wait for its session timeout, which is 45 s by default.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.ts';
@@ -15,8 +15,8 @@ import type { Clock } from '../../runtime/runtime.ts';
 const leaving = -1;
 
 /**
- * Returns the program's groups. A group that had members before the program started is excluded, unless it reads the
- * program's input.
+ * Returns the groups assumed to belong to the program under test: those that read one of its input topics, and those
+ * that are not in `earlier`, the groups that had members before it started.
  */
 export function findProgramGroups(
   groups: readonly GroupView[],

@@ -35,9 +35,8 @@ export function extractCommits(api: string, fields: readonly MessageField[], atM
 }
 
 /**
- * Finds each group's first commit that covers the record, and returns the latest of these. Only groups that commit on
- * the record's partition count. Returns null if no commit covers the record, or if any of these groups has not
- * committed it yet.
+ * Returns the commit with which the record first became committed. If several groups have committed offsets for its
+ * partition, this is the commit of the slowest group. Returns null until all of those groups have committed the record.
  */
 export function findFirstCommit(
   commits: readonly ObservedCommit[],

@@ -10,7 +10,8 @@ export type ProgramTimeouts = {
    */
   readonly stallMs: number;
   /**
-   * If the program has also stopped sending requests, it counts as stalled after this long instead of after `stallMs`.
+   * A shorter alternative to `stallMs`. It applies if the program under test is neither making progress nor sending any
+   * requests.
    */
   readonly silenceMs: number;
   /** How long to wait for an expected event in a running program, such as its next offset commit. */
@@ -18,8 +19,9 @@ export type ProgramTimeouts = {
   /** How long a new process may take to start. */
   readonly startMs: number;
   /**
-   * The maximum time to hold Produce requests before killing the program. If the program does not wait for
-   * acknowledgements, it can commit its offsets during this time, which exposes the data loss.
+   * The maximum time for which the brokers hold back the tested program's Produce requests before it is killed. A
+   * program that does not wait for acknowledgements commits its offsets in the meantime, so the kill loses records and
+   * reveals the bug.
    */
   readonly overtakeMs: number;
   /** After this long without progress, the program is given more records, in case it is waiting for a full batch. */
@@ -39,8 +41,8 @@ export const autoCommitDelayThresholdMs = 400;
 /** Most clients commit automatically every 5 s. */
 const usualCommitIntervalMs = 5000;
 /**
- * The upper limit on how long a Produce request is held before the program is killed. The hold must end before the
- * client times out.
+ * The upper limit for `overtakeMs`, the time for which brokers hold back Produce requests to see whether the tested
+ * program commits offsets ahead of its writes. The hold must end before the program's client times out.
  */
 const overtakeMsMax = 45_000;
 

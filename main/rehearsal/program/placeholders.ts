@@ -8,7 +8,7 @@ export type PlaceholderValues = Readonly<Record<string, string>>;
 
 /** Matches `{name}`, but not `${name}`, which is a variable of a shell or of a framework such as Spring. */
 const commandPlaceholder = /(?<!\$)\{(\w+)\}/g;
-/** Matches values in which no character has a special meaning for a POSIX shell or cmd.exe. */
+/** Matches values that are plain enough to insert into a POSIX shell or cmd.exe command without quoting. */
 const plainValue = /^[\w.:,/@+-]+$/;
 
 const valueOf = (values: PlaceholderValues, name: string): string | undefined =>

@@ -41,7 +41,7 @@ test.each([
   ['text', /^record-\d+$/],
   ['uuid', /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/],
   ['integer', /^[1-9]\d+$/],
-] as const)('generates %s record ids that differ from those of a previous test run', (kind, form) => {
+] as const)('record ids in the %s format do not repeat those generated earlier', (kind, form) => {
   const first = firstIds(createRecordIds(kind, 1_800_000_000_000, []));
   const second = firstIds(createRecordIds(kind, 1_800_000_000_001, first));
   expect(new Set([...first, ...second]).size).toBe(4);
@@ -49,7 +49,7 @@ test.each([
 });
 
 test.each([0, 6_999_000, 1_800_000_123_456])(
-  'the number in a generated record-N id fits in 32 bits when seeded with time %i',
+  'the numeric part of a text record id fits in 32 bits when the clock reads %i',
   (wallMs) => {
     const digits = Number(createRecordIds('text', wallMs, [])(99_999, null).slice('record-'.length));
     expect(digits).toBeLessThan(2 ** 31);
@@ -57,19 +57,19 @@ test.each([0, 6_999_000, 1_800_000_123_456])(
   },
 );
 
-test('the new id of a resent record passes the same filters, such as id modulo 10', () => {
+test('a resent record gets a new id with the same low digits, so that modulo filters treat it alike', () => {
   const idOf = createRecordIds('integer', 1_800_000_000_000, []);
   const ids = [idOf(16, null), idOf(17, 16), idOf(18, 16)].map(Number);
   expect(new Set(ids).size).toBe(3);
   for (const id of ids) expect([id % 10, id % 15, id % 100_000]).toEqual([6, 1, 16]);
 });
 
-test('does not generate a record id that is already part of an existing key', () => {
+test('does not reuse a record id that appears inside the key of an existing record', () => {
   const earlier = createRecordIds('text', 0, [])(1, null);
   expect(createRecordIds('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
 });
 
-test('sequential record ids start at record-00001, and createRecordIds throws if such an id already exists', () => {
+test('sequential record ids start at record-00001, and are rejected if an earlier run left ids of that form', () => {
   expect(firstIds(createRecordIds('sequential', 5, ['record-300001']))).toEqual(['record-00001', 'record-00002']);
   expect(() => createRecordIds('sequential', 5, ['record-00007'])).toThrow('record-00007 from an earlier run');
 });
@@ -95,7 +95,7 @@ const avro = (idType: unknown): string =>
     ],
   });
 
-test("without a custom template, an Avro value gets the record's id and generated values for other fields", () => {
+test('the default template sets the id field of an Avro value and generates the remaining fields', () => {
   expect(roundTrip('AVRO', avro('string'), {}, 'record-1')).toEqual({ id: 'record-1', city: expect.any(String) });
   expect(roundTrip('AVRO', avro('int'), { ids: 'integer' }, '17')).toMatchObject({ id: 17 });
   expect(roundTrip('AVRO', avro('string'), { ids: 'integer' }, '17')).toMatchObject({ id: '17' });
@@ -110,6 +110,6 @@ test('a template overrides fields of Protobuf and JSON Schema values', () => {
   expect(roundTrip('JSON', json, settings, 'a')).toEqual({ ref: 'a', city: expect.any(String) });
 });
 
-test('reports an id that does not match the schema', () => {
+test("throws if a record's id does not match the type of the schema's id field", () => {
   expect(() => roundTrip('AVRO', avro('int'), {}, 'record-1')).toThrow('does not match the schema orders-value: id');
 });

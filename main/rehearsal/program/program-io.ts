@@ -87,8 +87,8 @@ export class ProgramHarness {
   }
 
   /**
-   * Fetches new output of the program under test. Throws if writing its input or running the user's `check` command has
-   * failed fatally.
+   * Fetches new output of the program under test. Throws after a fatal failure to write input records or to run the
+   * user's `check` command.
    */
   async poll(): Promise<void> {
     this.feed.requireWorking();
@@ -102,7 +102,10 @@ export class ProgramHarness {
     return check === null ? null : `the check command keeps failing with ${check}`;
   }
 
-  /** Resolves when no process of the program or of its commands is left. */
+  /**
+   * Kills the program under test and any running `reset`, `send` or `check` command, and resolves when they have
+   * exited.
+   */
   async close(): Promise<void> {
     await Promise.all([this.instances.stop(), this.#commands.stop()]);
     await Promise.all([this.feed.close(), this.#freePorts.close()]);

@@ -12,8 +12,8 @@ export type ProgramPlan = {
   /** The working directory of all commands. Relative paths in `file` and `schema` are resolved against it. */
   readonly directory: string | null;
   /**
-   * The topics to which numbered test records are written. Empty if the program receives them through the `send`
-   * command instead.
+   * The input topics of the program under test, to which numbered test records are written. Empty if the records are
+   * delivered by the `send` command instead.
    */
   readonly inputs: readonly string[];
   /**
@@ -23,11 +23,11 @@ export type ProgramPlan = {
   readonly outputs: readonly string[];
   /** The first of `inputs`, or an empty string if there is none. */
   readonly from: string;
-  /** The first of `outputs`, or null if there is none. */
+  /** The first output topic, or null if there is none. */
   readonly to: string | null;
   /**
-   * An expression, such as `value.orderId`, that finds the id of the originating input record in an output record. Null
-   * to use the key.
+   * An expression, such as `value.orderId`, that is evaluated on each output record. It yields the id of the input
+   * record that caused that output. Null to use the record key.
    */
   readonly match: string | null;
   /** For a program that writes outside Kafka: a command that prints the ids of all records that it has processed. */
@@ -104,7 +104,10 @@ export function createProgramPlan(name: string, settings: ProgramUnderTestSettin
   };
 }
 
-/** Returns the program's entry in a drill file: every setting that is not a default, except the cluster's port. */
+/**
+ * Converts a plan back to the settings that are written under `programs` in a drill's YAML file. Default values and the
+ * cluster's port are omitted.
+ */
 export function buildProgramDrillEntry(plan: ProgramPlan): Readonly<Record<string, unknown>> {
   const topics = (names: readonly string[]): Topics | undefined => (names.length > 1 ? names : names[0]);
   const defaults = new Map(Object.entries(createProgramPlan(plan.name, { command: [] })));

@@ -35,21 +35,24 @@ export type ProgramUnderTestOptions = {
   /** Whether duplicates must be counted exactly, which takes longer. Defaults to true. */
   readonly countsDuplicates?: boolean;
   readonly onOutput?: (instance: string, text: string, kind: 'output' | 'life') => void;
-  /** Called many times per second. Throw from it to end the run. */
+  /** Called repeatedly while waiting for the program under test. Throw from it to abort the wait. */
   readonly onPoll?: (subject: ProgramUnderTest) => void;
 };
 
 const pollMs = 40;
 const positionsEveryMs = 150;
 /**
- * At most this much time per polling iteration is charged to a timeout, so that an overloaded machine is not mistaken
- * for a stalled program.
+ * One polling iteration counts as at most this long toward a timeout, so that an overloaded machine is not mistaken for
+ * a stalled program.
  */
 const countedPollMsMax = 400;
 const startMsMax = 120_000;
 /** Before counting duplicates, wait for a pause of at least this length in the program's output. */
 const quietMs = 350;
-/** A wait ends after this multiple of its stall timeout, even if the program keeps making progress. */
+/**
+ * `waitFor` gives up after this multiple of its `limitMs` in total, even if the program under test keeps making
+ * progress.
+ */
 const stallPeriodsMax = 4;
 /**
  * Matches Kafka Streams changelogs and topics that start with an underscore, such as `_schemas`. They are not searched
@@ -68,17 +71,13 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   readonly ledger: InputRecordLedger;
   /** The wall-clock time at which the program's first output was seen, or Infinity until then. */
   workingMs = Infinity;
-  /**
-   * The number of times that the program stalled or did not recover after an injected fault. Only drills update this
-   * count.
-   */
+  /** The number of times that the program under test stalled or did not recover after a fault that a drill injected. */
   standstills = 0;
   times: ProgramTimings = defaultProgramTimes;
   /** The program's behavior without faults. Null until `start` has measured it. */
   baseline: ProgramBaseline | null = null;
   /**
-   * The input records written up to the last `start`, `drain` or `recover`. `counts()` checks these for losses and
-   * duplicates.
+   * The input records that `counts()` checks for losses and duplicates. `start`, `drain` and `recover` update the list.
    */
   settledRecords: readonly InputRecord[] = [];
   readonly #options: ProgramUnderTestOptions;
@@ -133,7 +132,10 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     return deriveProgramTimeouts(this.times);
   }
 
-  /** How long to keep waiting for a record's output after the program has committed or moved past the record. */
+  /**
+   * The grace period for late output: how long to wait for the result of an input record after the program under test
+   * has moved past that record.
+   */
   get lateResultMs(): number {
     if (this.baseline === null) return 1000;
     const { earlyCommits } = this.baseline;
@@ -204,7 +206,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   }
 
   /**
-   * Waits until the program processes new records and each record is known to be handled or lost. Returns false if the
+   * Waits until the program under test is processing new records again, then calls `drain`. Returns false if the
    * program has stalled.
    */
   async recover(limitMs?: number): Promise<boolean> {
@@ -214,7 +216,10 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     return false;
   }
 
-  /** Writes records until the program has processed a new one from every partition. Returns false if it has stalled. */
+  /**
+   * Writes input records until the program under test has processed a newly written record from every partition.
+   * Returns false if the program stalls.
+   */
   async awaitNewResults(limitMs?: number): Promise<boolean> {
     const sinceMs = this.#wallMs;
     const earlier = this.ledger.newRecords;
@@ -241,11 +246,8 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   }
 
   /**
-   * Waits for a condition. Returns false if the program stalls, meaning that any of these is true:
-   * - the value of `progress` has not changed for `limitMs`;
-   * - the program has connected, but has neither made progress nor sent a request for `silenceMs`;
-   * - the program has exited and is not restarted;
-   * - the whole wait has lasted `stallPeriodsMax` times `limitMs`.
+   * Waits until `isMet` is true. Returns false if the program under test stalls, for example if the value of `progress`
+   * does not change for `limitMs`, or if the program exits and is not restarted.
    */
   async waitFor(
     isMet: Condition,
@@ -266,21 +268,23 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     return true;
   }
 
-  /** Collects results until the condition holds. Returns false if it still does not after `limitMs`. */
+  /**
+   * Polls the program's output and committed offsets until `isMet` is true. Returns false if `limitMs` passes first.
+   */
   async pollUntil(isMet: Condition, limitMs: number): Promise<boolean> {
     for (let waitedMs = 0; !(await isMet()); waitedMs += await this.#poll()) if (waitedMs >= limitMs) return false;
     return true;
   }
 
-  /** Like `pollUntil`, but sends no requests to the cluster. */
+  /** Sleeps until `isMet` is true or `limitMs` has passed, without sending requests to the cluster. */
   async sleepUntil(isMet: () => boolean, limitMs: number): Promise<void> {
     const untilMs = this.#nowMs + limitMs;
     while (!isMet() && this.#nowMs < untilMs) await pause(this.world.runtime.clock, pollMs);
   }
 
   /**
-   * Reads the program's new output and committed offsets, and sleeps briefly. Returns the elapsed time, capped at
-   * `countedPollMsMax`.
+   * Reads the new output and committed offsets of the program under test, then sleeps briefly. Returns the duration of
+   * this call, up to `countedPollMsMax`.
    */
   async #poll(): Promise<number> {
     const startMs = this.#nowMs;
@@ -305,8 +309,8 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
         results.copies.has(record.id) || (record.offset !== null && ledger.usesCommits && ledger.isPassed(record)),
       nowMs: this.#wallMs,
       progressMs: results.lastSeenMs,
-      // If records are delivered by a user-supplied command (`plan.send`), do not wait for the program to connect to
-      // Kafka: it may connect only after its first record.
+      // A program without an input topic (`plan.send` is set) may not connect to Kafka until it has a record to
+      // process, so treat it as connected.
       isConnected: this.isConnected || this.plan.send !== null,
       paceMs: this.times.paceMs,
       idleMs: this.patience.idleMs,
@@ -314,8 +318,8 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   }
 
   /**
-   * Whether, for every input partition, the program has produced output for at least one record sent at or after
-   * `sinceMs`.
+   * Whether the program under test has processed a new record from every input partition. A record is new if it was
+   * sent at or after `sinceMs`.
    */
   handlesAllSince(sinceMs: number): boolean {
     const handled = new Set<string>();

@@ -1,5 +1,6 @@
-// Supplies a program with numbered records, so that it always has records both in progress and waiting. Records are
-// written to the input topics in small bursts, rotating through the partitions, or are passed to the `send` command.
+// Supplies the program under test with a steady flow of numbered input records. They are written to its input topics in
+// small bursts, one partition at a time. If it has no input topic, a user-supplied command (`plan.send`) passes it each
+// record.
 
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -14,15 +15,18 @@ import { createRecordIds, type RecordIdSource } from './record-ids.ts';
 export type InputRecord = {
   readonly id: string;
   readonly number: number;
-  /** The input topic, or an empty string for a record that the `send` command delivered. */
+  /**
+   * The input topic, or an empty string if the program under test has none and receives its records through a
+   * user-supplied command.
+   */
   readonly topic: string;
-  /** Always 0 for a record that the `send` command delivered. */
+  /** The partition of the input topic, or 0 if there is no input topic. */
   readonly partition: number;
   /** The wall-clock time at which the record was sent. */
   readonly sentMs: number;
   /**
-   * The record's offset, or null until it is acknowledged. A record that is delivered by a user-supplied command
-   * instead of through Kafka gets a synthetic offset, counted from 0 in order of delivery.
+   * The record's offset, or null until it is acknowledged. If the program under test has no input topic, this is the
+   * order in which it received the record, counted from 0.
    */
   offset: number | null;
 };
@@ -34,13 +38,13 @@ export type RecordFeedOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly plan: ProgramPlan;
   readonly commands: HelperCommandRunner;
-  /** Returns how many records the partition may get now. */
+  /** Returns the number of records to write to the partition now. */
   readonly countToWrite: (inputPartition: InputPartition) => number;
 };
 
 /**
- * The client id that Highwater itself uses while it tests a user's program. The prefix exempts it from injected client
- * faults (see core/own-clients.ts).
+ * The client id that Highwater itself uses while it tests a user's program. Ids that start with `highwater-ui-` are
+ * exempt from injected client faults (see core/own-clients.ts).
  */
 export const probeClientId = 'highwater-ui-probe';
 
@@ -56,8 +60,8 @@ const producerOverrides = {
 } as const;
 const sendTimeoutMs = 15_000;
 /**
- * Runs of the user's `send` command normally do not overlap. After this long the next run may start anyway, so that one
- * that is stuck on a suspended process does not block all input.
+ * The user's `send` command normally runs once at a time. After this long another run may start, so that a hung run
+ * (for example while the program under test is suspended) does not block all input.
  */
 const sendOverlapAfterMs = 2000;
 
@@ -68,20 +72,20 @@ export class RecordFeed {
   readonly #options: RecordFeedOptions;
   readonly #producer: BatchingProducer;
   /**
-   * The input records by id, in write order. If a user-supplied command (`plan.send`) delivers the records instead of
-   * Kafka, a record is added only after that command succeeds.
+   * The input records by id, in write order. A record that a user-supplied command (`plan.send`) passes to the program
+   * under test is added only after that command succeeds.
    */
   readonly records = new Map<string, InputRecord>();
   /**
-   * The partitions of all input topics, which are known after `open`. If the program has no input topic, this holds a
-   * single placeholder partition.
+   * The partitions of all input topics, set by `open`. If there is no input topic, all records are assigned to one
+   * placeholder partition with an empty topic name.
    */
   partitions: readonly InputPartition[] = [];
   /** Describes why the latest `send` command failed. Null if it succeeded. */
   sendFailure: string | null = null;
   /**
-   * Looks up the id of an input record by its id or its key, since output may carry either. Keys are included only if
-   * the key template contains `{id}`.
+   * Maps each string that identifies an input record to the record's id. The strings are the id itself and, if it
+   * contains the id, the record's key.
    */
   readonly #ids = new Map<string, string>();
   readonly #encoders = new Map<string, (identity: RecordIdentity) => EncodedRecord>();
@@ -103,8 +107,9 @@ export class RecordFeed {
   }
 
   /**
-   * Prepares the feed. `schemas` has the schemas of the input topics, and `earlierIds` has the record ids of earlier
-   * runs, which must not be reused. Throws ClusterError if the records do not fit a schema.
+   * Prepares to write input records. `schemas` has the schemas of the input topics. `earlierIds` has the ids that
+   * earlier test runs gave their records, which must not be reused. Throws ClusterError if the records do not fit a
+   * schema.
    */
   async open(schemas: ReadonlyMap<string, InputSchemas>, earlierIds: Iterable<string>): Promise<void> {
     const { plan, runtime } = this.#options;
@@ -140,7 +145,9 @@ export class RecordFeed {
     return this.#ids.get(text) ?? null;
   }
 
-  /** Throws if the feed has failed, because a record could not be built or the `send` command could not be started. */
+  /**
+   * Rethrows a fatal error from writing input records in the background, such as a record that could not be encoded.
+   */
   requireWorking(): void {
     if (this.#failure !== null) throw this.#failure;
   }
@@ -161,8 +168,8 @@ export class RecordFeed {
   }
 
   /**
-   * Writes one extra record. Resolves with the record, or with null if it was not acknowledged. To resend an earlier
-   * record under a new id, pass its sequence number as `number`.
+   * Writes one extra record. Resolves with the record, or with null if it was not acknowledged. To send an earlier
+   * record again, pass its `number`: the copy has the same `{number}` in its templates, but a new id.
    */
   async writeOne({ topic, partition }: InputPartition, number: number | null): Promise<InputRecord | null> {
     const { send } = this.#options.plan;

@@ -1,13 +1,12 @@
-// Creates the ids of input records. Ids differ from run to run, so that output left in a database by an earlier run
-// cannot hide a record that this run loses. Only `sequential` ids are the same in every run.
+// Creates the ids of input records. Except for the `sequential` kind, ids differ from run to run. Otherwise a row that
+// an earlier run left in a database could be mistaken for the output of a record that this run lost.
 
 import type { RecordIdKind } from '../../contract/program-settings.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
 /**
- * Numeric ids are allocated in ranges ("blocks") of this size: an id is the start of a block plus the record's sequence
- * number. The size is divisible by many small numbers, so a filter such as `id % 10` treats a record the same in every
- * block.
+ * A numeric id is a multiple of this size plus the record's sequence number. A resent record gets a different multiple.
+ * The size is divisible by many small numbers, so that a filter such as `id % 10` gives the same result for both ids.
  */
 const blockSize = 300_000;
 /**
@@ -17,14 +16,15 @@ const blockSize = 300_000;
 const blockCount = 7000;
 
 /**
- * Returns the id for a test record. `position` counts all records generated so far, from 1. To resend an earlier record
- * under a new id, pass the position of the original as `repeatedNumber`.
+ * Returns a new id for a test record. `position` is the record's sequence number, from 1. `repeatedNumber` is the
+ * sequence number of the original if the record is a resent copy, and otherwise null.
  */
 export type RecordIdSource = (position: number, repeatedNumber: number | null) => string;
 
 /**
- * Returns a generator of record ids. `earlier` holds the ids or keys that earlier test runs left in the output. Text
- * and integer ids never reuse them. Sequential ids are the same in every run, so this function throws on a conflict.
+ * Returns a generator of record ids of the given kind. `earlier` holds the ids or keys that earlier test runs left in
+ * the output, which must not be reused. The `sequential` kind yields the same ids in every run, so it throws on a
+ * conflict.
  */
 export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   switch (kind) {
@@ -48,9 +48,8 @@ export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Ite
 }
 
 /**
- * Returns a generator of ids from ranges of `blockSize` numbers that contain none of the `earlier` ids. The current
- * time decides where the search for unused ranges starts. New records use the first unused range, and the nth resend of
- * a record uses the nth range after that.
+ * Returns a generator of numeric ids that do not collide with the `earlier` ids. It divides the numbers into blocks of
+ * `blockSize` and uses only blocks that contain no earlier id.
  */
 function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   const pattern = new RegExp(`${prefix}(\\d+)`, 'g');

@@ -4,8 +4,8 @@ import { InputRecordLedger } from './record-ledger.ts';
 const input = { id: 'r1', number: 1, topic: 'orders', partition: 0, sentMs: 0, offset: 0 };
 
 /**
- * Returns a RecordLedger with one input record, which the program under test has forwarded to `topic`. The program also
- * reads that topic.
+ * Returns an InputRecordLedger with one input record, which the program under test has forwarded to `topic`. The
+ * program also reads that topic.
  */
 function forwardedTo(topic: string, committedTopics: readonly string[]): InputRecordLedger {
   const copy = { topic, partition: 0, offset: 0, atMs: 1, absentUntilMs: 1, seenMs: 1, producerId: -1 };
@@ -25,7 +25,7 @@ test('a record forwarded to a retry topic stays pending until its offset in that
   expect(forwardedTo('orders-retry', ['orders', 'orders-retry']).isPassed(input)).toBe(true);
 });
 
-test('a record in a dead-letter topic counts as final output, even if the program reads that topic', () => {
+test('a record sent to a dead-letter topic is finished, even if the program under test reads that topic', () => {
   const ledger = forwardedTo('orders-dlt', ['orders']);
   expect(ledger.resultsOf(input)).toHaveLength(1);
   expect(ledger.isPassed(input)).toBe(true);

@@ -1,4 +1,5 @@
-// Collects what is known about each input record: when it was sent, its output, and whether it was committed.
+// Tracks each input record of the program under test: when it was sent, what output the program produced for it, and
+// whether the program has committed its offset.
 
 import type { CommittedOffsetTracker } from './committed-positions.ts';
 import { countOutcomes, judgeRecord } from './judge.ts';
@@ -17,8 +18,8 @@ export type InputRecordLedgerOptions = {
 };
 
 /**
- * Matches the names of dead-letter topics. Such a topic is a record's final destination, even if the program under test
- * also consumes it. Spring's retry topic support consumes dead-letter topics by default.
+ * Matches the names of dead-letter topics. Such a topic is a record's final destination even if the program under test
+ * also consumes it, as programs that use Spring's retry topics do by default.
  */
 const deadLetterName = /dead|(^|[._-])dl[qt]($|[._-])/i;
 
@@ -33,7 +34,10 @@ export class InputRecordLedger {
   readonly #controls = new Map<string, InputRecord>();
   readonly #excluded = new Set<string>();
   readonly #finished = new Set<string>();
-  /** The number of duplicates of each input record, by id, as of the latest call to `endTrial`. */
+  /**
+   * The duplicates that `endTrial` has already counted, by record id, so that they are not attributed to the next
+   * injected fault too.
+   */
   #judged: ReadonlyMap<string, number> = new Map();
 
   constructor(options: InputRecordLedgerOptions) {
@@ -41,14 +45,14 @@ export class InputRecordLedger {
   }
 
   /**
-   * The input records that are checked for loss and duplication, in write order. Resent copies and other excluded
-   * records are left out.
+   * The input records that are checked for loss and duplication, in write order. Records passed to `exclude`, such as
+   * resent copies, are left out.
    */
   get records(): readonly InputRecord[] {
     return [...this.#options.feed.records.values()].filter(({ id }) => !this.#excluded.has(id));
   }
 
-  /** The input records that no earlier trial has counted. */
+  /** The input records that were not yet checked for loss and duplication in the latest call to `endTrial`. */
   get newRecords(): readonly InputRecord[] {
     return this.records.filter(({ id }) => !this.#judged.has(id));
   }
@@ -85,14 +89,16 @@ export class InputRecordLedger {
     );
   }
 
-  /** Whether the program has forwarded the record to a topic that the program also consumes, such as a retry topic. */
+  /**
+   * Whether the program under test has forwarded the record to a topic that it consumes itself, such as a retry topic.
+   */
   wasForwarded({ id }: InputRecord): boolean {
     return (this.#options.results.copies.get(id) ?? []).some(({ topic }) => topic !== null && this.#isReadAgain(topic));
   }
 
   /**
-   * Whether the program has moved past the record, both in its input topic and in every topic to which the program
-   * forwarded it.
+   * Whether the program under test has consumed the record. If it forwarded the record to a retry topic, it must have
+   * consumed that copy too.
    */
   isPassed(record: InputRecord): boolean {
     const { feed, results, positions } = this.#options;
@@ -122,14 +128,17 @@ export class InputRecordLedger {
     return judgeRecord(this.evidence(record), this.rules);
   }
 
-  /** Counts the outcomes of the records over the whole run. */
+  /**
+   * Counts the lost, duplicated and pending records among `records`, including those that `endTrial` has already
+   * counted.
+   */
   count(records: readonly InputRecord[]): DeliveryOutcomeCounts {
     return this.#count(records, new Map());
   }
 
   /**
    * Ends one fault-injection trial, so that later trials count only new losses and duplicates. Returns a function that
-   * gives this trial's counts. That function rechecks any records reported as lost, because their output may arrive
+   * gives this trial's counts. It rechecks the losses on each call, because the program under test may process a record
    * late.
    */
   endTrial(records: readonly InputRecord[]): () => DeliveryOutcomeCounts {

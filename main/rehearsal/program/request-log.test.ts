@@ -6,7 +6,7 @@ import { RequestLog } from './request-log.ts';
 const field = (name: string, value: string, fields: MessageField[] = []) => ({ name, value, fields }) as never;
 const list = (name: string, ...entry: MessageField[]) => field(name, '', [field('0', '', entry)]);
 
-test('a commit shows that its group reads the topic, even if the group’s OffsetFetch was not reported', () => {
+test('an OffsetCommit request is enough to record a group as a reader of the topic', () => {
   const partitions = list('partitions', field('partitionIndex', '0'), field('committedOffset', '3'));
   const fields = [field('groupId', 'billing-retry'), list('topics', field('name', 'orders-retry'), partitions)];
   const subscribers: ((push: RequestMonitorUpdate) => void)[] = [];

@@ -1,6 +1,6 @@
-// Collects the requests that the program sends to the brokers. They reveal its commits, its groups, the topics that it
-// writes, and its producer settings. The log may be incomplete, because brokers may not report every request of a
-// burst.
+// Collects the requests that the program under test sends to the brokers. They reveal its commits, its groups, the
+// topics that it writes, and its producer settings. The log may be incomplete, because the brokers' request monitoring
+// can skip requests during a burst.
 
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestMonitorUpdate, RequestView } from '../../contract/request-views.ts';
@@ -39,7 +39,9 @@ export class RequestLog {
     this.#end = source.follow((push) => this.#note(push));
   }
 
-  /** The names and versions of the client libraries seen, such as `kafkajs 2.2.4`. */
+  /**
+   * The names and versions of the client libraries, as reported in ApiVersions (KIP-511), such as `librdkafka 2.0.2`.
+   */
   get clients(): readonly string[] {
     return [...this.#software];
   }

@@ -1,5 +1,6 @@
-// Collects the output ("results") of a user's program. It reads the output topics with read_committed, and runs the
-// `check` command to list output outside Kafka.
+// Collects the output ("results") of the program under test. Output topics are read with read_committed. If the program
+// writes to another system, such as a database, a user-supplied command (`plan.check`) lists the record ids stored
+// there.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets } from '../../cluster/client/partition-leaders.ts';
@@ -18,17 +19,23 @@ import type { ProgramPlan } from './program-plan.ts';
 export type ProgramOutputRecord = {
   /** The output topic, or null if the output went to a system other than Kafka, such as a database. */
   readonly topic: string | null;
-  /** The result's partition in the output topic, or −1 for a result outside Kafka. */
+  /** The partition in the output topic, or −1 if the output went to another system, such as a database. */
   readonly partition: number;
   readonly offset: number;
-  /** The record's timestamp, capped at `seenMs`. Equal to `seenMs` for output to a system other than Kafka. */
+  /**
+   * The record's timestamp, capped at the time when it was first read (`seenMs`). Output to another system, such as a
+   * database, has no timestamp and uses `seenMs`.
+   */
   readonly atMs: number;
   /**
    * The wall-clock time at which this output record was first read. A transactional record can be read only after its
    * commit.
    */
   readonly seenMs: number;
-  /** A lower bound for the wall-clock time at which the result was written. */
+  /**
+   * The latest wall-clock time at which this output is known not to have existed yet. It is a lower bound for the time
+   * of the write.
+   */
   readonly absentUntilMs: number;
   /** The id of the producer that wrote the result, or −1 if the producer is not idempotent. */
   readonly producerId: number;
@@ -40,7 +47,10 @@ export type ProgramOutputCollectorOptions = {
   readonly plan: Pick<ProgramPlan, 'outputs' | 'match' | 'check'>;
   readonly commands: Pick<HelperCommandRunner, 'run'>;
   readonly registry: SchemaRegistryProvider;
-  /** Returns the id of the input record that has this id or key, or null if there is none. */
+  /**
+   * Resolves `text`, which may be the id or the key of an input record, to the record's id. Returns null if no record
+   * matches.
+   */
   readonly findId: (text: string) => string | null;
 };
 
@@ -51,7 +61,7 @@ const readOptions = {
   scanMax: 20_000,
   waitMs: 0,
   control: false,
-  /** Read whole values, because the id of the originating input record may be anywhere in them. */
+  /** Do not truncate values: the id that links an output record to its input record may be anywhere in the value. */
   previewBytes: Infinity,
 } as const;
 
@@ -62,8 +72,8 @@ const checkMsMax = 15_000;
 
 export class ProgramOutputCollector {
   /**
-   * The program's output records by input record id, in the order in which they were read from topics or from the check
-   * command.
+   * The output that the program under test produced for each input record, keyed by the input record's id, in the order
+   * in which it was read.
    */
   readonly copies = new Map<string, ProgramOutputRecord[]>();
   /**
@@ -100,7 +110,7 @@ export class ProgramOutputCollector {
   }
 
   /**
-   * The number of outputs that match no input record, both in the output topics and in the external sink. Ids in
+   * The number of outputs that belong to no input record, summed over the output topics and the external sink. Ids in
    * `earlierIds` are not counted.
    */
   get foreign(): number {
@@ -117,8 +127,7 @@ export class ProgramOutputCollector {
 
   /**
    * Fetches new output. A failed topic read is retried by the next poll, because a broker may be temporarily down.
-   * Throws if the user's command for listing external output (`plan.check`) is missing, or fails although an earlier
-   * poll found output with it.
+   * Throws if the user's `plan.check` command fails fatally (see `#runCheck`).
    */
   async poll(): Promise<void> {
     await Promise.allSettled([...this.#topics].map((topic) => this.#pollTopic(topic)));
@@ -126,16 +135,16 @@ export class ProgramOutputCollector {
   }
 
   /**
-   * Adds a topic to read besides the output topics, such as a dead-letter topic. Only its records that contain an input
-   * record's id are collected.
+   * Adds a topic to read besides the output topics, such as a dead-letter topic. Records in it that did not originate
+   * from this test are ignored.
    */
   watch(topic: string): void {
     this.#topics.add(topic);
   }
 
   /**
-   * Fetches new output and returns whether it has reached the end of every topic. It may not have, for example if a
-   * partition is unavailable or a transaction is open.
+   * Fetches new output. Returns false if a topic could not be read to its end, for example because a partition is
+   * unavailable or a transaction is open.
    */
   async readToEnd(): Promise<boolean> {
     const { client } = this.#options;
@@ -186,7 +195,7 @@ export class ProgramOutputCollector {
 
   /**
    * Returns a decoder that has the schemas of these messages. Throws if a schema lookup fails, so that the next poll
-   * reads the messages again instead of counting them as unmatched.
+   * reads the messages again instead of skipping them undecoded.
    */
   async #decoderFor(topic: string, messages: readonly RawMessageView[]): Promise<RecordDecoder> {
     const table = this.#schemas.tableFor(topic);
@@ -206,14 +215,14 @@ export class ProgramOutputCollector {
       const id = this.#idOf(scope);
       return ['string', 'number', 'bigint'].includes(typeof id) ? String(id) : null;
     } catch {
-      // The `match` expression failed for this record, so it has no id.
+      // The user's expression for extracting the id (`plan.match`) failed, so treat the record as having no id.
       return null;
     }
   }
 
   /**
-   * Searches the whole key and value for an input record's id. This is needed for dead-letter records, which usually do
-   * not have the output format that the `match` expression expects.
+   * Searches the whole key and value for the id of a test record. Dead-letter records need this, because they usually
+   * do not have the id in the same field as normal output.
    */
   #searchId({ key, value }: RawMessageView): string | null {
     const texts = [key, value].map((part) => Buffer.from(part ?? '', 'base64').toString('latin1'));
@@ -246,9 +255,11 @@ export class ProgramOutputCollector {
   }
 
   /**
-   * Runs the user's command for listing external output (`plan.check`), and returns the record ids that it prints.
-   * Failures are tolerated until the command has found output once, because it may query a table that the program has
-   * not created yet.
+   * Runs the user's `plan.check` command and returns the ids that it prints: the records that reached an external sink,
+   * such as a database.
+   *
+   * A failure is tolerated at first, because the program under test may not have created its table yet. It is fatal
+   * once the command has listed a record of this run, or if the command cannot be started.
    */
   async #runCheck(): Promise<readonly string[]> {
     const { plan, commands } = this.#options;

@@ -1,21 +1,21 @@
-// Waits until each input record is known to be handled, lost or duplicated. A record that produced the usual output
-// needs no further checks. Unusual output may be caused by the fault or may be normal for that record, for example if
-// the program filters it out. Such a record is resent under a new id, and the output of that copy (the "control") shows
-// what to expect.
+// Waits until each input record of the program under test is known to be handled, lost or duplicated.
+//
+// Missing or extra output does not prove an error: the program may, for example, filter out that record on purpose. In
+// that case the record is resent under a new id, and the output of that copy (the "control") shows what to expect.
 
 import { slowProcessingThresholdMs } from './feed-pace.ts';
 import type { ProgramUnderTestContext } from './observed-program.ts';
 import { inputPartitionName, type InputRecord } from './record-feed.ts';
 
 /**
- * The maximum number of extra records written to a partition at once. They unblock a program that waits for a full
- * batch.
+ * The maximum number of filler records written to a partition at once. They unblock a program under test that waits for
+ * a full batch.
  */
 const fillerMax = 32;
 
 /**
- * Waits until the outcome of every record is known, and resends records where that is needed. Returns false if the
- * program stalls.
+ * Waits until each record is known to be handled, lost or duplicated. A record with unexpected output is resent for
+ * comparison. Returns false if the program under test stalls.
  */
 export async function waitForRecordOutcomes(
   program: ProgramUnderTestContext,
@@ -35,8 +35,7 @@ export async function waitForRecordOutcomes(
 }
 
 /**
- * Sends each record again with the same record number and a new id. Returns false if a copy is not acknowledged in
- * time.
+ * Sends a copy of each record that differs from it only in its id. Returns false if a copy is not acknowledged in time.
  */
 export async function resendRecordsWithNewIds(
   program: ProgramUnderTestContext,
@@ -54,8 +53,9 @@ export async function resendRecordsWithNewIds(
 }
 
 /**
- * Waits until `findAwaited` returns no records. Meanwhile, marks each awaited record as finished in the ledger once the
- * program has moved past it and the output topics have been read to the end. Returns false if the program stalls.
+ * Waits until the program under test has written all its output for the input records that `findAwaited` returns, and
+ * marks them as finished. `findAwaited` must leave out finished records, because the wait ends when it returns none.
+ * Returns false if the program stalls.
  */
 export function waitForFinalOutput(
   program: ProgramUnderTestContext,
@@ -76,9 +76,9 @@ export function waitForFinalOutput(
     }
     const graceMs = program.lateResultMs;
     const due = awaited.filter(({ id }) => nowMs - (passedMs.get(id) ?? Infinity) >= graceMs);
-    // The program has moved past the `due` records, so their output should be complete. Read the output to the end
-    // before marking them as finished. Then check `isPassed` again, because that output may show that a record is now
-    // waiting in a retry topic.
+    // The program under test has consumed the `due` records, so read all its output before marking them as finished.
+    // That output may show that it forwarded a record to a retry topic and has yet to consume it there, so check
+    // `isPassed` again.
     if (due.length > 0 && !conversation.isWriting && (await results.readToEnd())) {
       for (const record of due) if (ledger.isPassed(record)) ledger.markFinished(record);
     }

@@ -1,5 +1,5 @@
-// Runs one trial on a user's program: injects a fault, lets the program recover and counts its records. A probe runs
-// many trials, and a drill's `disturb` step runs one or more.
+// Runs one trial on a user's program: injects a fault, lets the program recover and counts its lost and duplicated
+// records. Probes and the `disturb` step of drills both use it.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import { injectProgramFault } from './disturbance.ts';
@@ -11,24 +11,24 @@ export type FaultTrialResult = {
   /** The wall-clock time at which the fault began, or null if it could not be injected. */
   readonly struckMs: number | null;
   /**
-   * The wall-clock time of the kill, for a fault that kills the program. For other faults, the same as `struckMs`, or 0
-   * if that is null.
+   * The wall-clock time at which the fault took effect: when the program under test was killed, or for other faults
+   * when the fault began. 0 if there is no such time.
    */
   readonly lastMs: number;
   /**
-   * Whether the program stalled and then continued after a restart. False if it was still starting up, or if the
-   * injected fault was a fatal error.
+   * Whether the program under test stalled and had to be restarted to continue. A slow startup does not count, nor does
+   * stopping after an injected fatal error, which is acceptable.
    */
   readonly stoodStill: boolean;
-  /** Whether the program works at the end of the trial, so that another trial can follow. */
+  /** Whether the program under test is processing records again, so that another fault can be injected. */
   readonly isHealthy: boolean;
   /** The reason why the result is inconclusive, such as "the program could not be frozen", or null. */
   readonly doubt: string | null;
   /** A remark for the report, about behavior that is notable but violates no guarantee. */
   readonly note: string | null;
   /**
-   * True if the program was killed after committing a record but before writing its output, and still wrote that output
-   * after the restart.
+   * True if the program under test was killed between committing a record's offset and writing the record's output, but
+   * still wrote that output after the restart.
    */
   readonly hasRecoveredCommitted: boolean;
   /** The number of times that the program exited on its own. */
@@ -43,8 +43,8 @@ export type FaultTrialResult = {
 };
 
 /**
- * How long to wait for missing output before a committed record counts as lost. The program may still be retrying the
- * write or draining an outbox.
+ * How long to wait for the output of an input record whose offset is committed, before counting the record as lost. The
+ * program under test may still be retrying the write or draining an outbox.
  */
 const lateRetryMs = 8000;
 
@@ -60,8 +60,8 @@ export async function runFaultTrial(
   const restartedMs = instances.startedMs;
   const struckMs = strike?.atMs ?? null;
   const lastMs = Math.max(struckMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);
-  // After a fatal error, a program may either recover or stop, and both are acceptable. So use a shorter timeout, and
-  // do not report a stop as a stall.
+  // A program is allowed to stop after a fatal error. Do not report that as a stall, and do not wait the full timeout
+  // for a recovery that may never come.
   const mayStop = moment.disturbance === 'fatal';
   const hasResumed = await program.recover(mayStop ? program.patience.silenceMs : undefined);
   const lastWords = hasResumed ? null : (instances.lastLines.at(-1) ?? null);
@@ -75,14 +75,14 @@ export async function runFaultTrial(
   }
   const stoodStill = !hasResumed && isHealthy && !mayStop && !wasStarting;
   const count = ledger.endTrial(program.settledRecords);
-  // Wait for late retries before counting a record as lost. After a kill there is nothing to wait for, because the new
-  // process resumes from the committed offsets. A program that stores its progress elsewhere may still redo the record,
-  // so wait in that case too.
+  // Wait for late retries before counting a record as lost. Skip the wait only if the program under test was killed and
+  // resumes from committed offsets, because its pending retries died with the old process.
   if (moment.disturbance !== 'kill' || !ledger.usesCommits) {
     await program.pollUntil(() => count().lost.length === 0, lateRetryMs);
   }
-  // Output in Kafka counts as written by the new process only if it appeared after that process's first request.
-  // Earlier output may come from a write that was in flight at the kill.
+  // If the program under test was killed and restarted, attribute a record in an output topic to the new process only
+  // if it appeared after that process's first request. An earlier record may come from a write that the old process had
+  // in flight.
   const resumedMs = program.conversation.firstRequestAfter(restartedMs);
   const isFromNewProcess = ({ topic, absentUntilMs }: ProgramOutputRecord): boolean =>
     absentUntilMs > (topic === null ? lastMs : resumedMs);

@@ -1,4 +1,4 @@
-// Observes a program without faults, to learn what its normal results and times are.
+// Observes the program under test before any fault is injected, to learn its normal output and timings.
 
 import {
   chooseRecordsToResend,
@@ -17,8 +17,8 @@ export type ProgramBaseline = {
   readonly records: readonly InputRecord[];
   readonly patterns: readonly OutputCountsByTopic[];
   /**
-   * Set if two identical input records produced different output counts without any fault, in which case missing output
-   * does not prove a loss. Describes the mismatch. Null otherwise.
+   * Describes a case in which two equivalent input records produced different numbers of output records although no
+   * fault was injected. Missing output then does not prove a loss. Null if no such case was seen.
    */
   readonly irregularity: string | null;
   readonly earlyCommits: readonly EarlyCommit[];
@@ -26,14 +26,14 @@ export type ProgramBaseline = {
 };
 
 /**
- * The number of records to observe. For a slow program, two records per partition are enough once `sampleMsMax` has
- * passed.
+ * The number of input records to observe in order to learn the normal behavior of the program under test. A slow
+ * program gets a smaller sample (see `sampleMsMax`).
  */
 const sampleSize = 48;
 const sampleMsMax = 6000;
 /**
- * How long to watch a program that processes records concurrently for a commit that precedes the record's output. Such
- * commits can be rare, so the normal sample may miss them.
+ * Extra observation time for a program that processes records concurrently. Such a program may commit an offset before
+ * it has written the record's output, but so rarely that a short observation misses it.
  */
 const workerPoolMs = 15_000;
 /** How long to wait for the first commit. Kafka Streams commits every 30 s by default. */
@@ -92,7 +92,10 @@ function findEarlyCommitsOf(program: ProgramUnderTestContext, records: readonly 
   );
 }
 
-/** Returns a lower bound for the time at which the record's last output was written, or 0 if it has no output. */
+/**
+ * Returns the latest time at which some of the program's output for this input record is known to have been still
+ * missing, or 0 if the record has no output.
+ */
 function findAbsenceEnd({ ledger }: ProgramUnderTestContext, record: InputRecord): number {
   return Math.max(0, ...ledger.resultsOf(record).map(({ absentUntilMs }) => absentUntilMs));
 }

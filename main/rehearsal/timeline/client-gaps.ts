@@ -12,7 +12,9 @@ export type ClientInterruption = {
    * The affected partitions. Empty while the run is in progress, because the live samples have no per-partition data.
    */
   readonly partitions: readonly string[];
-  /** The longest time that a single partition was unavailable during the interruption, or null while it is ongoing. */
+  /**
+   * The longest time that any single partition was unavailable in this period. Null if the period has not ended yet.
+   */
   readonly longestMs: number | null;
   /** True if writes were only slow during this period, rather than blocked. */
   readonly isSlow?: boolean;
@@ -32,8 +34,8 @@ export const blockedWriteThresholdMs = 250;
 /** A group counts as blocked once it has read nothing for this long despite a backlog. */
 const unreadFromMs = 500;
 /**
- * A write interruption shorter than this is always reported as blocked writes, because it has too few samples to show
- * whether writes were only slow.
+ * The minimum duration of a write outage that can be labeled "slow" instead of "blocked". A shorter one has too few
+ * samples to distinguish the two.
  */
 const slowFromMs = 2000;
 /**
@@ -88,9 +90,9 @@ export function formatInterruptionLabel(kind: ClientOutage['kind'], gap: ClientI
 }
 
 /**
- * Whether acknowledgements were late but kept arriving during the gap. When writes are blocked, the oldest record waits
- * for the whole gap. So writes count as merely slow if no record failed and the longest wait was less than half of the
- * gap.
+ * Whether writes were only slow, not blocked, during `gap`, a period in which acknowledgements were late. If writes are
+ * blocked, the oldest record waits for the whole period. So writes count as slow if no record failed and the longest
+ * wait was less than half of the period.
  */
 function areWritesSlow(gap: ClientInterruption, clients: readonly string[], samples: readonly DrillSample[]): boolean {
   const toMs = gap.toMs ?? samples.at(-1)?.atMs ?? gap.fromMs;
@@ -112,7 +114,8 @@ function sampleWriteGaps(name: string, samples: readonly DrillSample[]): readonl
   let before = { atMs: 0, acknowledged: 0, failed: 0 };
   for (const { atMs, producers } of samples) {
     const { acknowledged = 0, failed = 0, unansweredMs = 0 } = producers[name] ?? {};
-    // A record that is rejected immediately is never pending, but its failure still counts as an outage.
+    // The wait time (`unansweredMs`) does not reveal writes that are rejected immediately, so also count a sample with
+    // new failures and no new acknowledgements as an outage.
     const isRefused = failed > before.failed && acknowledged === before.acknowledged;
     if (unansweredMs >= blockedWriteThresholdMs || isRefused) {
       open ??= { fromMs: isRefused ? before.atMs : atMs - unansweredMs, untilMs: atMs };
@@ -123,7 +126,8 @@ function sampleWriteGaps(name: string, samples: readonly DrillSample[]): readonl
     }
     before = { atMs, acknowledged, failed };
   }
-  // End the outage if the producer was stopped before it recovered.
+  // Writes never recovered. The outage is ongoing if the latest sample still shows blocked writes. Otherwise, for
+  // example if the producer was stopped, it ends at the last sample that did.
   if (open !== null) gaps.push(sampledGap(open.fromMs, open.untilMs < before.atMs ? open.untilMs : null));
   return gaps;
 }
@@ -150,9 +154,9 @@ export function listNamesInSamples(of: 'producers' | 'groups' | 'topics', sample
 }
 
 /**
- * Classifies a producer's longest interruption. Writes were only `slow` if no record failed and even the slowest
- * acknowledgement took less than half of the interruption. Otherwise, or if the interruption was too short to judge,
- * they were `blocked`.
+ * Classifies a producer's longest period of late acknowledgements. If writes are `blocked`, one record waits for about
+ * the whole period. If the period is long and every record was acknowledged in less than half of it, writes kept
+ * completing and were only `slow`.
  */
 export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lessons, nextDrillAfter } from './course.ts';
 
-test('the lessons list every built-in drill exactly once, apart from the incident-*.yaml drills', () => {
+test('the built-in course includes every built-in drill exactly once, except the incident-*.yaml drills', () => {
   const catalog = readdirSync(new URL('../drills/catalog', import.meta.url))
     .filter((file) => !file.startsWith('incident-'))
     .map((file) => file.replace('.yaml', ''));

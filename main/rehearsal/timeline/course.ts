@@ -28,7 +28,10 @@ export type Lesson = {
    */
   readonly introduction: string;
   readonly steps: readonly CourseStep[];
-  /** The names of optional drills related to this lesson. They are not required to complete it. */
+  /**
+   * The names of optional drills that explore this lesson's subject further. A user can complete the lesson without
+   * running them.
+   */
   readonly furtherDrills: readonly string[];
 };
 
@@ -219,7 +222,7 @@ export const lessons: readonly Lesson[] = [
 ];
 
 export type NextDrill = {
-  /** The name of a catalog drill. */
+  /** The file name of a built-in drill in drills/catalog, without `.yaml`. */
   readonly name: string;
   readonly lesson: Lesson;
 };

@@ -6,7 +6,7 @@ const mark = (atMs: number, text: string, count = 1): ClientTimelineEvent => {
   return { atMs, client: 'checkout', kind: 'failed', text, count, untilMs: atMs + count };
 };
 
-test('mergeClientMarks replaces a repeated timeline event with the version that has the new count', () => {
+test('mergeClientTimelineEvents updates the repeat count of a known event instead of adding a duplicate', () => {
   const known = [mark(10, 'gives up'), mark(20, 'joins')];
   const joined = mergeClientTimelineEvents(known, [mark(10, 'gives up', 40), mark(30, 'gives up')]);
   expect(joined.map(({ atMs, count }) => [atMs, count])).toEqual([

@@ -1,4 +1,4 @@
-// Merges updates into a list of client timeline events. An event that is published again replaces its earlier version.
+// Keeps the list of a drill's client events up to date. An event that is published again replaces its earlier version.
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 

@@ -47,13 +47,13 @@ it('splits the longest write outage into phases, including those of a controller
   expect(outage?.ms).toBe(wait.toMs - 1141);
 });
 
-it('adds an "earlier" phase to an outage if records were already unacknowledged before the fault', () => {
+it('if writes were already waiting before the fault, that time is the first phase of the outage', () => {
   const outage = findLongestElectionOutage({ elections: [partition], gaps: [{ ...wait, fromMs: 941 }] });
   expect(outage?.phases[0]).toMatchObject({ name: 'earlier', ms: 200 });
   expect(outage?.ms).toBe(wait.toMs - 941);
 });
 
-it('findLongestElectionOutage describes the longest election instead if no election ended the longest write outage', () => {
+it('findLongestElectionOutage falls back to the slowest election if the longest write outage is unrelated to an election', () => {
   const elsewhere = { ...wait, partition: 'payments-1' };
   expect(findLongestElectionOutage({ elections: [partition], gaps: [elsewhere] })).toMatchObject({
     title: 'From the fault to the first write at the new leader of payments-0',

@@ -64,7 +64,7 @@ const caughtUp: PhaseDescription = {
   setting: null,
 };
 
-/** An outage that was ended by an election, with its phases. */
+/** A write outage or an election, split into phases. */
 export type OutageBreakdown = {
   readonly title: string;
   readonly ms: number;
@@ -79,14 +79,14 @@ type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
  */
 const faultToleranceMs = 250;
 /**
- * If a record had been unacknowledged for at least this long when the fault occurred, that time is shown as its own
- * phase of the outage. A shorter wait is normal request latency.
+ * The minimum length of the "earlier" phase, the part of a producer's wait that precedes the fault. Anything shorter is
+ * normal request latency.
  */
 const earlierFromMs = 50;
 
 /**
- * Returns the longest write outage, split into phases, if an election ended it. Otherwise returns the longest election,
- * or null if there is none.
+ * Splits the longest write outage into phases. If that outage was not ended by an election, splits the slowest election
+ * into phases instead. Returns null if there is no election to describe.
  */
 export function findLongestElectionOutage(verdict: Judged): OutageBreakdown | null {
   const { elections, gaps } = verdict;
@@ -109,8 +109,8 @@ export function findLongestElectionOutage(verdict: Judged): OutageBreakdown | nu
       ...(backlogMs < 0.5 ? [] : [{ ...caughtUp, ms: backlogMs }]),
     ];
     const outage = outageOf(`The longest wait, for writes to ${ended.of}`, phases);
-    // The phase durations may add up to slightly less than the measured outage. Use the larger value, so that it agrees
-    // with the outage duration reported elsewhere.
+    // The sum of the phases (`outage.ms`) can be slightly less than the wait that the producer measured. Never report
+    // less than that wait, because it is also shown elsewhere.
     return outage && { ...outage, ms: Math.max(outage.ms, wait.toMs - wait.fromMs) };
   }
   const longest = longestElection(verdict);
@@ -153,7 +153,7 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
   return phases.flatMap(([words, ms]) => (ms === null || ms < 0.5 ? [] : [{ ...words, ms }]));
 }
 
-/** Returns each phase with its start and its length as percentages of the outage, for drawing it as a bar. */
+/** Lays out the phases of an outage as segments of a bar. `left` and `width` are percentages of the total duration. */
 export function layOutElectionPhases({
   ms,
   phases,

@@ -73,7 +73,7 @@ test('never rounds a small value down to zero or a percentage up to 100 %', () =
   expect([7_200_000, 200 * 3_600_000].map(formatAge)).toEqual(['2 h ago', '8 d ago']);
 });
 
-test('formats lists and plurals', () => {
+test('formatList joins items with commas and "and", and plural matches the noun to the count', () => {
   expect([[], [1], [1, 2], [1, 2, 3]].map(formatList)).toEqual(['none', '1', '1 and 2', '1, 2 and 3']);
   expect([plural(1, 'partition'), plural(12_000, 'partition')]).toEqual(['1 partition', '12,000 partitions']);
 });

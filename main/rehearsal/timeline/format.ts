@@ -84,8 +84,8 @@ const periods = [
 ] as const;
 
 /**
- * Formats a round duration with a single unit, such as `30 s`, `15 min` or `7 d`. Other values are formatted by
- * `formatDuration`.
+ * Formats a duration that is a whole number of one unit, such as `30 s`, `15 min` or `7 d`. Other values are formatted
+ * by `formatDuration`.
  */
 export function formatPeriod(ms: number): string {
   const unit = periods.find(([length]) => ms >= length && ms % length === 0 && (length > 1_000 || ms < 60_000));

@@ -17,7 +17,7 @@ const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAt
   onCall: { noticedAtMs, diagnosedAtMs, diagnoses: [], repairs: [] },
 });
 
-test('incidentLessonText reports whether noticing, diagnosing or fixing took longest, and the first visible symptom', () => {
+test('the feedback after an incident says whether the user spent longest noticing, diagnosing or fixing it', () => {
   expect(incidentLessonText(report(30_000, 40_000, 41_000))).toBe(
     'Most of the time (20.0 s) was spent noticing it. Visible sign: records fail.',
   );
@@ -34,7 +34,7 @@ test('incidentLessonText reports whether noticing, diagnosing or fixing took lon
   expect(incidentLessonText({ ...report(1, 1, 1), onCall: null })).toBeNull();
 });
 
-test('describeIncidentOutcome distinguishes finding the cause from fixing it', () => {
+test("describeIncidentOutcome reports separately whether the user found an incident's cause and whether the user fixed it", () => {
   expect(describeIncidentOutcome(report(11_000, 12_000, 13_000))).toBe('Found and fixed');
   expect(describeIncidentOutcome(report(11_000, 12_000, null))).toBe('Found, not fixed');
   expect(describeIncidentOutcome(report(11_000, null, 13_000))).toBe('Fixed, cause not found');

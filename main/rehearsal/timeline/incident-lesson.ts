@@ -4,9 +4,8 @@ import { areClientsHealthy, type IncidentReport } from '../../contract/incident-
 import { formatDuration } from './format.ts';
 
 /**
- * Returns feedback on how the user noticed, diagnosed and fixed the incident. It names the first of these steps that
- * the user failed, or the slowest step if all succeeded. Returns null if no user was on call or the incident never
- * began.
+ * Returns feedback on how the user handled an incident. It names the first step (noticing, diagnosing, fixing) that was
+ * not completed, or else the slowest step. Returns null if the incident ran without user participation or never began.
  */
 export function incidentLessonText(report: IncidentReport): string | null {
   const { brokeAtMs, wellAtMs, signals, onCall } = report;

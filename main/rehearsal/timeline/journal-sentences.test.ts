@@ -35,7 +35,7 @@ test('warns about a partition without a leader and about an unclean election', (
   expect(sentenceFor({ ...elected, unclean: true })).toContain('records may be lost');
 });
 
-test('the sentence for a rejected quorum vote includes the reason', () => {
+test('describeJournalEvent includes the reason for a rejected quorum vote', () => {
   expect(
     sentenceFor({
       kind: 'quorum.voteAnswered',

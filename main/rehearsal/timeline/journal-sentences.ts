@@ -1,5 +1,5 @@
-// Describes every kind of journal event in a sentence, and assigns each kind a category, a severity and an importance
-// for display.
+// Turns each cluster event (`JournalEvent`) into a sentence, and defines how each kind of event is displayed: its
+// category, label, color and priority.
 
 import { describeFault, describeHeldMessage } from '../../core/fault-text.ts';
 import type { JournalEntry, JournalEvent, JournalKind } from '../../contract/views.ts';
@@ -46,8 +46,8 @@ type EventStyle = {
   readonly label: string;
   readonly tone: EventTone;
   /**
-   * The event's priority for the one-line commentary on screen. It shows the latest event of weight 2, or else the
-   * latest of weight 1. Events of weight 0 are never shown there.
+   * The event's display priority. The one-line summary on screen picks the latest event of weight 2, or else the latest
+   * of weight 1, and never an event of weight 0.
    */
   readonly weight: 0 | 1 | 2;
 };
@@ -122,7 +122,8 @@ export function eventStyleOf(entry: JournalEntry): EventStyle {
     return entry.wanted ? { ...style, tone: 'plain', weight: 0 } : { ...style, label: 'Crashed', weight: 2 };
   if (entry.kind === 'partition.leaderElected' && (entry.leader < 0 || entry.unclean))
     return { ...style, label: entry.leader < 0 ? 'Leader lost' : 'Unclean election', tone: 'bad' };
-  // Do not narrate the clearing of a `hold` fault, because releasing or dropping the held message has its own event.
+  // A `hold` fault intercepts a message. Give the end of that fault the lowest display priority, because releasing or
+  // dropping the message has its own event.
   if (entry.kind === 'fault.cleared' && entry.fault.kind === 'hold') return { ...style, weight: 0 };
   return style;
 }

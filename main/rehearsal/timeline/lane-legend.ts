@@ -72,7 +72,10 @@ export const timelineSymbolSvgPaths: Readonly<Record<TimelineMarker['shape'], st
   tick: 'M-1.25-6h2.5v12h-2.5z',
 };
 
-/** The label's offset in pixels from the start of its bar. It leaves room for a symbol there. */
+/**
+ * The label's offset in pixels from the start of its bar, so that it does not overlap an event symbol drawn at the
+ * start.
+ */
 const barLabelInset = 9;
 const markRadius = 6;
 const letterWidth = 5.8;

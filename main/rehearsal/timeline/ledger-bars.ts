@@ -9,7 +9,8 @@ export const recordOutcomeChartTitle = 'Record outcomes by client';
 export type RecordOutcomeBar = {
   readonly label: string;
   /**
-   * One bar segment for each outcome that occurred. `share` is the segment's width as a fraction of the longest bar.
+   * The bar's segments, such as the records that were written once, duplicated or lost. `share` is a segment's width as
+   * a fraction of the longest bar in the chart.
    */
   readonly parts: readonly { readonly text: string; readonly tone: StatusColor; readonly share: number }[];
 };
@@ -19,7 +20,7 @@ export function buildRecordOutcomeBars({ ledgers = [], producers }: DrillVerdict
   return ledgers.map(({ client, once, twice, lost, lostAcknowledged, unknown }) => {
     const acks = producers.find(({ producer }) => producer === client)?.acks;
     // A missing record that was never acknowledged is shown as failed rather than lost. With acks=0 there are no
-    // acknowledgements, so that distinction is not made.
+    // acknowledgements, so every missing record is shown as lost.
     const failed = acks === '0' ? 0 : lost - lostAcknowledged;
     const outcomes: readonly (readonly [number, string, StatusColor])[] = [
       [once, 'written once', 'ok'],

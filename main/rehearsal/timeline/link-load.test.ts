@@ -8,7 +8,7 @@ function sample(second: number, ...fetched: number[]): DrillSample {
 }
 const samples = [sample(0), sample(1, 500, 500), sample(2, 600, 520), sample(3, 710, 540), sample(5, 830, 660)];
 
-test("computeLinkLoads reports a link's utilization only after a full averaging window under a bandwidth limit", () => {
+test("computeLinkLoads reports a link's utilization only once the samples cover a full averaging window", () => {
   expect(computeLinkLoads(samples).map((loads) => [...loads.values()])).toEqual([[], [], [], [1, 0.2], [0.6, 0.6]]);
 });
 

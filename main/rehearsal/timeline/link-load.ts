@@ -1,4 +1,4 @@
-// Computes how much of each broker's bandwidth limit a drill's consumers used.
+// A drill can limit a broker's bandwidth. This module computes how much of that limit the drill's consumers used.
 
 import type { DrillSample } from '../../contract/drill-views.ts';
 
@@ -12,9 +12,11 @@ const windowMs = 2000;
 export type BandwidthUsageByBroker = ReadonlyMap<string, number>;
 
 /**
- * Returns, for each sample, the fraction of each broker's bandwidth limit that was used in the preceding `windowMs`.
- * Brokers that had no limit at the start of that window are omitted. The fraction is capped at 1, because a response
- * that began before the window is counted in full.
+ * Returns the brokers' bandwidth utilization at each sample, averaged over the preceding `windowMs`. Brokers that had
+ * no bandwidth limit at the start of that window are omitted.
+ *
+ * A response that began before the window is counted in full, which could give more than 100%, so values are capped at
+ * 1.
  */
 export function computeLinkLoads(samples: readonly DrillSample[]): readonly BandwidthUsageByBroker[] {
   let first = -1;

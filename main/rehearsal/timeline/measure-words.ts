@@ -1,4 +1,5 @@
-// Labels and formats a verdict's metrics for screens, reports and the command line.
+// Display labels and value formatting for the metrics that a drill reports. Shared by the screens, the reports and the
+// command line.
 
 import type { ShortenedTimeout } from '../../contract/drill-views.ts';
 import { formatCount, formatPeriod, formatList, plural } from './format.ts';
@@ -72,14 +73,15 @@ const harms: Readonly<Record<string, (count: number) => string>> = {
   workedAgain: (count) => `${formatCount(count)} processed again`,
 };
 /**
- * These measures are reported only if the drill has an expectation for them. Reprocessing is normal after any restart,
- * so it is usually not worth mentioning.
+ * Metrics that are reported only if the drill asserts something about them. `workedAgain` counts reprocessed records,
+ * which are normal after any restart.
  */
 const reportedOnlyIfExpected: ReadonlySet<string> = new Set(['workedAgain']);
 
 /**
- * Returns a text such as `mailer: 98 never processed` for each nonzero failure metric of a consuming client. A metric
- * in `reportedOnlyIfExpected` is included only if `expectedMeasures` lists it.
+ * Returns a text such as `mailer: 98 never processed` for each nonzero failure metric of a consuming client.
+ * `expectedMeasures` names the metrics that the drill asserts on. Some failures are reported only if they are listed
+ * there.
  */
 export function describeConsumerFailures(
   measures: Readonly<Record<string, number | null>>,
@@ -146,14 +148,17 @@ export function shortenedTimeoutsText(timeouts: readonly ShortenedTimeout[] = []
   return `The timeouts of this run are short. With Kafka’s defaults, ${formatList(effects)}.`;
 }
 
-/** Returns a measure's label. For example, `lost.checkout` becomes `Acknowledged and lost, checkout`. */
+/**
+ * Returns the display label of a drill metric. For a per-client metric, named `<metric>.<client>`, the client's name is
+ * appended after a comma.
+ */
 export function formatMeasureLabel(name: string): string {
   const [measure = '', client] = name.split('.', 2);
   const label = labels[measure] ?? measure;
   return client === undefined ? label : `${label}, ${client}`;
 }
 
-/** Formats a measure's value with its unit, such as `412 ms` or `35 %`. */
+/** Formats a drill metric's value with its unit, such as `412 ms` or `35 %`. */
 export function formatMeasureValue(name: string, value: number | null): string {
   if (value === null) return 'not measured';
   const [measure = ''] = name.split('.', 1);

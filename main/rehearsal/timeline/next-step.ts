@@ -1,4 +1,4 @@
-// Chooses the exercise to suggest after a drill has finished, in the app and in the HTML report.
+// Chooses what the app and the HTML report suggest doing after a drill: another drill, or an incident to diagnose.
 
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { nextDrillAfter } from './course.ts';
@@ -6,8 +6,8 @@ import { nextDrillAfter } from './course.ts';
 export type NextDrillSuggestion =
   | { readonly kind: 'drill'; readonly name: string; readonly lesson: string }
   /**
-   * Suggests an incident: an exercise in which the user must diagnose a hidden fault. Used when `nextDrillAfter` has no
-   * drill to suggest.
+   * An incident, in which the user must diagnose a hidden fault. It is suggested when the built-in course has no next
+   * drill.
    */
   | { readonly kind: 'incident'; readonly text: string };
 

@@ -12,7 +12,7 @@ const report = (change: Partial<ProbeReport>, ...outcomes: ProbeMomentResult['ou
     ...change,
   }) as unknown as ProbeReport;
 
-test('probeVerdictText leaves unreached and undecided faults out of its total', () => {
+test("the probe summary's total excludes faults that could not be injected or had an inconclusive result", () => {
   const passed = { outcome: 'passed' } as const;
   expect(probeVerdictText(report(passed, 'not reached', 'sound'))).toBe(
     'Kept exactly-once at the only moment reached.',
@@ -23,7 +23,7 @@ test('probeVerdictText leaves unreached and undecided faults out of its total', 
   expect(probeVerdictText(report({ outcome: 'broken' }, 'sound', 'broken'))).toBe('1 of 2 moments break exactly-once.');
 });
 
-test('an inconclusive probe is reported as "Undecided" even if no violation was found', () => {
+test('an inconclusive probe is reported as "Undecided" even if the program never violated its delivery guarantee', () => {
   const undecided = report({ outcome: 'undecided', undecided: 'time ran out' }, 'sound', 'sound');
   expect(formatProbeReportTitle(undecided)).toBe('Undecided');
   expect(probeVerdictText(undecided)).toBe('Undecided: time ran out. No violation was found at 2 moments.');
@@ -36,7 +36,7 @@ test('probeOutcome falls back to `passed` and `findings` if a saved report has n
   expect(probeOutcome(report({ passed: false, failure: 'the program keeps exiting' }))).toBe('undecided');
 });
 
-test('probeVerdictText mentions the --only filter when a filtered probe passes', () => {
+test('the summary of a passed probe mentions that --only limited which faults were injected', () => {
   expect(probeVerdictText(report({ outcome: 'passed', only: 'SIGTERM' }, 'sound', 'sound'))).toBe(
     'Kept exactly-once at all 2 moments. The probe was limited to moments that match "SIGTERM".',
   );

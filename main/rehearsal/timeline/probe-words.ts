@@ -1,5 +1,5 @@
-// Display text for a probe, which injects faults into a user's program one at a time ("trials") and checks its delivery
-// guarantee. Shared by the app and the reports.
+// Display text for probes, shared by the app and the reports. A probe injects faults into a user's program, one per
+// trial, and checks that the program keeps its delivery guarantee.
 
 import type {
   ProbeMoment,
@@ -106,7 +106,7 @@ export function describeInjectedFault({ disturbance, api, when }: ProbeMoment): 
   }
 }
 
-/** Summarizes the effects of a trial, such as lost or duplicated records. */
+/** Summarizes the effects of one injected fault on the program under test, such as lost or duplicated records. */
 export function describeTrialImpact({
   outcome,
   lost,

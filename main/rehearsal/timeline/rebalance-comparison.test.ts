@@ -42,7 +42,7 @@ test("a crashed member's partitions count as unassigned from the crash, not from
   expect(turn?.picture.unowned).toEqual([{ fromMs: 1000, toMs: 11_380, count: 1 }]);
 });
 
-test('merges consecutive rounds into one rebalance, and puts all groups on the same axis', () => {
+test('compareRebalances counts a two-round cooperative rebalance as one, and charts all groups over the same time range', () => {
   const events = told(
     [0, rebalancing('a')],
     [10, hold('a', 'one', 'assigned', [0, 1])],

@@ -1,4 +1,4 @@
-// Compares, on one time axis, the rebalances that one event caused in several groups. A group may need several rounds.
+// Compares how several consumer groups rebalanced after the same event, on a shared time axis.
 
 import { layOutRebalanceDiagram, type RebalanceDiagram } from './rebalance-diagram.ts';
 import {
@@ -69,9 +69,8 @@ export function compareRebalances(
 }
 
 /**
- * Returns the rebalances of each group in a drill run. They are counted from the first step of kind `load`, the kind
- * that includes adding or crashing a consumer. A crashed member's partitions count as unassigned from the time of the
- * crash.
+ * Returns the rebalances of each group in a drill run, from the first step that changes the workload (for example by
+ * adding or crashing a consumer). A crashed member's partitions count as unassigned from the time of the crash.
  */
 export function findRebalancesInRun(run: DrillRunRecord): readonly GroupRebalance[] {
   const [first] = run.events;

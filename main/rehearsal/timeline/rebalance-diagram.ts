@@ -1,5 +1,5 @@
-// Lays out the timeline diagram of one rebalance: one row per member that shows when it held partitions, and the
-// periods in which partitions had no owner.
+// Lays out the timeline diagram of one rebalance. Each member has a row that shows when it held partitions. The diagram
+// also marks the periods in which partitions had no owner.
 
 import type { OwnershipSpan, MemberOwnershipHistory, PartitionMove, Rebalance } from './rebalances.ts';
 

@@ -50,7 +50,7 @@ const stable = (generation: number, members: number, protocol: string): JournalE
   protocol,
 });
 
-it('a rebalance lasts from its first trigger until the group is stable, and lists the removed members', () => {
+it('buildGroupHistory times a rebalance from its first trigger until the group is stable, and lists removed members', () => {
   const events = journal(
     [100, { kind: 'group.memberRemoved', groupId, memberId: 'm1', reason: 'session timed out' }],
     [100, rebalancing(4, 'a member left')],

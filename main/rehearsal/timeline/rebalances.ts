@@ -1,7 +1,9 @@
-// Reconstructs a group's rebalances from the journal: which members joined and left, which partitions moved, and how
-// long each partition was unassigned. All times are as the coordinator saw them. A consumer actually stops reading
-// slightly before it reports a revocation. A dead consumer counts as an owner until its session expires, unless the
-// caller provides the time of the crash.
+// Reconstructs a group's rebalances from its coordinator's events: which members joined and left, which partitions
+// moved, and how long each partition was unassigned.
+//
+// Times are as the coordinator saw them, so they lag behind the consumers. A consumer stops reading slightly before it
+// reports a revocation, and a dead consumer counts as an owner until its session expires, unless the caller provides
+// the time of the crash.
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { buildMemberDisplayNames } from './member-name.ts';
@@ -70,7 +72,7 @@ export type MemberOwnershipHistory = {
 export type GroupHistory = {
   /** The group's rebalances, newest first. */
   readonly rebalances: readonly Rebalance[];
-  /** Each member's partition history, sorted by member name. */
+  /** The partitions that each member held over time, sorted by member name. */
   readonly lanes: readonly MemberOwnershipHistory[];
 };
 
@@ -192,7 +194,7 @@ class GroupHistoryBuilder {
   }
 
   #settle(id: string, wallMs: number, entry: Extract<JournalEntry, { kind: 'group.stable' | 'group.empty' }>): void {
-    // If the event that triggered the rebalance is no longer in the journal, the duration of the rebalance is unknown.
+    // If the event that triggered the rebalance was not seen, the duration of the rebalance is unknown.
     const begun = this.#open ?? Object.assign(this.#next, { id, wallMs });
     if (this.#open === null) {
       this.#rebalances.push(begun);

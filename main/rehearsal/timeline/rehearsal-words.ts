@@ -76,7 +76,10 @@ export function buildComparisonRows({
   ];
 }
 
-/** Describes what stopped working during a rehearsed outage, as clauses for the verdict's headline. */
+/**
+ * Lists what stopped working when an outage was rehearsed on a cloned cluster, as short clauses such as `2 partitions
+ * went offline`.
+ */
 export function describeRehearsalOutcome(
   outcome: OutageOutcome,
 ): { readonly text: string; readonly tone: StatusColor }[] {

@@ -50,7 +50,7 @@ test('the y axis grows to fit a lasting increase in the rate', () => {
   expect(writes).toMatchObject({ ceiling: 450, note: null, bands: [] });
 });
 
-test('the writes chart highlights outages using live samples during a run and the final outage list afterwards', () => {
+test('the chart of writes shades an outage both while the drill is running and after it has ended', () => {
   expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes blocked 42.0 s' }]);
   const gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 42_500 } as const;
   const [writes] = buildRunCharts({

@@ -1,4 +1,5 @@
-// Defines a run's charts for the page and the HTML report: their lines, their scale and their shaded outages.
+// Defines the charts of a drill run, for the app and the HTML report: their lines, their scale and their shaded
+// outages.
 
 import type { ClientOutage, DrillChartKind, DrillSample, DrillVerdict } from '../../contract/drill-views.ts';
 import type { IncidentCauseKind } from '../../contract/incident-views.ts';
@@ -14,7 +15,7 @@ import { computeLinkLoads } from './link-load.ts';
 
 export type RunChartLine = {
   readonly label: string;
-  /** The client, topic or broker that the line belongs to. Lines of the same owner have the same color. */
+  /** The client, topic or broker that this chart line measures. Lines with the same owner have the same color. */
   readonly owner: string;
   readonly isDashed: boolean;
   /** One value per sample, or null if it was not measured. */
@@ -30,7 +31,7 @@ export type RunChart = {
   readonly lines: readonly RunChartLine[];
   /** The top of the y axis. Higher values are cut off. */
   readonly ceiling: number;
-  /** A note that gives the peak value if it is above `ceiling`, or null. */
+  /** A note such as `peak of 6,000 is off the scale`. Null if all values fit on the y axis. */
   readonly note: string | null;
   readonly bands: readonly RunChartBand[];
   format(value: number): string;
@@ -41,8 +42,8 @@ const headroom = 1.5;
 /** The quantile that is taken as a line's typical ("steady") value, so that a few outliers do not set the scale. */
 const steadyQuantile = 0.85;
 /**
- * For this many samples after a producer drains its backlog, rates are left out when scaling the y axis. The spike in
- * reads comes slightly later than the spike in writes.
+ * When a producer drains its backlog, the write rate spikes, and the read rate spikes slightly later. To cover both,
+ * this many samples after the drain are ignored when scaling the y axis.
  */
 const catchUpSamples = 3;
 
@@ -69,8 +70,8 @@ export function buildRunCharts(input: ClientInterruptionInput): readonly RunChar
     }));
   const blocked = bands('writes', producers);
   const unread = bands('reads', groups);
-  // The periods to shade in the consumer charts. If the groups had no outage of their own, use the write outages, which
-  // explain why nothing was read.
+  // The periods to shade in the consumer charts: those in which consumers left a backlog unread. If there were none,
+  // shade the periods in which writes were blocked, which explain why nothing was read.
   const stalled = unread.length > 0 ? unread : blocked;
   const writes = lines(producers, (sample, name) => sample.producers[name]?.acknowledgedPerSecond);
   const reads = lines(groups, (sample, name) => sample.groups[name]?.consumedPerSecond);
@@ -111,8 +112,8 @@ function createChart(
 }
 
 /**
- * Takes the `steadyQuantile` quantile of each line's positive values at the samples that pass `isSteady`, and returns
- * the highest result. Returns null if there are no such values.
+ * Returns the typical value of the highest chart line, for scaling the y axis. Zeros and samples that fail `isSteady`
+ * are ignored. Returns null if no values remain.
  */
 function steadyLevel(lines: readonly RunChartLine[], isSteady: (index: number) => boolean): number | null {
   const levels = lines.flatMap(({ values }) => {
@@ -136,7 +137,10 @@ function isCatchingUp(samples: readonly DrillSample[], index: number): boolean {
   );
 }
 
-/** The percentage of its bandwidth limit that each broker sent to the groups. Empty if no broker had a limit. */
+/**
+ * Returns a chart line for each broker that had a bandwidth limit. It shows the consumers' fetch traffic as a
+ * percentage of that limit.
+ */
 function linkLines(samples: readonly DrillSample[]): readonly RunChartLine[] {
   const loads = computeLinkLoads(samples);
   return [...new Set(loads.flatMap((each) => [...each.keys()]))].map((id) => {
@@ -154,7 +158,8 @@ function offsetLines(topic: string, samples: readonly DrillSample[]): readonly R
   const values = (of: 'highWatermark' | 'logEndOffset') =>
     samples.map((sample, index) => {
       const offsets = sample.topics?.[topic];
-      // Earlier Highwater versions saved zeros while the offsets were unknown because there was no leader.
+      // Treat a log end offset that drops back to zero as unknown. Earlier Highwater versions saved zero offsets while
+      // there was no leader.
       const isUnknown =
         offsets === undefined || (offsets.logEndOffset === 0 && firstWritten >= 0 && index > firstWritten);
       return isUnknown ? null : offsets[of];
@@ -174,7 +179,10 @@ const incidentCharts: Readonly<Partial<Record<IncidentCauseKind, DrillChartKind>
   'slow-consumer': 'lag',
   'open-transaction': 'lag',
 };
-/** Matches the names of consumer metrics. If a drill has an expectation for one of them, the lag chart is preferred. */
+/**
+ * Matches the names of consumer metrics. If a drill asserts on such a metric, `chooseMainChart` prefers the lag chart
+ * to the default chart.
+ */
 const consumerMeasures = /^(maxLag|drainMs|crashes|rebalances|partitionsMoved|unownedMs|overtaken|skipped)\b/;
 
 /**

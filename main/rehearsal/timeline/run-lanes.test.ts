@@ -27,12 +27,13 @@ const spansOf = (...samples: readonly DrillSample[]) =>
 
 test("a producer's timeline row shows an outage while its records wait or are rejected", () => {
   expect(spansOf(sample(100, 10, 0), sample(600, 10, 0, 400), sample(700, 30, 0))).toEqual([[200, 700]]);
-  // The outage continues through the sample at 300 ms, which has neither a new failure nor a new acknowledgement.
+  // Only a new acknowledgement shows that writes have recovered, so the outage includes the sample at 300 ms, in which
+  // nothing changed.
   const refused = [sample(100, 10, 0), sample(200, 10, 5), sample(300, 10, 5), sample(400, 10, 9)];
   expect(spansOf(...refused, sample(500, 12, 9))).toEqual([[100, 500]]);
   expect(spansOf(...refused)).toEqual([[100, null]]);
-  // The failures stop without a new acknowledgement, as when the producer is shut down. The gap ends at the last
-  // failure.
+  // If the producer stops sending without having recovered, as when it is shut down, the outage ends at its last failed
+  // write.
   expect(spansOf(...refused, sample(500, 10, 9), sample(600, 10, 9))).toEqual([[100, 400]]);
 });
 

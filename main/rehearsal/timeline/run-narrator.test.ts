@@ -42,7 +42,7 @@ test('describes a leader election together with the fencing and the kill that ca
   );
 });
 
-test('ignores topics and groups that do not belong to the drill', () => {
+test("a drill's commentary ignores events about topics and groups that the drill does not use", () => {
   const stable = (groupId: string): JournalEntry => ({
     kind: 'group.stable',
     groupId,
@@ -83,7 +83,7 @@ test('mentions producer fencing only if the transactional id was used earlier in
   ).toEqual([null, null, 'drill-exact has a new process with epoch 1: the previous one is fenced.']);
 });
 
-test('simplifyRebalanceReason names the members of a LeaveGroup request in plain words', () => {
+test('simplifyRebalanceReason rewrites a LeaveGroup reason as "<client> left the group"', () => {
   const member = 'billing-1-0b1c2d3e-0000-4000-8000-0123456789ab';
   expect(simplifyRebalanceReason(`explicit \`LeaveGroup\` request for (${member}) members.`)).toBe(
     'billing-1 left the group',

@@ -8,13 +8,13 @@ import { describeFaultAsClause } from './journal-sentences.ts';
 
 export type CommentarySentence = {
   readonly sentence: string;
-  /** The sentence's importance. 3: central to the drill. 2: worth knowing. 1: incidental. */
+  /** The importance of this line of commentary. 3: central to the drill. 2: worth knowing. 1: incidental. */
   readonly weight: 1 | 2 | 3;
 };
 
 /** The prefix of a drill's topics and groups on a shared cluster. */
 const drillPrefix = 'drill-';
-/** Events that come later than this after a fault are not attributed to it. */
+/** The maximum time between a fault and an event that is attributed to it. */
 const faultAttributionMsMax = 30_000;
 const faults: readonly JournalEntry['kind'][] = [
   'process.killed',
@@ -23,7 +23,7 @@ const faults: readonly JournalEntry['kind'][] = [
   'process.stopping',
   'fault.added',
 ];
-/** The journal events that the commentary can name as the cause of a later event, such as a leader election. */
+/** The events that can be named as the cause of a leader election, an ISR shrink or a similar change. */
 type Reason = Extract<JournalEntry, { kind: 'broker.fenced' | 'broker.controlledShutdown' }>;
 
 export class DrillCommentaryGenerator {
@@ -35,8 +35,9 @@ export class DrillCommentaryGenerator {
   #fault: JournalEvent | null = null;
 
   /**
-   * `topics` are the drill's topics. If their names start with `drill-`, the cluster is shared, so events of groups
-   * without that prefix are skipped too.
+   * `topics` are the drill's topics. Events about other topics are ignored. On a cluster that has other users, a drill
+   * prefixes its topics and groups with `drill-`. So if the topics have that prefix, events about groups without it are
+   * ignored as well.
    */
   constructor(topics: readonly string[]) {
     this.#topics = topics;
@@ -130,8 +131,8 @@ export class DrillCommentaryGenerator {
           2,
         );
       case 'transaction.fenced':
-        // If this run has not used the transactional id yet, the fenced producer is from an earlier run, so do not
-        // mention it.
+        // Skip the event if this drill run has not used the transactional id yet: the fenced producer belongs to an
+        // earlier run.
         if (!this.#transactional.has(entry.transactionalId)) return null;
         return told(
           `${entry.transactionalId} has a new process with epoch ${entry.producerEpoch}: the previous one is fenced`,
@@ -196,7 +197,10 @@ const told = (sentence: string, weight: CommentarySentence['weight']): Commentar
   weight,
 });
 
-/** Simplifies Kafka's log text: rewords a LeaveGroup, and removes UUIDs and details that are "not provided". */
+/**
+ * Makes a coordinator's rebalance reason easier to read. It removes UUIDs and empty fields (`client reason: not
+ * provided`), and shortens the reason for a LeaveGroup request to "<client> left the group".
+ */
 export function simplifyRebalanceReason(reason: string): string {
   return withoutIds(reason)
     .replace(/^explicit `LeaveGroup` request for \((.*)\) members\./, '$1 left the group')

@@ -31,8 +31,8 @@ export function buildTransactionLanes({ events, topics }: TransactionLaneInput):
 export type OpenTransaction = { readonly transactionalId: string; readonly fromMs: number };
 
 /**
- * Adds spans for the transactions that coordinators report as open. Not every transaction has a begin event, because
- * these events are rate-limited, so one that never ends could otherwise be invisible.
+ * Adds a timeline bar for each transaction that its coordinator reports as open. Begin events are rate-limited, so a
+ * transaction that never ends might otherwise not appear at all.
  */
 export function addOpenTransactionSpans(
   lanes: readonly TimelineLane[],
@@ -75,7 +75,8 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
         marks.push({ atMs, shape: 'tick', tone: 'muted', text });
         break;
       case 'transaction.prepared':
-        // If the journal omitted the begin event, take the start time from this event.
+        // Begin events are rate-limited. If this transaction had none, take its start time from the
+        // `transaction.prepared` event.
         open ??= { fromMs: atMs - Math.max(0, wallMs - entry.startedWallMs), preparedMs: null, text };
         open.preparedMs = atMs;
         marks.push({ atMs, shape: 'tick', tone: entry.decision === 'commit' ? 'ok' : 'degraded', text });
@@ -94,8 +95,8 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
         break;
       }
       case 'transaction.fenced':
-        // Show fencing as a failure only if this id has already had a transaction. Otherwise a producer is merely
-        // starting up.
+        // Show fencing as a failure only if this transactional id has already had a transaction in the timeline. Before
+        // that, it only means that a starting producer bumped the epoch.
         if (spans.length > 0 || open !== null) marks.push({ atMs, shape: 'cross', tone: 'lost', text });
         else marks.push({ atMs, shape: 'tick', tone: 'muted', text });
         break;

@@ -1,4 +1,5 @@
-// Builds the summary statistics of a finished drill or incident, for the app and the HTML report.
+// Builds the key numbers, such as lost records and recovery time, that the app and the HTML report show when a drill or
+// an incident exercise has finished.
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';

@@ -4,8 +4,8 @@ import type { IncidentReport } from '../../contract/incident-views.ts';
 import { buildVerdictHeadline } from './verdict-headline.ts';
 
 /**
- * Builds a headline and flattens it to `status | text | unmet expectations`. A highlighted part of the text is written
- * as `[tone: text]`.
+ * Builds the one-sentence summary of a drill's result and flattens it to `status | sentence | failed assertions`. A
+ * colored part of the sentence is written as `[color: text]`, as in `[ok: writes were not blocked]`.
  */
 function headline(changes: Partial<DrillVerdict>): string {
   const { status, parts, unmet } = buildVerdictHeadline({
@@ -27,7 +27,7 @@ function headline(changes: Partial<DrillVerdict>): string {
   return [status, sentence, ...unmet].join(' | ');
 }
 
-test('the headline shows lost records in red even if the drill passed', () => {
+test("a drill's summary sentence shows lost records in red even if the drill expected the loss and passed", () => {
   expect(headline({ measures: { lost: 61, 'lost.quick': 61, 'lost.safe': 0 } })).toBe(
     'Passed | [lost: Producer “quick” (acks=1) lost 61 acknowledged records], and [ok: writes were not blocked].',
   );
@@ -41,7 +41,7 @@ test('the headline shows an outage in amber and names the new leader', () => {
   );
 });
 
-test('the headline does not claim that no records were lost if losses were not measured', () => {
+test("a drill's summary sentence reports unmeasured losses as unmeasured, not as zero", () => {
   expect(headline({ measures: { lost: null } })).toContain('| Losses were not measured');
   expect(headline({ passed: false, failure: 'the run was stopped' })).toBe(
     'Failed | [lost: The run did not finish: the run was stopped].',

@@ -36,7 +36,8 @@ export function buildVerdictHeadline(verdict: DrillVerdict): DrillResultHeadline
     };
   }
   const unmet = expectations
-    // For an incident, `status` already shows whether the cause was found and fixed, so do not repeat that here.
+    // An incident's `status` already shows whether the user found and fixed the cause, so leave those two metrics out
+    // of `unmet`.
     .filter((each) => !each.passed && !(incident && /^(diagnosisMs|repairMs)$/.test(each.measure)))
     .map(
       ({ measure, actual, expected }) =>
@@ -77,8 +78,8 @@ function toSentence(clauses: readonly Clause[]): readonly Clause[] {
 }
 
 /**
- * The metrics that count client failures, most severe first. Each text follows the client's name in the headline, as in
- * "billing never processed 3 records".
+ * The metrics that count harm to clients, most severe first. Each `text` returns the rest of a clause that starts with
+ * the client's name, as in "billing never processed 3 records".
  */
 const harms: readonly (readonly [measure: string, tone: StatusColor, text: (count: number) => string])[] = [
   ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
@@ -96,7 +97,7 @@ const harms: readonly (readonly [measure: string, tone: StatusColor, text: (coun
   ['standstills', 'degraded', (count) => `stalled ${plural(count, 'time')}`],
   ['workedAgain', 'degraded', (count) => `repeated its work for ${plural(count, 'record')}`],
 ];
-/** The maximum number of client failures that the headline mentions. */
+/** The maximum number of client failures in the one-sentence summary of a drill's result. */
 const harmsMax = 3;
 
 function describeHarms({ measures, producers, expectations }: DrillVerdict): readonly Clause[] {
@@ -104,7 +105,8 @@ function describeHarms({ measures, producers, expectations }: DrillVerdict): rea
     Object.entries(measures).flatMap(([name, count]) => {
       const [measure, client] = name.split('.', 2);
       if (measure !== harm || client === undefined || count === null || count <= 0) return [];
-      // Reprocessing is common after a restart, so mention it only if the drill has an expectation for it.
+      // `workedAgain` counts reprocessed records. That is common after a restart, so mention it only if the drill
+      // asserts on this metric.
       if (harm === 'workedAgain' && !expectations.some((each) => each.measure === name)) return [];
       const acks = producers.find(({ producer }) => producer === client)?.acks;
       const subject =

@@ -32,7 +32,7 @@ const election = (changes: Partial<ElectionRecord> = {}): ElectionRecord => ({
   ...changes,
 });
 
-it('an outage lasts from the first error, through finding the new leader, to the next acknowledgement', () => {
+it("reconstructOutages measures an outage up to the next acknowledgement and links it to the partition's election", () => {
   const marks = [
     mark(1050, 'error', 'NETWORK_EXCEPTION from orders-0', 4),
     mark(1100, 'refresh', 'still broker 1', 7),

@@ -18,7 +18,7 @@ export type ClientPartitionOutage = {
   readonly leaderText: string;
   /** The period from the first to the last NOT_ENOUGH_REPLICAS error, or null if there was none. */
   readonly refused: { readonly fromMs: number; readonly toMs: number } | null;
-  /** The time of the first acknowledgement after the errors, or null if the client never recovered. */
+  /** The time of the acknowledgement that ended the outage, or null if the client never recovered. */
   readonly recoveredAtMs: number | null;
   /** The election that the client waited for, or null if none was found. */
   readonly election: ElectionRecord | null;
@@ -39,7 +39,7 @@ export const outagePhaseLabels: Readonly<Record<OutagePhase['name'], string>> = 
   writing: 'until acknowledged',
 };
 
-/** An election that happened more than this long before an outage's first error is not linked to that outage. */
+/** How far back from the start of an outage to search for a related election. */
 const electionWithinMs = 60_000;
 
 export function reconstructOutages(
@@ -92,8 +92,9 @@ function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly Ele
 }
 
 /**
- * Returns the partition's last election before the client recovered, or null if there is none. Elections more than
- * `electionWithinMs` before the first error are ignored as unrelated.
+ * Finds the election related to an outage that lasted from `errorAtMs` to `recoveredAtMs`: the partition's last
+ * election before the recovery. Returns null if there is none, or if it preceded the outage by more than
+ * `electionWithinMs`.
  */
 function electionOf(
   partition: string,
@@ -107,7 +108,7 @@ function electionOf(
         of === partition &&
         decidedAtMs <= (recoveredAtMs ?? Infinity) &&
         decidedAtMs >= errorAtMs - electionWithinMs &&
-        // Also ignore an election whose triggering fault occurred long before the outage began.
+        // An election that was triggered by a fault long before the outage is unrelated to it.
         (faultAtMs ?? decidedAtMs) >= errorAtMs - electionWithinMs,
     ) ?? null
   );
@@ -128,10 +129,11 @@ export function splitOutageIntoPhases(outage: ClientPartitionOutage, endMs: numb
   const phases: OutagePhase[] = [
     { name: 'unnoticed', fromMs: begin, toMs: errorAtMs },
     { name: 'deciding', fromMs: errorAtMs, toMs: decided },
-    // Without a leader change, this phase is spent waiting for responses rather than finding the new leader.
+    // If the leader changed, the client spends this part of the outage finding the new one (`learning`). Otherwise it
+    // is just waiting for responses (`unanswered`).
     { name: election === null && leaderAtMs === null ? 'unanswered' : 'learning', fromMs: decided, toMs: refusedFrom },
-    // NOT_ENOUGH_REPLICAS can only come from the leader. So this phase starts at the first such error, even if that
-    // precedes `leaderAtMs`.
+    // Only the leader returns NOT_ENOUGH_REPLICAS, so the first such error proves that the client has found the leader.
+    // The `refused` phase starts there, even if the client reports the new leader later.
     { name: 'refused', fromMs: refusedFrom, toMs: refusedTo },
     { name: 'writing', fromMs: refusedTo, toMs: end },
   ];

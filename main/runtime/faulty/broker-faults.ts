@@ -61,8 +61,8 @@ export type BrokerErrorResponseFault = {
   /** The number of requests to fail, or null for no limit. */
   readonly count: number | null;
   /**
-   * How many requests this fault has already failed. The supervisor keeps this count, so that a restarted broker does
-   * not start again from zero.
+   * The number of requests that have already been given the error. The supervisor keeps this count, so that a restarted
+   * broker does not start again from zero.
    */
   readonly failed: number;
 };

@@ -140,7 +140,7 @@ export class FaultyConnection implements Connection {
     this.#out?.stop();
     const incoming = this.#in;
     if (incoming === null || this.#isDestroyed || incoming.isOpen) this.#reportClose(reason);
-    // Queue the peer's close behind the delayed incoming data, so that the close is also subject to the link's faults.
+    // Queue the close event behind the delayed incoming data, so that injected network faults delay it too.
     else incoming.sendClose('end', reason);
   }
 
@@ -163,8 +163,8 @@ export class FaultyConnection implements Connection {
   }
 
   /**
-   * Pauses or resumes the socket. It is paused while incoming data cannot be delivered, so that a cut link fills the
-   * peer's send buffer.
+   * Pauses the socket while incoming data cannot be delivered, and resumes it otherwise. During a simulated network
+   * partition, the peer's send buffer then fills up as it would in a real one.
    */
   #updateReading(): void {
     const incoming = this.#in;

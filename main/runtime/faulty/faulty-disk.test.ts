@@ -48,7 +48,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('log')).toBe('safe');
   });
 
-  it('deletes the marker files whose presence tells a restarted broker that no power was lost', () => {
+  it('deletes the boot id marker files, so that a restarted broker detects the simulated power loss', () => {
     nodeDisk().markPower(at('former'));
     expect(disk.hasKeptPower(at('former'))).toBe(true);
     disk.markPower(at('mark'));
@@ -113,7 +113,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('removed')).toBe('m');
   });
 
-  it('keeps an earlier file creation and rename once any other file is synced, like a journaling file system', () => {
+  it('syncing any file makes earlier file creations and renames durable, as on a journaling file system', () => {
     writeParts('made', '');
     disk.rename(at('made'), at('named'));
     writeParts('other', 'x', 'sync');
@@ -186,7 +186,7 @@ describe('FaultyDisk when full', () => {
 });
 
 describe('FaultyDisk with delays', () => {
-  it('blocks on writes and synchronous syncs, and delays asynchronous syncs without blocking', async () => {
+  it('injected delays block the process in `write` and `syncNow`, but only delay the promise from `sync`', async () => {
     setFaults({ syncDelayMs: 30, writeDelayMs: 7 });
     const file = disk.open(at('log'), 'create');
     blockedMs = 0;

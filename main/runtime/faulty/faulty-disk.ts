@@ -38,8 +38,8 @@ export class FaultyDisk implements Disk {
   #usedBytes = 0;
   #hasLostPower = false;
   /**
-   * Paths of the marker files that a restarted broker uses to verify that no power was lost (see `hasKeptPower`).
-   * `losePower` removes them.
+   * The paths of the marker files that store the OS boot id (see `markPower`). A simulated power loss does not change
+   * the boot id, so `losePower` deletes these files instead.
    */
   readonly #powerMarks = new Set<string>();
 
@@ -83,8 +83,8 @@ export class FaultyDisk implements Disk {
       file.close();
     }
     this.#directoryChanges.rollBack(this.#base, torn);
-    // The power loss is only simulated, so these marker files would still be valid and `hasKeptPower` would report that
-    // no power was lost. Remove them.
+    // A restarted broker detects a power loss by comparing the OS boot id with the one saved in a marker file. A
+    // simulated power loss does not reboot the machine, so delete the markers instead.
     for (const path of this.#powerMarks) this.#base.remove(path);
     return { lostFiles, lostBytes };
   }
@@ -144,9 +144,9 @@ export class FaultyDisk implements Disk {
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#base.remove(path);
     this.#files.delete(path);
-    // To undo a removal, a simulated power loss needs an in-memory copy of the contents. There is none for a directory
-    // or a large file, so treat this removal as durable. Directory changes become durable in order, so this includes
-    // all earlier ones.
+    // A simulated power loss can undo a removal only from an in-memory copy of the contents, and there is none for a
+    // directory or a large file. In that case, mark the removal as durable. Directory changes become durable in order,
+    // so mark all earlier changes as durable too.
     if (contents === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
     else this.#directoryChanges.add({ kind: 'removed', path, contents });
   }
@@ -165,8 +165,8 @@ export class FaultyDisk implements Disk {
     if (!this.#base.exists(path)) return;
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#files.delete(path);
-    // Update `#directoryChanges` before the await below. Otherwise a rename made in the meantime would be logged ahead
-    // of this removal, and a simulated power loss would undo them in the wrong order.
+    // `#directoryChanges` is the undo log for a simulated power loss. Record the removal there before the await below.
+    // Otherwise a concurrent rename could be recorded first, and the two would be undone in the wrong order.
     if (contents === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
     else this.#directoryChanges.add({ kind: 'removed', path, contents });
     await this.#base.discard(path);

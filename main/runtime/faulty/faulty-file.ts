@@ -14,8 +14,8 @@ export type FaultyFileDependencies = {
   directoryChangeMark(): number;
   markDirectoryChangesDurable(mark: number): void;
   /**
-   * Reports that this file keeps `bytes` more bytes of old data in memory, to undo overwrites and truncations on a
-   * power loss. The disk limits the total.
+   * Reports additional memory that this file uses to keep overwritten or truncated data, which a simulated power loss
+   * restores. The disk uses these reports to limit that memory across all files.
    */
   addSavedBytes(bytes: number): void;
 };

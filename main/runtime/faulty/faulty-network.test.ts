@@ -14,7 +14,7 @@ const host = '127.0.0.1';
 const clock = nodeClock();
 const peerId = 2;
 let listener: Listener;
-/** The peer's ends of the connections. The peer echoes all text in upper case. */
+/** The connections accepted by the echo server, which plays the peer broker and echoes all text in upper case. */
 let echoes: Connection[];
 let network: FaultyNetwork;
 let opened: Connection[];
@@ -106,7 +106,7 @@ describe('a cut link', () => {
     await until(() => side.text === 'ONE TWO THREE');
   });
 
-  it('does not corrupt data queued during the cut when the receiver supplies the read buffer', async () => {
+  it('does not corrupt data queued during the cut if the receiver provides its own buffer through nextReadBuffer', async () => {
     const connection = await network.connect({ host, port: listener.port, timeoutMs: 2000 });
     opened.push(connection);
     const received = Buffer.alloc(300_000);
@@ -135,7 +135,7 @@ describe('a cut link', () => {
     expect(received.equals(Buffer.concat(parts))).toBe(true);
   });
 
-  it('on a client connection, cutting only the receive direction lets requests through but delays responses', async () => {
+  it('cutting only the incoming direction of a dialed connection lets requests out, but holds responses until the link heals', async () => {
     const side = await connect();
     let receivedText = '';
     await until(() => echoes.length === 1);

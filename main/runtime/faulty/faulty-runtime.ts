@@ -22,7 +22,10 @@ export type FaultyRuntime = {
    * instead.
    */
   apply(faults: BrokerFaults): void;
-  /** Updates the list of ports by which outgoing connections to other brokers are recognized. */
+  /**
+   * Updates the other brokers' ports. The destination port of an outgoing connection determines which link's faults
+   * apply to it.
+   */
   setPeerPorts(neighbours: PeerBrokerPorts): void;
   /** Drops the message that the given `hold` fault has intercepted, and breaks that message's connection. */
   dropMessage(holdId: string): void;

@@ -55,7 +55,7 @@ export class InFlightDataQueue {
     this.#push({ kind, error }, 1);
   }
 
-  /** Discards the segments that have not arrived yet. */
+  /** Discards everything that is still in flight. */
   clear(): void {
     this.#inFlight = [];
     this.#heldBytes = 0;
@@ -91,8 +91,8 @@ export class InFlightDataQueue {
   }
 
   /**
-   * Recomputes when the queued data arrives, after the link's faults have changed. A cut stops all arrivals. Any other
-   * change can only make data that is already in flight arrive sooner, and its order is preserved.
+   * Recomputes the arrival times of the queued data after the link's faults have changed. While the link is down,
+   * nothing arrives. Otherwise an arrival time can only move earlier, and the data stays in order.
    */
   #recomputeArrivals(): void {
     let before = 0;

@@ -1,5 +1,5 @@
-// Tests InterceptingConnection on real sockets: clients and brokers send requests to a server on which `hold` faults
-// intercept messages.
+// Tests InterceptingConnection on real sockets. Clients and brokers send requests to a test server, and injected `hold`
+// faults hold back individual requests or responses.
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
@@ -134,7 +134,7 @@ test('a held request delays later requests on its connection, but not those on o
   expect(shop.answers).toEqual([1, 2, 3]);
 });
 
-test('holds a matching request that arrives byte by byte', async () => {
+test('intercepts a request even if it arrives one byte at a time', async () => {
   const shop = await dial('shop');
   gate.apply([holdFault()]);
   shop.ask(metadata, 1, 1);
@@ -166,7 +166,7 @@ test('dropping a held request discards the request and closes its connection', a
   gate.drop('one');
   await until(() => shop.isClosed && heard.length === 1);
   expect(heard).toEqual([' left']);
-  // The `hold` fault has already intercepted its one message, so the next request passes.
+  // The injected fault intercepts only one message, so the next request passes.
   const again = await dial('shop');
   again.ask(fetch, 2);
   await until(() => again.answers.length === 1);
@@ -184,7 +184,7 @@ test('a held request is still delivered after its sender has disconnected', asyn
   expect(heard).toEqual(['shop:1', 'shop left']);
 });
 
-test("intercepts requests by sender or client id, but the app's own requests only by explicit client id", async () => {
+test("a fault intercepts requests from Highwater's own clients only if it names their client id", async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([holdFault({ holdId: 'broker', peer: 2 }), holdFault({ holdId: 'shop', clientId: 'shop' })]);
   app.ask(fetch, 1);

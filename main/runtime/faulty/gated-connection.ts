@@ -32,8 +32,8 @@ export class InterceptingConnection implements Connection {
   #heldRequest: string | null = null;
   #unread: Buffer[] = [];
   /**
-   * The id of the `hold` fault that has intercepted a response on this connection, or null. That response and all later
-   * writes wait in `#unsent`.
+   * The id of the injected fault that is holding back a response on this connection, or null. That response and all
+   * later writes wait in `#unsent`.
    */
   #heldResponse: string | null = null;
   #unsent: Buffer[] = [];
@@ -122,8 +122,8 @@ export class InterceptingConnection implements Connection {
   }
 
   /**
-   * Delivers the buffered data, stopping at a request that must be held or whose header is incomplete. If `passesFirst`
-   * is true, the first request has just been released and is delivered without a check.
+   * Delivers the buffered data up to the first request that an injected fault intercepts, or whose header is
+   * incomplete. Pass `passesFirst` when releasing an intercepted request, so that it is not intercepted again.
    */
   #deliver(passesFirst: boolean): void {
     const bytes = Buffer.concat(this.#unread);
@@ -158,8 +158,9 @@ export class InterceptingConnection implements Connection {
 
   /**
    * Finds the first response in `chunks` that a fault intercepts. Returns the index of the chunk where it starts, or
-   * `chunks.length` if there is none. This relies on each `write` containing complete responses, and on no chunk
-   * containing parts of two responses.
+   * `chunks.length` if there is none.
+   *
+   * `chunks` must contain only complete responses, and each response must start a new chunk.
    */
   #findResponseToHold(chunks: readonly Uint8Array[]): number {
     let index = 0;
@@ -204,8 +205,8 @@ export class InterceptingConnection implements Connection {
   #onClose(reason: Error | null, receivers: ConnectionCallbacks): void {
     for (const holdId of [this.#heldRequest, this.#heldResponse])
       if (holdId !== null) this.#gate.notifySenderClosed(holdId);
-    // If a request is held, defer the close event. The data that the peer sent before closing must still be delivered
-    // when the request is released.
+    // If an injected fault is holding back a request, defer the close event. The data that the peer sent before closing
+    // must still be delivered when the fault releases the request.
     if (this.#heldRequest !== null) this.#closed = { reason };
     else receivers.onClose(reason);
   }

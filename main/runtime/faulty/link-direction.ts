@@ -98,8 +98,8 @@ export class LinkDirection {
     const segments = Math.ceil(byteCount / segmentBytes);
     let delayMs = 0;
     let timeoutMs = retransmissionMs;
-    // Start with the probability that at least one segment is lost. Each retransmission is a single segment, which is
-    // lost with the probability `loss`.
+    // The probability that another retransmission is needed. At first it is the probability that any TCP segment is
+    // lost. A retransmission is a single segment, so after that it is just `loss`.
     let chance = 1 - (1 - loss) ** segments;
     while (this.#random.next() < chance && delayMs < retransmissionMsMax) {
       delayMs += timeoutMs;

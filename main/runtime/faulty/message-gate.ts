@@ -9,7 +9,7 @@ import type { RequestHeaderFields } from './frame-boundaries.ts';
 export type InterceptedMessage = {
   readonly holdId: string;
   readonly from: LinkEnd;
-  /** The header of the request, even if the held message is its response. */
+  /** The request's header. If a response was intercepted, this is the header of the request that it responds to. */
   readonly request: RequestHeaderFields;
   readonly message: MessagePart;
   /** The part of the frame received so far, without its length prefix. */
@@ -19,12 +19,12 @@ export type InterceptedMessage = {
 
 export type MessageInterceptorOptions = {
   /**
-   * Maps a request's client id to its sender: a broker id or `clients`. Returns null for Highwater's own clients, which
-   * are exempt from interception unless a fault specifies their exact client id.
+   * Maps a request's client id to its sender: a broker id, or `'clients'` for an ordinary client. Returns null for a
+   * client that Highwater itself uses, which a fault matches only by its exact client id.
    */
   readonly senderOf: (clientId: string | null) => LinkEnd | null;
   readonly onIntercepted: (message: InterceptedMessage) => void;
-  /** Called when the peer closes the connection of a held message. */
+  /** Called when the peer closes a connection on which the fault `holdId` is holding back a message. */
   readonly onSenderClosed: (holdId: string) => void;
 };
 
@@ -63,14 +63,16 @@ export class MessageInterceptor {
     holder.drop();
   }
 
-  /** Whether a `hold` fault is waiting for this request, or for its response if `message` is `answer`. */
+  /**
+   * Whether an active fault would intercept the message. `message` selects either the request itself or its response.
+   */
   wants(request: RequestHeaderFields, message: MessagePart): boolean {
     return this.#holdFor(request, message) !== null;
   }
 
   /**
-   * Offers a message to the `hold` faults that have not intercepted one yet. Returns the id of the fault that
-   * intercepts the message, or null if none matches.
+   * Intercepts the message if it matches a fault that has not intercepted one yet. Returns that fault's id, or null if
+   * none matches.
    */
   catch(
     request: RequestHeaderFields,

@@ -20,13 +20,16 @@ export class LastCreatedDirectoryListing {
     this.#path = null;
   }
 
-  /** Whether the path exists, or null if the cache does not cover it. */
+  /**
+   * Whether the path exists. Returns null (unknown) if the cache was invalidated or the path is not directly inside the
+   * most recently created directory.
+   */
   holds(path: string): boolean | null {
     const name = this.#nameOf(path);
     return name === null ? null : this.#names.has(name);
   }
 
-  /** Returns the last component of the path, or null if the path is not directly inside the cached directory. */
+  /** Returns the last component of `path`, or null if `path` is not directly inside the directory `#path`. */
   #nameOf(path: string): string | null {
     if (this.#path === null || !path.startsWith(this.#path)) return null;
     const end = this.#path.length;

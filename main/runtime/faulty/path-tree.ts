@@ -38,7 +38,10 @@ export class PathTree<T extends number | object> {
     if (branch instanceof Map) branch.delete(name);
   }
 
-  /** Moves a file or directory. Any entry at `to` is removed, even if there is none at `from`. */
+  /**
+   * Moves a file or directory, replacing whatever is at `to`. If the tree has no entry for `from`, the entry at `to` is
+   * just removed.
+   */
   move(from: string, to: string): void {
     const moved = this.#find(from);
     this.delete(from);
@@ -48,8 +51,8 @@ export class PathTree<T extends number | object> {
   }
 
   /**
-   * Replaces every file's value. A null result deletes the file, and empty directories are deleted too. Returns the
-   * number of remaining files.
+   * Replaces each stored value with `replacement(value)`, or deletes the entry if that returns null. Directories that
+   * end up empty are deleted too. Returns the number of remaining files.
    */
   replaceAll(replacement: (value: T) => T | null): number {
     this.#last = null;

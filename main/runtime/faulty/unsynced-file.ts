@@ -22,8 +22,8 @@ export type RevertibleFile = {
 };
 
 /**
- * The size limit for the in-memory copy of old data that one overwrite or truncation keeps, so that a simulated power
- * loss can undo it. A larger change is treated as durable. Without the limit, truncating an index file during recovery
+ * Before an overwrite or truncation, the old data is copied to memory so that a simulated power loss can restore it. A
+ * change larger than this is treated as durable instead. Without the limit, truncating an index file during recovery
  * would read its ten megabytes of preallocated space.
  */
 const keptBytesMax = 1024 * 1024;

@@ -1,6 +1,6 @@
-// Tracks the files that a power loss would affect, by path. A broker with ten thousand partitions has fifty thousand
-// files that were never synced, most of them idle. To save memory, only the number of written bytes is stored for a
-// closed file that was never synced.
+// Tracks the files that a simulated power loss would affect, by path. A broker with many partitions can have tens of
+// thousands of idle files that were never synced. To save memory, such a file is stored as just its number of written
+// bytes once it is closed, instead of as an `UnsyncedFile`.
 
 import { PathTree } from './path-tree.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
@@ -22,8 +22,8 @@ export class UnsyncedFileTracker {
   #count = 0;
   #pruneAtCount = pruneFilesMin;
   /**
-   * An estimate, never too low, of the bytes of old file data held in memory so that a simulated power loss can restore
-   * them.
+   * An upper bound on the memory used for copies of overwritten or truncated data, which a simulated power loss
+   * restores.
    */
   #keptBytes = 0;
 
@@ -63,9 +63,10 @@ export class UnsyncedFileTracker {
   }
 
   /**
-   * Accounts for old file data that is held in memory so that a simulated power loss can restore it. If the total
-   * exceeds `keptBytesMax`, it is recounted, because syncs may have freed some. If more than half of the limit is still
-   * in use, all files are treated as synced, which frees the memory.
+   * Records that `addedBytes` more memory holds copies of overwritten data, and enforces the limit `keptBytesMax`.
+   *
+   * Syncs free such copies without reporting it, so the total is recounted when it exceeds the limit. If it is still
+   * above half of the limit, all files are treated as synced, which frees every copy.
    */
   addSavedBytes(addedBytes: number): void {
     this.#keptBytes += addedBytes;

@@ -10,8 +10,9 @@ type NameChange =
   | { readonly kind: 'removed'; readonly path: string; readonly contents: Uint8Array };
 
 /**
- * Limits on the memory used to undo directory changes: the number of changes, and the total size of the copies of
- * removed or replaced files. When either is exceeded, all pending changes are treated as durable.
+ * Directory changes are kept in memory so that a simulated power loss can undo them. These constants limit the number
+ * of changes and the total size of the saved copies of removed or replaced files. Beyond either limit, all changes are
+ * treated as synced and forgotten.
  */
 const changesMax = 10_000;
 const keptBytesMax = 16 * 1024 * 1024;
@@ -22,8 +23,8 @@ export class UnsyncedDirectoryChanges {
   #keptBytes = 0;
 
   /**
-   * The number of directory changes recorded so far. A sync reads this value when it starts and passes it to `settle`
-   * when it finishes, so that only the changes made before the sync become durable.
+   * The number of directory changes recorded so far. A sync reads it when it starts, and when it finishes calls
+   * `settle` to make that many changes durable. Changes made during the sync stay unsynced.
    */
   get mark(): number {
     return this.#settledCount + this.#changes.length;
@@ -35,7 +36,10 @@ export class UnsyncedDirectoryChanges {
     if (this.#changes.length > changesMax || this.#keptBytes > keptBytesMax) this.settle(this.mark);
   }
 
-  /** Marks the first `mark` changes as durable. */
+  /**
+   * Makes the changes durable up to a position in the change log. `mark` is that position, as returned earlier by the
+   * `mark` getter.
+   */
   settle(mark: number): void {
     const count = mark - this.#settledCount;
     if (count <= 0) return;
@@ -45,8 +49,8 @@ export class UnsyncedDirectoryChanges {
   }
 
   /**
-   * Undoes the unsynced changes, newest first, and returns how many were undone. With `torn`, a random number of the
-   * oldest changes survives.
+   * Simulates a power loss by undoing the unsynced directory changes, newest first. Returns how many were undone. If a
+   * random generator is passed as `torn`, a random number of the oldest changes survives.
    */
   rollBack(disk: Disk, torn: Random | null): number {
     const kept = torn === null ? 0 : torn.below(this.#changes.length + 1);

@@ -2,7 +2,7 @@ import { createServer, getDefaultAutoSelectFamilyAttemptTimeout, Socket, type Ad
 import { expect, test, vi } from 'vitest';
 import { nodeNetwork } from './node-network.ts';
 
-test('each address of a host name gets a third of the connection timeout', async () => {
+test('connect tries the next address of a host name after a third of the connection timeout', async () => {
   const server = createServer((socket) => socket.end());
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const connect = vi.spyOn(Socket.prototype, 'connect');

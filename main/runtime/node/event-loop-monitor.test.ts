@@ -23,7 +23,7 @@ test.each(['at', 'soon'] as const)('longestMs includes the time spent in a block
   expect(monitor.longestMs).toBeGreaterThanOrEqual(59);
 });
 
-test('reports a recent stall after an older, longer stall has expired', () => {
+test('longestMs reports a recent stall once an older, longer one is outside the measurement window', () => {
   let nowMs = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => now.mockRestore());

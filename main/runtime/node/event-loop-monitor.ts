@@ -34,8 +34,8 @@ export class EventLoopMonitor {
           this.begin();
           action();
         }),
-      // Time this callback directly. It already runs in the event loop's `setImmediate` phase, so the `setImmediate`
-      // that `begin` uses to stop the timer would not fire until the next iteration.
+      // Do not use `begin` here. It stops timing in a `setImmediate` callback, but `soon` callbacks already run in that
+      // phase, so the measurement would extend into the next event-loop iteration.
       soon: (action) =>
         clock.soon(() => {
           const beganMs = performance.now();

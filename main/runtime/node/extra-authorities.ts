@@ -1,6 +1,6 @@
-// Lets a broker load the certificate authorities in `NODE_EXTRA_CA_CERTS` only when it needs them. If that variable is
-// set, Node parses the file and all bundled authorities at startup, which can double a broker's start time. A broker
-// process therefore receives the file's path in a different variable.
+// Keeps `NODE_EXTRA_CA_CERTS` from slowing down a broker's startup. If it is set, Node parses that file and all bundled
+// CA certificates at startup, which can double the start time. So a broker process gets the path in
+// `HIGHWATER_EXTRA_CA_CERTS` instead, which Node ignores, and reads the file itself when it needs the certificates.
 
 import { readFileSync } from 'node:fs';
 
@@ -15,7 +15,10 @@ export function buildLazyCaEnvironment(environment: NodeJS.ProcessEnv): NodeJS.P
   return file === undefined ? others : { ...others, [deferredVariable]: file };
 }
 
-/** Returns the extra authorities as PEM. As in Node, a file that cannot be read is skipped. */
+/**
+ * Returns the PEM contents of the file that the user set in `NODE_EXTRA_CA_CERTS`. Returns an empty list if there is no
+ * such file or it cannot be read.
+ */
 export function readExtraCaCertificates(): string[] {
   const file = process.env['NODE_EXTRA_CA_CERTS'] ?? process.env[deferredVariable] ?? '';
   try {
@@ -26,8 +29,8 @@ export function readExtraCaCertificates(): string[] {
 }
 
 /**
- * Whether this process was started with `buildLazyCaEnvironment`, so that Node's default trust store lacks the extra
- * authorities.
+ * Whether the parent process withheld `NODE_EXTRA_CA_CERTS` to speed up startup. If so, Node's default trust store
+ * lacks those certificates, and the caller must add them.
  */
 export function loadsExtraCaCertificatesLazily(): boolean {
   return process.env[deferredVariable] !== undefined;

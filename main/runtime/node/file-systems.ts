@@ -8,15 +8,18 @@ import { statfsSync } from 'node:fs';
 const kinds = { ext4: 0xef53, xfs: 0x58465342, btrfs: 0x9123683e, f2fs: 0xf2f52010, tmpfs: 0x01021994 };
 const zfs = 0x2fc12fc1;
 /**
- * The magic number of the overlay file system, which containers use. It is excluded from `onDevice`, because a sync on
- * it may not report the failed writes of the underlying file system.
+ * The magic number of the overlay file system, which containers use. It counts as local, but syncing it as a whole is
+ * not trusted, because that may not report failed writes of the underlying file system.
  */
 const overlay = 0x794c7630;
 
 const onDevice = new Set(Object.values(kinds));
 const localTypes = new Set([...onDevice, zfs, overlay]);
 
-/** Whether it is known that syncing a whole file system of this type flushes all writes and reports any failure. */
+/**
+ * Whether this file system type stores its data directly on this machine, such as ext4 or XFS. Only for these types is
+ * a sync of the whole file system trusted to flush all writes and report failures.
+ */
 export const isDeviceBackedFsType = (type: number): boolean => onDevice.has(type);
 
 /**

@@ -17,20 +17,19 @@ const growthBytesMin = 4 * 1024 * 1024;
  */
 const growthMin = 1.25;
 /**
- * The number of idle check intervals between a forced full garbage collection and the minor collection that follows it.
- * They must add up to more than five seconds, because V8 shrinks its young generation only after allocation has been
- * low for that long.
+ * How many idle checks to wait after a forced full garbage collection before running a minor one. The wait must exceed
+ * five seconds, because V8 shrinks its young generation only after allocation has been low for that long.
  */
 const shrinkAfterChecks = 2;
 /**
- * The supervisor forces a full garbage collection only if it uses at least this much memory. With few topics it uses
- * less, and has little to release.
+ * The supervisor (the process that manages the brokers) skips idle garbage collection below this memory use, because
+ * there would be little to release.
  */
 export const supervisorIdleGcThresholdBytes = 48 * 1024 * 1024;
 
 /**
- * Periodically checks whether the process is idle. If it is, and its memory use has grown and is at least `floorBytes`,
- * forces a full garbage collection.
+ * Forces a full garbage collection whenever the process is idle and its memory use has grown significantly since the
+ * previous one. No collection is forced while memory use is below `floorBytes`.
  */
 export function releaseMemoryWhenIdle(floorBytes = 0): void {
   let keptBytes = 0;
@@ -48,8 +47,8 @@ export function releaseMemoryWhenIdle(floorBytes = 0): void {
     }
     if (heldBytes() < Math.max(floorBytes, keptBytes + growthBytesMin, keptBytes * growthMin)) return;
     collect ??= exposedCollector();
-    // Force compaction. V8 otherwise keeps pages that are a third empty, which wasted a quarter of all memory after
-    // creating ten thousand partitions.
+    // Make V8 defragment the heap. Otherwise it keeps partly empty pages, which wasted a quarter of all memory in a
+    // test with ten thousand partitions.
     setFlagsFromString('--compact-on-every-full-gc');
     void collect();
     setFlagsFromString('--no-compact-on-every-full-gc');

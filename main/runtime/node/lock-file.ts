@@ -63,8 +63,9 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileDependen
     // Acquire it first, because the lock file's content refers to it. See lock-guard.ts.
     guard = operations.guards.hold(buildGuardFilePath(path, guardId));
     const content = formatOwnLockFileContent(guard === null ? null : guardId);
-    // A killed process with the same pid may have left its temporary file behind, still hard-linked to its stale lock
-    // file. Remove the temporary file first. Writing to it would make the stale lock look live.
+    // A dead process that had the same pid as this one may have left its temporary file behind, still hard-linked to
+    // its stale lock file. Remove it first. Otherwise the write below would put this process's identity into the stale
+    // lock, which would then look live.
     remove(temporaryPath);
     // Write the content to a temporary file and then hard-link it to the lock path, so that other processes never see a
     // partly written lock file. Without hard links, it is copied instead.
@@ -97,8 +98,9 @@ function linkIfFree(temporaryPath: string, path: string, operations: LockFileDep
 }
 
 /**
- * Hard-links the lock file into place, or falls back to creating it exclusively. exFAT and many shared folders have no
- * hard links, and each platform reports that with a different error.
+ * Hard-links the lock file into place, or falls back to creating it exclusively, because exFAT and many shared folders
+ * have no hard links. Platforms report that with different error codes, so any error except EEXIST triggers the
+ * fallback.
  */
 function linkOrCopy(temporaryPath: string, path: string, operations: LockFileDependencies): void {
   try {

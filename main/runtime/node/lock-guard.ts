@@ -8,8 +8,9 @@ import { systemErrorCode } from './disk-errors.ts';
 import { retryWhileInUse } from './files-in-use.ts';
 
 /**
- * Whether a guard file is locked by a live process. `unknown` means that the file is missing or cannot be opened, or
- * that the system has no such locks.
+ * The state of a guard file, which a process keeps OS-locked to show that it is alive. `held`: the process is alive.
+ * `abandoned`: it has exited. `unknown`: the file cannot be opened, or OS-level locks are not available on this
+ * platform.
  */
 export type LockGuardFileState = 'held' | 'abandoned' | 'unknown';
 
@@ -26,7 +27,8 @@ export type LockGuardFileOperations = {
 const locking = {
   // UV_FS_O_EXLOCK opens the file without sharing it, so that any other open fails.
   win32: { holdFlags: 0x1000_0000, probeFlags: 0, heldCode: 'EBUSY' },
-  // O_EXLOCK and O_SHLOCK, each with O_NONBLOCK. Probes take a shared lock so that they don't exclude each other.
+  // O_EXLOCK and O_SHLOCK, each with O_NONBLOCK. `probeFlags` tests whether the file is locked. It takes a shared lock,
+  // so that two processes testing at once do not block each other.
   darwin: { holdFlags: 0x20 | 0x4, probeFlags: 0x10 | 0x4, heldCode: 'EAGAIN' },
 } as const;
 
@@ -48,8 +50,8 @@ function hold(path: string): { release(): void } | null {
     // The file system may not support OS-level locks, so continue without one. Any other problem surfaces when the
     // caller writes its lock file to the same directory.
   }
-  // Verify that the OS-level lock was really taken, because some file systems ignore the flag. Other processes would
-  // find the file unlocked and conclude that this process has exited.
+  // Verify that the OS-level lock was really taken, because some file systems ignore the locking flag of `open`. If the
+  // file stayed unlocked, other processes would conclude that this process has exited.
   if (descriptor !== null && stateOf(path) === 'held') return { release };
   release();
   return null;

@@ -39,7 +39,7 @@ function windows() {
   return { means: { guards, startedMs: () => null }, killHolder: () => held.clear() };
 }
 
-test('a lock is stale once the OS lock on its guard file is released, even if a process with that pid is running', () => {
+test("takes over a lock file whose owner has died, even if the owner's pid is in use again", () => {
   const { means, killHolder } = windows();
   const killed = acquireLockFile(path, means);
   expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.pid}`);
@@ -53,7 +53,7 @@ test.each([
   ['a start time', `@${Date.now()}`],
   ['no start time', '-'],
   ['a guard file that was deleted', `@${Date.now()} guard=ab`],
-])("if start times are unavailable, a running pid's lock file (%s) is stale only if it predates boot", (_, fields) => {
+])('without process start times, a lock file with %s is stale if it was written before boot', (_, fields) => {
   const { means } = windows();
   writeFileSync(path, `${process.ppid} ${fields}\n`);
   expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
@@ -68,7 +68,7 @@ test('the pid and start time in a lock file stay readable by earlier Highwater v
   lock.release();
 });
 
-test('takes over a stale lock even if a dead process with this pid left its temporary file behind', () => {
+test("takes over a stale lock whose dead owner had the current process's pid and left a temporary file", () => {
   writeFileSync(path, `${process.pid} @1\n`);
   linkSync(path, `${path}.${process.pid}`);
   acquireLockFile(path).release();
@@ -89,7 +89,7 @@ test.runIf(process.platform === 'linux')(
 );
 
 test.skipIf(process.platform === 'win32')(
-  'a lock in the format of earlier versions is respected while its holder is frozen',
+  'does not take over an old-format lock file whose owner is alive but suspended',
   () => {
     child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
     writeFileSync(path, `${child.pid} @${Date.now()}\n`);

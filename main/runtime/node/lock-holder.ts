@@ -1,11 +1,13 @@
 // Formats the content of a lock file, and decides whether the process named in it still holds the lock. A pid alone is
 // not enough, because the system reuses pids.
 //
-// The content is `PID START [guard=ID] [boot=ID]`. Earlier versions write and read only the first two fields. START is
-// the process's start time:
-// - on Linux, in clock ticks since boot;
-// - elsewhere, `@` followed by wall-clock milliseconds;
-// - in the oldest locks, `-` for unknown.
+// The content is `PID START [guard=ID] [boot=ID]`:
+// - START is the process's start time: clock ticks since boot on Linux, and elsewhere `@` followed by wall-clock
+//   milliseconds. Old lock files may have `-` for unknown.
+// - `guard` identifies the holder's guard file (see lock-guard.ts).
+// - `boot` is the OS boot id.
+//
+// Earlier Highwater versions write and read only PID and START.
 
 import { statSync } from 'node:fs';
 import { uptime } from 'node:os';
@@ -36,8 +38,8 @@ export function buildGuardFilePath(lockPath: string, guardId: string): string {
 }
 
 /**
- * Returns the path of the companion file whose OS-level lock shows that the lock's owner is alive (see lock-guard.ts).
- * Returns null if `content` has no `guard` field.
+ * Returns the path of the guard file that a lock file's `content` refers to, or null if it has no `guard` field. The
+ * guard file shows whether the lock's owner is alive (see lock-guard.ts).
  */
 export function parseGuardFilePath(content: string, lockPath: string): string | null {
   const guardId = namedField(content, 'guard');
@@ -81,7 +83,7 @@ function hasStartedLater(pid: number, start: string, path: string, checks: Proce
   const writtenMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (writtenMs < Date.now() - uptime() * 1000) return true;
   if (startNowMs === null || startNowMs <= writtenMs + startToleranceMs) return false;
-  // The process seems to have started after the lock was written, but a wall clock change could cause that too. To be
-  // safe, treat it as the holder if it is a Highwater process.
+  // The process seems to have started after the lock file was written, which suggests that the pid was reused. But a
+  // wall clock change could have the same effect, so assume that a Highwater process still owns the lock.
   return !/highwater/i.test(lookUpProcess(pid)?.commandLine ?? '');
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isCloudMetadataAddress } from './metadata-address.ts';
 
-test('distinguishes link-local and metadata addresses from ordinary hosts', () => {
+test('distinguishes link-local and cloud instance metadata addresses from ordinary hosts', () => {
   for (const host of ['169.254.0.1', '[::ffff:169.254.0.1]', 'fe80::1', 'metadata']) {
     expect(isCloudMetadataAddress(host)).toBe(true);
   }

@@ -1,6 +1,6 @@
 // The real clock. A Node timer may fire up to a millisecond early relative to the monotonic clock. An action must never
-// run before its deadline, so a timer that fires early is set again. Timers of 50 ms or more get an extra millisecond
-// to avoid that second wake-up, which cuts an idle broker's wake-ups by a quarter.
+// run before its deadline, so a timer that fires early is set again. To make that rare, timers of 50 ms or more get an
+// extra millisecond. This saves a quarter of an idle broker's wake-ups.
 
 import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../runtime.ts';
@@ -11,7 +11,7 @@ const longFromMs = 50;
 
 /**
  * How many times `sampleOriginMs` is called. The highest result is used, because a result is too low if the process is
- * descheduled between the two clock readings.
+ * descheduled between reading `process.hrtime()` and `performance.now()`.
  */
 const originSamples = 5;
 

@@ -45,11 +45,12 @@ describe.skipIf(process.platform === 'win32')('file permissions', () => {
 });
 
 /**
- * Tests the Windows behavior on Linux. Windows cannot rename a directory that contains an open file, so the rename must
- * first close the files that have a pending sync.
+ * Windows cannot rename a directory that contains an open file, and a pending sync keeps its file open. So the rename
+ * must close such files first. The test runs on Linux with the Windows code path enabled, and uses /proc to find open
+ * files.
  */
 it.skipIf(process.platform !== 'linux')(
-  'renames a directory without waiting for pending syncs of its files',
+  'in Windows mode, renaming a directory first closes the files in it that have a pending sync',
   async () => {
     const windows = nodeDisk(true);
     const from = join(directory, 'orders-0');
@@ -94,7 +95,7 @@ describe('files', () => {
     expect(Buffer.from(disk.readFile(path)).toString()).toBe('hello');
   });
 
-  it('a file writes chunks in order even if they need several system calls', () => {
+  it('writeAll keeps chunks in order even if there are too many for one system call', () => {
     const file = disk.open(join(directory, 'many'), 'create');
     const chunks = Array.from({ length: 3000 }, (_, index) => Buffer.from(`${index},`));
     file.writeAll(chunks, 0);
@@ -152,8 +153,7 @@ describe('directories', () => {
 
   it("sets a file's modification time, and reports the size of a volume", () => {
     const path = join(directory, 'f');
-    // Write real data, so that the volume's usable size is below its total size even on an otherwise empty in-memory
-    // volume.
+    // Write some data, because the assertion below needs used space, and an in-memory volume may otherwise be empty.
     disk.writeFileAtomic(path, Buffer.alloc(64 * 1024, 1));
     disk.setModifiedMs(path, 1_700_000_000_000);
     expect(disk.modifiedMs(path)).toBe(1_700_000_000_000);
@@ -196,7 +196,7 @@ describe('lock', () => {
   });
 
   it.skipIf(process.platform === 'win32')(
-    "a lock is stale if the process with its pid started later than the lock's holder",
+    'a lock is stale if its pid was reused by a process with a later start time',
     () => {
       const path = join(directory, 'node.lock');
       // Write a lock file in the format used on Windows and macOS. It names the current process's pid, but a start time
@@ -218,7 +218,7 @@ describe('lock', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('markPower and hasKeptPower', () => {
-  it('a power-loss marker written during this boot is valid, but a copy of the marker file is not', () => {
+  it('trusts a boot id marker file written during this boot, but not a copy of that file', () => {
     const path = join(directory, 'mark');
     expect(disk.hasKeptPower(path)).toBe(false);
     disk.markPower(path);
@@ -228,7 +228,7 @@ describe.skipIf(process.platform === 'win32')('markPower and hasKeptPower', () =
     expect(disk.hasKeptPower(join(directory, 'copy'))).toBe(false);
   });
 
-  it('hasKeptPower is false for a file that is truncated or was written during another boot', () => {
+  it('assumes a power loss if the boot id marker file is truncated or from another boot', () => {
     const path = join(directory, 'mark');
     disk.markPower(path);
     const text = readFileSync(path, 'utf8');

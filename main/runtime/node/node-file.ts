@@ -35,7 +35,10 @@ export class PendingSyncTracker {
     }
   }
 
-  /** Closes the tracked files under a directory that is about to be renamed. */
+  /**
+   * Closes every file under `directory` that has a sync in progress, and abandons that sync, so that the directory can
+   * be renamed.
+   */
   abandonUnder(directory: string): void {
     for (const file of this.#files) if (file.path.startsWith(`${directory}/`)) file.abandon();
   }

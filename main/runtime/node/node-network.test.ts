@@ -75,7 +75,7 @@ describe.each(['reused-buffer', 'stream'] as const)('nodeNetwork with the %s rec
     await listener.close();
   });
 
-  it('reads in order into the buffer that the receiver supplies', async () => {
+  it("fills the receiver's own read buffer with the data in the correct order", async () => {
     const sent = Buffer.from(Array.from({ length: 3_000_000 }, (_, index) => index % 251));
     const received = Buffer.alloc(sent.length);
     let total = 0;

@@ -34,8 +34,8 @@ function bufferSource(): BufferSource {
 type Reading = { readonly buffers: BufferSource; readonly onReceive: () => void };
 
 /**
- * Creates the `onread` option for a new socket. The NodeConnection that receives the data can be created only after the
- * socket, so pass it to `deliverTo` once it exists.
+ * Creates the `onread` option for a new socket. The NodeConnection that receives the data needs the socket first, so
+ * create the socket, then the connection, and pass the connection to `deliverTo`.
  */
 function receiving(
   buffers: BufferSource,
@@ -66,7 +66,10 @@ export type NodeNetworkOptions = {
    */
   readonly receive?: 'reused-buffer' | 'stream';
   readonly privateSockets?: PrivateSockets;
-  /** Called before each chunk received on a plaintext connection is delivered. It is not called for TLS connections. */
+  /**
+   * Called when data arrives on a plaintext connection, before the data is delivered. It is not called for TLS
+   * connections.
+   */
   readonly onReceive?: () => void;
 };
 
@@ -147,9 +150,9 @@ function listenError(error: Error, { host, port }: { host: string; port: number 
 }
 
 /**
- * Wraps an accepted socket in a Connection that reads into a reused buffer. Node offers the `onread` option for that
- * only on new sockets, so the accepted socket's handle is moved to a new one. If the handle is unavailable, the
- * original socket is read as a stream.
+ * Wraps an accepted socket in a Connection that reads into a reused buffer. That needs the `onread` option, which Node
+ * accepts only in the Socket constructor. So this function creates a new Socket and moves the accepted socket's handle
+ * to it. If the handle is unavailable, the accepted socket is read as a stream.
  */
 function adopt(accepted: Socket, buffers: BufferSource, onReceive: () => void): Connection {
   const holder = accepted as unknown as { _handle: object | null };

@@ -41,7 +41,7 @@ function listen(child: ChildProcess): { readonly said: unknown[]; next(): Promis
 describe.each([
   ['by signals', true],
   ['cooperatively, as on Windows', false],
-])('a child process that is suspended %s', (_how, stopsBySignal) => {
+])('suspending a child process %s', (_how, stopsBySignal) => {
   it('replies to messages only after SIGCONT, and can be killed while suspended', async () => {
     const processes = nodeProcesses({ stopsBySignal });
     const child = processes.spawn({ script, args: [], outputFile: join(directory, 'log') });
@@ -49,8 +49,8 @@ describe.each([
     await next();
     expect(child.signal('SIGSTOP')).toBe(true);
     child.send('while it stands still');
-    // Give the frozen child enough time to reply if it were still running. Waiting for a second process to start makes
-    // this delay scale with the machine's speed.
+    // Wait long enough that the child would have replied if it were not suspended. The wait is the startup time of a
+    // second process, so that it scales with the machine's speed.
     const other = processes.spawn({ script, args: [], outputFile: null });
     await listen(other).next();
     other.signal('SIGKILL');

@@ -40,9 +40,10 @@ function optimizerFlags(): readonly string[] {
 }
 
 /**
- * Before V8 12, returns the flag that disables V8's memory reducer. The reducer runs up to three garbage collections in
- * an idle process, which took a third of the CPU in a cluster's first 30 seconds. A broker forces one collection
- * instead (idle-memory.ts). V8 12 and later still need the reducer, because nothing else releases empty pages (13 MB
+ * Returns the flag that disables V8's memory reducer, whose idle-time garbage collections took a third of the CPU in a
+ * cluster's first 30 seconds. A broker forces a single collection instead (see idle-memory.ts).
+ *
+ * From V8 version 12 on, the reducer stays enabled, because there it is the only thing that releases empty pages (13 MB
  * per broker).
  */
 function withoutMemoryReducer(): readonly string[] {

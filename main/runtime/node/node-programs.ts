@@ -131,11 +131,11 @@ class NodeProgram implements Program {
     if (this.#exit !== null || this.#isSwept) return false;
     if (name === 'SIGTERM' || name === 'SIGKILL') this.#isShuttingDown = name === 'SIGTERM';
     const isSent = signalGroup(this.#child, name);
-    // Some descendants may have left the process group. `signalMarked` reaches them by signaling every process that
-    // inherited the program's marker environment variable.
+    // Some descendants may have left the process group. `signalMarked` finds them by the `HIGHWATER_RUN_…` environment
+    // variable that every descendant inherits.
     //
-    // SIGTERM is excluded because group members would receive it twice, and many programs abort their shutdown on a
-    // second SIGTERM.
+    // SIGTERM is not sent this way, because processes that are still in the process group would receive it twice, and
+    // many programs abort their shutdown on a second SIGTERM.
     if (name !== 'SIGTERM') this.#family.signalMarked(name);
     return isSent;
   }

@@ -1,4 +1,5 @@
-// The Runtime of the real machine. Each broker process has one.
+// Implements `Runtime` (clock, randomness, disk and network) with Node.js APIs, as opposed to the simulated runtime.
+// Each broker process has one.
 
 import { getHeapStatistics } from 'node:v8';
 import type { Runtime } from '../runtime.ts';

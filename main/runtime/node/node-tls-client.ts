@@ -114,8 +114,9 @@ function silentCloseError(): NetworkError {
 }
 
 /**
- * Converts a socket error into a NetworkError. A TLS error counts as a handshake error, because in TLS 1.3 the server
- * rejects a client certificate only after the client's side of the handshake has completed.
+ * Converts a socket error into a NetworkError. In TLS 1.3, the server's rejection of a client certificate arrives only
+ * after the client has completed its side of the handshake. So a TLS error on an open connection is still reported as a
+ * handshake error.
  */
 function toNetworkError(error: Error): NetworkError {
   const { code } = error as { code?: unknown };

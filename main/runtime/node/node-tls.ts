@@ -75,9 +75,9 @@ export class TlsAcceptor {
   }
 
   /**
-   * Returns the connection that a TLS socket belongs to, or null if that connection is no longer in its handshake. The
-   * lookup uses Node's private `_parent` property, which is the TCP socket. The remote address and port are only a
-   * fallback, because they may be unavailable after a failure.
+   * Returns the connection that a TLS socket belongs to, or null if its handshake has already ended. It is looked up by
+   * the underlying TCP socket (Node's private `_parent` property). The remote address and port are a less reliable
+   * fallback: a failed socket may no longer have them.
    */
   #connectionOf(socket: TLSSocket): NodeTlsConnection | null {
     const { _parent: raw } = socket as unknown as { _parent?: Socket | null };
@@ -185,8 +185,8 @@ class NodeTlsConnection implements Connection {
   }
 
   /**
-   * Notifies the receivers that the connection closed before its TLS handshake completed. After the handshake, the
-   * wrapped NodeConnection reports the close instead.
+   * Calls the `onClose` callback if the connection closed before its TLS handshake completed. After the handshake, the
+   * wrapped NodeConnection calls it instead.
    */
   #ended(): void {
     if (this.#state === 'secured' || this.#state === 'ended') return;

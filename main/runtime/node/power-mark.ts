@@ -1,6 +1,6 @@
-// A power-loss marker is a small file that shows whether the machine has kept running since the file was written. If it
-// has, even unsynced writes are intact, because the OS keeps the completed writes of a killed process. Those writes are
-// lost only if the machine goes down or the device is unplugged.
+// Lets a restarted process check whether its earlier unsynced writes are intact. They survive a process crash, because
+// the OS still has them, and are lost only if the machine goes down or the disk is unplugged. A small marker file
+// records the current boot and device, so that either event can be detected later.
 
 import { execFileSync } from 'node:child_process';
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
@@ -17,8 +17,9 @@ export function writePowerLossMarker(path: string): void {
 }
 
 /**
- * Whether the marker file was written during the current boot and, as far as the OS can tell, the device has stayed
- * attached since. Always false on Windows, and for network file systems on Linux.
+ * Whether unsynced writes made since `writePowerLossMarker(path)` are still intact: the machine has not rebooted and,
+ * as far as the OS can tell, the disk has stayed attached. Always false on Windows, and for network file systems on
+ * Linux.
  */
 export function isPowerLossMarkerValid(path: string): boolean {
   let descriptor: number;
@@ -36,8 +37,8 @@ export function isPowerLossMarkerValid(path: string): boolean {
 }
 
 /**
- * Returns text that identifies the current boot, the device and the file's inode. Text saved earlier stops matching
- * after a reboot or if the file is copied, when unsynced writes may have been lost.
+ * Returns the text to store in the marker file that is open as `descriptor`. The text identifies the current boot, the
+ * device and the file's inode, so it changes after a reboot and differs for a copy of the file.
  *
  * Returns null if a power loss cannot be detected on this system or file system.
  */

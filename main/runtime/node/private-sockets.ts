@@ -15,7 +15,9 @@ export function socketPath(directory: string, port: number): string {
   return join(directory, String(port));
 }
 
-/** Returns the socket path to listen on, or null if the port uses TCP. */
+/**
+ * Returns the socket path to listen on, after removing any stale socket file there. Returns null if the port uses TCP.
+ */
 export function listenSocketPath(sockets: PrivateSockets | undefined, port: number): string | null {
   if (sockets?.ports.includes(port) !== true) return null;
   const path = socketPath(sockets.directory, port);

@@ -10,8 +10,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 
 /**
- * The shell script of the watchdog process on POSIX systems. Each line on its standard input lists the process groups
- * of all running programs. `$1` is the name of the environment variable that the programs inherit.
+ * Shell script for the POSIX watchdog, which kills the user's programs if Highwater dies.
+ *
+ * Each input line lists the process groups of all running programs. When the input closes, the script kills the groups
+ * on the last line. `$1` names an environment variable that marks the programs' descendants, so that those outside the
+ * groups are killed too.
  */
 const posixGuardian = `
 trap '' HUP INT TERM
@@ -71,8 +74,8 @@ export type ProgramProcessTree = {
 
 export class ProgramWatchdog {
   /**
-   * The name of the environment variable that identifies a program's processes. The name is random, so that when one
-   * Highwater process runs inside another, it adds a second variable instead of overwriting the first.
+   * Name of the environment variable that marks a program's processes. The name is random because the program may
+   * itself start Highwater, which would overwrite a variable with a fixed name.
    */
   readonly #variable = `HIGHWATER_RUN_${randomBytes(8).toString('hex').toUpperCase()}`;
   readonly #running = new Set<number>();

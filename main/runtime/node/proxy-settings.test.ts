@@ -26,7 +26,7 @@ test.each([
   expect(proxyOf(url, { HTTPS_PROXY: 'proxy.example:3128', NO_PROXY }) === null).toBe(isDirect);
 });
 
-test('rejects a SOCKS proxy without quoting its password', () => {
+test('rejects a SOCKS proxy and keeps its password out of the error message', () => {
   expect(() => proxyOf('https://x.example', { HTTPS_PROXY: 'socks5://ann:secret@proxy.example' })).toThrow(
     /^HTTPS_PROXY is not the address of an HTTP proxy: set it to http:\/\/host:port$/,
   );

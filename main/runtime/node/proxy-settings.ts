@@ -25,7 +25,7 @@ export function selectProxy(url: URL, environment: NodeJS.ProcessEnv = process.e
   if (exceptions.some((entry) => matchesException(entry, host, port))) return null;
   const text = given.includes('://') ? given : `http://${given}`;
   if (URL.canParse(text) && /^https?:\/\//i.test(text)) return new URL(text);
-  // Do not quote the value, because it may contain the proxy's password.
+  // Leave the proxy URL out of the error message, because it may contain a password.
   throw new NetworkError('unreachable', `${name} is not the address of an HTTP proxy: set it to http://host:port`);
 }
 

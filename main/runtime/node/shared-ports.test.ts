@@ -28,7 +28,7 @@ test.each([
   ['win32', '127.0.0.1', '0.0.0.0'],
   ['win32', '127.0.0.1', '::'],
 ] as const)(
-  'on %s, listening on %s fails while another program holds the port on %s',
+  'on platform %s, refuses to listen on address %s if the same port is taken on address %s',
   async (platform, host, taken) => {
     // Simulate macOS or Windows, where binding fails only if another program holds exactly the same address and port.
     const isBound = (address: string, port: number) => Promise.resolve(address === taken && port === 19_092);

@@ -26,9 +26,11 @@ export async function requirePortFreeOnOtherAddresses(
   checks = systemChecks,
 ): Promise<void> {
   if (port === 0) return;
-  // On Linux, `listen` already reports every conflict except one with an IPv6-only listener, and binding ::1 reveals
-  // that case. Binding a wildcard address there would wrongly report a harmless listener on an external address, such
-  // as a port forwarder.
+  // Choose the addresses to check for a port conflict. Linux needs only ::1, because `listen` already reports every
+  // conflict except an IPv6-only listener on the same port.
+  //
+  // Checking a wildcard address on Linux would also flag harmless listeners on external addresses, such as a port
+  // forwarder.
   const addresses = checks.platform === 'linux' ? ['::1'] : ['0.0.0.0', '::', '127.0.0.1', '::1'];
   // Check the addresses one at a time, because concurrent checks would conflict with each other. Skip `host`, which the
   // actual listen call checks.

@@ -78,16 +78,15 @@ export class SyncBatcher {
   }
 
   /**
-   * Syncs a batch of files by syncing their file systems. Syncs that are requested in the meantime wait for the next
-   * batch, because this batch may not cover their latest writes.
+   * Makes a batch of files durable by flushing their whole file systems. New requests wait until the flush ends,
+   * because it may miss their latest writes.
    */
   async #syncAll(files: readonly QueuedSync[]): Promise<void> {
     this.#isSyncingFileSystems = true;
     const unsafe = await this.#syncFileSystems(files).catch(() => files);
     this.#canSyncFileSystems = unsafe.length === 0;
     this.#isSyncingFileSystems = false;
-    // Individually sync the files that the file system sync did not make durable, so that each of them gets its own
-    // result.
+    // Fall back to one fsync per remaining file, so that a write error is reported only for the file that it affects.
     for (const each of unsafe) this.#syncOne(each);
     this.#startNext();
   }

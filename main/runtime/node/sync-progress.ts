@@ -1,5 +1,5 @@
-// Reports that this process is still completing file and directory syncs, so that a slow disk can be distinguished from
-// a hung one.
+// Notifies a listener as fsync calls complete. A stopping broker forwards these notifications to its supervisor, which
+// can then distinguish a slow disk from a hung one.
 
 let listener: (() => void) | null = null;
 

@@ -5,7 +5,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { readExtraCaCertificates } from './extra-authorities.ts';
 import { loadTlsModule } from './node-tls-context.ts';
 
-/** The CA bundle locations that OpenSSL and Go search, used if Node cannot read the system store. */
+/**
+ * Standard CA bundle paths, as used by OpenSSL and Go. They are the fallback for Node versions that cannot read the
+ * system certificate store.
+ */
 const files = [
   '/etc/ssl/certs/ca-certificates.crt',
   '/etc/pki/tls/certs/ca-bundle.crt',

@@ -24,7 +24,7 @@ test.each([
   expect(commandOf(...command)).toEqual({ file: 'cmd.exe', args: ['/d', '/s', '/c', `"${line}"`], isVerbatim: true });
 });
 
-test('passes an explicit cmd.exe command line through with its own quotes', () => {
+test('does not escape the quotes or pipe in a command line that already starts with cmd.exe', () => {
   const line = 'type "my results.txt" | findstr order';
   expect(commandOf('cmd.exe', '/d', '/s', '/c', line)).toEqual({
     file: 'cmd.exe',

@@ -2,7 +2,7 @@
 // cmd.exe can run. cmd.exe parses the command line first, so its special characters must be escaped in the arguments.
 
 type SearchEnvironment = {
-  /** The value of `PATH`. `extensions` is the value of `PATHEXT`. */
+  /** The value of the `PATH` environment variable. */
   readonly path: string;
   readonly extensions: string;
   /** The working directory in which the program will run. */

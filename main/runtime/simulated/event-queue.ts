@@ -22,8 +22,7 @@ function isBefore(a: QueuedEvent, b: QueuedEvent): boolean {
 }
 
 /**
- * The heap is compacted once at least this many events, and at least half of all events, are cancelled. Until then,
- * cancelled events stay in the heap and are skipped when popped.
+ * Minimum number of cancelled events before the heap is compacted. They must also make up at least half of the heap.
  */
 const cancelledCountMin = 1024;
 

@@ -20,7 +20,7 @@ function put(disk: Disk, path: string, content: string, isSynced: boolean): void
 }
 
 describe('SimulatedDisk on power loss', () => {
-  it('undoes an overwrite of synced bytes', () => {
+  it('reverts unsynced writes and restores the last synced contents', () => {
     const { world, disk } = newDisk();
     put(disk(), '/f', 'one two', true);
     const file = disk().open('/f', 'write');
@@ -203,7 +203,7 @@ describe('SimulatedDisk faults', () => {
   });
 });
 
-test('a case-insensitive disk preserves the case of a file name until the file is renamed', () => {
+test('a case-insensitive disk finds names in any case and lists them as created or last renamed', () => {
   const { world, disk } = newDisk();
   world.disk(1).ignoresCase = true;
   disk().makeDirectory('/data/Orders');

@@ -1,5 +1,5 @@
 // An in-memory disk that models power loss by tracking which file contents and directory entries are synced. It
-// survives its node's crashes. Each incarnation of the node accesses it through a SimulatedDiskView.
+// survives its node's crashes. Each run of the node accesses it through a `SimulatedDiskView`.
 
 import type { Random } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
@@ -13,8 +13,8 @@ export class SimulatedDirectory {
   durableNames: Map<string, Entry> | null = null;
 
   /**
-   * Saves the directory listing that a power loss would restore, unless one is already saved. Call it before every
-   * change to `names`.
+   * Saves a copy of the last synced entries, so that a simulated power loss can roll back to them. Call it before every
+   * change to this directory's entries.
    */
   keepDurable(): void {
     this.durableNames ??= new Map(this.names);
@@ -35,8 +35,8 @@ export class SimulatedDisk {
   /** Paths of lock files held by the running process. */
   readonly locks = new Set<string>();
   /**
-   * The marker files written by `Disk.markPower`. A power loss or disk replacement clears the set, which makes
-   * `Disk.hasKeptPower` return false.
+   * Paths of the marker files that a node writes to detect a later power loss. A power loss or disk replacement clears
+   * the set, so that `Disk.hasKeptPower` returns false.
    */
   readonly powerMarks = new Set<string>();
   capacityBytes = 1024 ** 4;
@@ -69,8 +69,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * Returns the directory's own spelling of a name, which can differ in case if `ignoresCase` is set. Returns `name` if
-   * there is no such entry.
+   * Returns the stored name of the entry that matches `name`, such as "Orders" for "orders" if `ignoresCase` is set.
+   * Returns `name` if no entry matches.
    */
   nameIn(directory: SimulatedDirectory, name: string): string {
     if (!this.ignoresCase || directory.names.has(name)) return name;
@@ -128,8 +128,8 @@ export class SimulatedDisk {
   }
 
   #loseIn(directory: SimulatedDirectory, torn: Random | null): void {
-    // With `torn`, all unsynced changes to one directory's entries survive or are lost together, so a rename within
-    // that directory stays atomic.
+    // When the power loss is simulated as partial (`torn`), one coin flip keeps or discards all of this directory's
+    // unsynced entry changes. A rename within the directory therefore stays atomic.
     const isKept = torn !== null && torn.below(2) === 0;
     if (directory.durableNames !== null && !isKept) directory.names = directory.durableNames;
     directory.durableNames = null;

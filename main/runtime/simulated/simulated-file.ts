@@ -3,7 +3,7 @@
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/** An unsynced page that survives a power loss is corrupted with a probability of 1 in this number. */
+/** On average, one in this many unsynced pages that survive a power loss is corrupted. */
 const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
@@ -67,8 +67,8 @@ export class SimulatedFile {
    */
   #syncedSize = 0;
   /**
-   * A copy of the synced contents (`filled`, padded with zeros to `size`), saved before an overwrite or truncation so
-   * that a power loss can restore them. Null if the file has only grown since the last sync.
+   * The last synced contents, which a simulated power loss rolls back to. They are copied before the first overwrite or
+   * truncation, so this is null if the file has only grown since the last sync. `filled` may omit trailing zeros.
    */
   #durable: { readonly size: number; readonly filled: Buffer } | null = null;
   /**

@@ -75,7 +75,7 @@ test('requires a choice between Spring profiles, and does not use the production
   expect(() => readClientConfig(text, 'dev')).toThrow('it has no profile "dev", only prod, test');
 });
 
-test('requires a choice between Quarkus profiles', () => {
+test('asks the user to choose a profile when Quarkus profiles name different clusters', () => {
   const text = fixture('quarkus.properties');
   expect(offeredProfiles(text)).toEqual(['default dev.example:9092', 'prod prod.example:9093']);
   expect(readClientConfig(text, 'default')).toMatchObject({ bootstrap: 'dev.example:9092', protocol: null });
@@ -114,7 +114,7 @@ test.each([
   expect(readClientConfig(text, 'test')?.password).toBeNull();
 });
 
-test('lists a Compose file’s client services and advertised listeners as profiles, and ignores the broker’s key store', () => {
+test('offers a Compose file’s client services and advertised listeners as connection choices, ignoring the broker’s key store', () => {
   const text = `x-common: &common
   KAFKA_SASL_MECHANISM: PLAIN
 services:
@@ -135,7 +135,7 @@ services:
   expect(readClientConfig(text, 'shop')).toMatchObject({ mechanism: 'PLAIN', keyStore: null });
 });
 
-test('reads the bootstrap address from KAFKA_ADVERTISED_HOST_NAME, or from a line that also has other settings', () => {
+test('reads the bootstrap address from KAFKA_ADVERTISED_HOST_NAME, and from a comma-separated list that ends in acks=all', () => {
   const compose = 'services:\n  kafka:\n    environment:\n      - KAFKA_ADVERTISED_HOST_NAME=a.example';
   expect(readClientConfig(compose)?.bootstrap).toBe('a.example:9092');
   expect(readClientConfig('bootstrap.servers=a.example:1, b.example:1, acks=all')?.bootstrap).toBe(
@@ -143,7 +143,7 @@ test('reads the bootstrap address from KAFKA_ADVERTISED_HOST_NAME, or from a lin
   );
 });
 
-test('reads Kubernetes variables, Secrets and files in a ConfigMap', () => {
+test('reads client settings from Kubernetes Pod, Secret and ConfigMap manifests', () => {
   const resource = (kind: string, rest: string) => `kind: ${kind}\nmetadata:\n  name: shop\n${rest}`;
   const pod = `spec:
   containers:
@@ -217,13 +217,13 @@ test.each([
   ['JavaScript', `const kafka = new Kafka({\n  brokers: ['a.example:1'],\n  sasl: { password: process.env.PW },\n})`],
   ['a shell command', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD="$(cat /run/secret)"'],
   ['a shell variable', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD=$PW'],
-])('reports the password as a placeholder when its value is a code expression (%s)', (_, text) => {
+])('leaves the password empty and marks it as unresolved when its value is code (%s)', (_, text) => {
   const expected = { bootstrap: 'a.example:1', password: null, placeholders: ['sasl.password'] };
   expect(readClientConfig(text)).toMatchObject(expected);
 });
 
 test.each(['secret,', 'read(pw)', '$PW', 'a$$b', 'env.x'])(
-  'reads the password %s literally in a properties file',
+  'does not treat the sasl.password value %s as code or a variable',
   (password) => {
     expect(readClientConfig(`bootstrap.servers=a.example:1\nsasl.password=${password}`)?.password).toBe(password);
   },
@@ -264,7 +264,7 @@ test('warns about credentials if the protocol is not SASL', () => {
   expect(readClientConfig(login)?.unsupported).toEqual([]);
 });
 
-test('warns if the bootstrap address is set twice, but not if the second value comes from a profile', () => {
+test('warns if the bootstrap address is set twice, unless a Quarkus profile sets the second value', () => {
   expect(readClientConfig('KAFKA_BROKERS=prod.example:1\nKAFKA_BROKERS=test.example:1')).toMatchObject({
     bootstrap: 'test.example:1',
     unsupported: [expect.stringMatching(/^several values for KAFKA_BROKERS: /)],

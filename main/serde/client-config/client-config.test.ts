@@ -85,7 +85,7 @@ sasl.password=<CLUSTER_API_SECRET>`;
   });
 });
 
-test('reads Aiven’s key stores and reports disabled host name verification as unsupported', () => {
+test('reads Aiven’s key stores, and warns that host name verification cannot be turned off', () => {
   const text = `security.protocol=SSL
 ssl.protocol=TLS
 ssl.endpoint.identification.algorithm=

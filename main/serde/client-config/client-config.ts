@@ -30,9 +30,9 @@ export type ClientConfig = ConfiguredCertificates & {
   readonly placeholders: readonly string[];
   /** Names of the placeholders whose default value was used, such as `KAFKA_SERVERS` in `${KAFKA_SERVERS:a:9092}`. */
   readonly defaults: readonly string[];
-  /** Names of the remaining settings that were not used, as they are written in the file. */
+  /** Names of the settings that the import ignored, such as `group.id`, spelled as in the file. */
   readonly unused: readonly string[];
-  /** The profile that was read, or null if the file has only one connection and it belongs to no profile. */
+  /** Name of the profile that was read. Null if the file defines only a default connection. */
   readonly profile: string | null;
   readonly profiles: readonly ConfigProfile[];
 };
@@ -183,8 +183,8 @@ class ConfigReader {
    */
   #usage(): Pick<ClientConfig, 'defaults' | 'unused'> {
     const { settings, entries } = this.#selected;
-    // These settings count as used even though they are never read, because Highwater determines their values itself.
-    // For example, it detects a key store's type, and tries the OAuth client secret with and without URL encoding.
+    // Settings to leave out of the `unused` list, because Highwater detects their values itself. For example, it
+    // detects a key store's type from the file.
     const isImplied = (name: string): boolean =>
       /store\.type$|^sasl\.oauthbearer\.(?:method|header\.urlencode)$/.test(name);
     const used = [...settings.values()].filter(({ name }) => this.#usedNames.has(name) || isImplied(name));
@@ -215,7 +215,10 @@ class ConfigReader {
     return this.#selected.settings.get(name)?.entry.isLiteral === true ? value : this.#unlessPlaceholder(name, value);
   }
 
-  /** Like {@link #value}, but for the options of the JAAS entry. */
+  /**
+   * Returns the value of the first JAAS option in `names` that is present. If the value is a placeholder such as
+   * `${PASSWORD}`, returns null and adds the option to the list that the user must fill in.
+   */
   #option(...names: readonly string[]): string | null {
     const name = names.find((each) => this.#module?.options.has(each));
     if (name === undefined) return null;
@@ -223,7 +226,7 @@ class ConfigReader {
     return this.#unlessPlaceholder(name, this.#module?.options.get(name) ?? null);
   }
 
-  /** Reads a single-word setting in upper case, dropping any trailing comment. */
+  /** Returns the first word of a setting's value, converted to upper case. This drops any trailing comment. */
   #word(name: string): string | null {
     return this.#value(name)?.trim().split(/\s/, 1)[0]?.toUpperCase() ?? null;
   }
@@ -299,8 +302,8 @@ class ConfigReader {
   }
 
   /**
-   * Warns if the configuration has credentials but its protocol is not SASL. There is no warning if it sets neither an
-   * address nor a protocol, because the credentials may then be meant for an existing connection.
+   * Warns if the imported file has credentials but its protocol is not SASL. Skips the warning for a file with no
+   * address and no protocol, because the user may be adding those credentials to an existing connection.
    */
   #noteIgnoredLogin({
     bootstrap,

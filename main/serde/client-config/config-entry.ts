@@ -1,7 +1,10 @@
-// The flat list of entries that every configuration format is parsed into, and the error for an unusable file. Pure.
+// Every configuration file format is parsed into a flat list of the entries defined here. Pure.
 
 export type ConfigEntry = {
-  /** The name as it is written, with the enclosing keys or section joined by dots. */
+  /**
+   * The setting's key as spelled in the file, prefixed with its enclosing keys or section, such as
+   * `spring.kafka.bootstrap-servers`.
+   */
   readonly path: string;
   readonly value: string;
   /** True if the value must not be searched for placeholders, for example because it is in a shell's single quotes. */

@@ -13,7 +13,7 @@ export type ResolvedSetting = RecognizedSetting & ResolvedValue & { readonly ent
 
 export type ConfiguredConnection = {
   /**
-   * The words of the path under which the connection is configured, such as `['kafka', 'test']` for
+   * The segments of the key prefix under which the connection is configured, such as `['kafka', 'test']` for
    * `kafka.test.bootstrap.servers`.
    */
   readonly scope: readonly string[];
@@ -49,8 +49,9 @@ export function findConnections(entries: readonly ConfigEntry[]): readonly Confi
 }
 
 /**
- * Returns the `bootstrap.servers` settings, each of which defines one connection. If there are none, returns a security
- * or login setting to define the connection instead.
+ * Returns one setting per connection, around which the other settings are grouped. Normally these are the
+ * `bootstrap.servers` settings. A file without any, such as one with only credentials, uses another recognized setting
+ * instead.
  */
 function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const named = (name: string): readonly ResolvedSetting[] =>
@@ -67,14 +68,14 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
 function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const shared = Math.max(...anchors.map((anchor) => commonPrefixLength(scope, anchor.scope)));
   const rest = scope.slice(shared);
-  // A setting in one container's `environment` must not be combined with another container's bootstrap servers. This
-  // needs its own check, because a container name such as "kafka" or "producer" looks like an ordinary part of a
-  // setting's key.
+  // Never give one container's variables to another container's connection. In a flattened key such as
+  // `services.producer.environment.KAFKA_PASSWORD`, the container name "producer" would otherwise pass as a generic
+  // Kafka word.
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
   if (isOtherContainer || !rest.every(isGenericConfigKeyWord)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
-  // Prefer a bootstrap setting whose key does not name a more specific cluster. For example, `kafka.sasl.password`
-  // belongs to `kafka.brokers` and not to `kafka.test.brokers`.
+  // If several connections match the setting equally well, prefer those without a cluster name of their own. For
+  // example, `kafka.sasl.password` is paired with `kafka.brokers`, not with `kafka.test.brokers`.
   const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isGenericConfigKeyWord));
   return direct.length > 0 ? direct : closest;
 }

@@ -14,8 +14,8 @@ const embeddedFile = /(?<!\bsasl\.jaas)\.(?:properties|ya?ml|json|conf|config|en
 const assignment = /^([\w.-]+)=([\s\S]*)$/;
 
 /**
- * Detects the format of a configuration and parses it into flat lists of entries. Throws ClientConfigError for
- * malformed nested YAML or JSON. Other text that fails to parse is read line by line.
+ * Detects the format of a configuration and parses it into flat lists of entries. Throws ClientConfigError if the text
+ * is clearly YAML or JSON but is malformed. Text in any other format is read line by line.
  */
 export function parseConfigDocuments(given: string): readonly ConfigDocument[] {
   const text = normalizeText(given);
@@ -25,8 +25,8 @@ export function parseConfigDocuments(given: string): readonly ConfigDocument[] {
     /^(?:---|(?:- +)?["']?[\w.%/[\]-]+["']?[ \t]*:(?:\s|$))/.test(content) && !/^[\w.-]+ *=/m.test(content);
   if (!isYaml) return parseLineBasedConfig(text);
   const isNested = /:[ \t]*(?:#.*)?\n\s*[ \t-]\S/.test(content);
-  // Unnested `name: value` lines are not necessarily YAML. A trailing backslash indicates a properties file. A trailing
-  // quote and comma indicate a dictionary in source code.
+  // Flat `name: value` lines are not always YAML. If a line ends in a backslash, the text is a properties file. If a
+  // line ends in `",`, it is a dictionary pasted from source code.
   if (!isNested && /\\$|["'],$/m.test(content)) return parseLineBasedConfig(text);
   try {
     return parseYaml(text).flatMap(flattenDocument);
@@ -119,15 +119,16 @@ function flattenDocument(root: unknown): readonly ConfigDocument[] {
 }
 
 /**
- * Whether the text looks like the contents of a file: it has several lines and is not a JAAS entry. JAAS entries are
- * excluded because their key, `jaas.config`, looks like a file name.
+ * Whether a value under a key that looks like a file name really is an embedded file. It must have several lines and
+ * must not be a JAAS entry, whose key `jaas.config` only resembles a file name.
  */
 const isFileContent = (text: string): boolean =>
   text.includes('\n') && !/^\s*(?:KafkaClient\s*\{\s*)?[\w.$]+\s+required\b/.test(text);
 
 /**
- * Prepends `scope` to the entry's path, to keep the files inside a ConfigMap or Secret apart. Profile markers must stay
- * recognizable, so Spring's activation keys are unchanged and a Quarkus `%profile.` prefix stays in front.
+ * Prefixes the entry's path with `scope`, which identifies the embedded file, so that entries from different files do
+ * not mix. Spring's profile activation keys stay unchanged, and a Quarkus `%profile.` prefix stays in front, so that
+ * profiles are still detected.
  */
 function withinScope(scope: string, entry: ConfigEntry): ConfigEntry {
   if (/^spring\.(?:profiles$|config\.activate\.)/.test(entry.path)) return entry;

@@ -12,8 +12,8 @@ const librdkafkaSetting =
   /^\s*(?:sasl\.(?:username|password|mechanisms|oauthbearer\.client\.secret)|ssl\.(?:ca|certificate|key)\.(?:location|pem)|metadata\.broker\.list)\s*=/m;
 const javaSetting = /^\s*(?:sasl\.jaas\.config|ssl\.truststore\.\w+)\s*[=:]/m;
 /**
- * Replaces a value that a program or script computes at run time, so that the setting is reported as a placeholder for
- * the user to fill in.
+ * The placeholder for a value that is code rather than text, such as `process.env.PW` or `$(cat secret)`. The user must
+ * fill in the real value.
  */
 const computedValue = '<computed>';
 
@@ -97,8 +97,8 @@ function variableValue(text: string): Omit<ConfigEntry, 'path'> {
 }
 
 /**
- * Strips the quotes, commas and brackets of source code. Resolves backslash escapes, except in a librdkafka file or a
- * Windows path.
+ * Parses a property's value. If the value is quoted, as in pasted source code, removes the quotes and any trailing
+ * punctuation. Resolves backslash escapes, except in a librdkafka file or a Windows path.
  */
 function propertyValue(text: string, isLibrdkafka: boolean): string {
   const value = text.trim();

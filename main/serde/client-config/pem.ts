@@ -40,7 +40,8 @@ function derLabel(bytes: Uint8Array): string | null {
   if (bytes[0] !== 0x30 || inner?.end !== bytes.length) return null;
   const first = bytes[inner.begin];
   if (first === 0x30) {
-    // Certificates and encrypted keys both start with a sequence. Only in a key is it followed by an octet string.
+    // In ASN.1, a certificate and an encrypted key both have a SEQUENCE as their first element. The second element is
+    // an OCTET STRING (0x04) only in a key.
     const second = bytes[contentOf(bytes, inner.begin)?.end ?? bytes.length];
     return second === 0x04 ? 'ENCRYPTED PRIVATE KEY' : 'CERTIFICATE';
   }

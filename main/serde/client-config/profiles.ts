@@ -29,8 +29,8 @@ export function entriesByProfile(documents: readonly ConfigDocument[]): Readonly
 }
 
 /**
- * Returns the profile name that a Spring profile expression adds to the user's choices: `prod & eu` adds `prod,eu`.
- * `!test` adds `test`, so that the user can also choose the case in which the expression is false.
+ * Names the profile to list for one AND group of a Spring profile expression: `prod & eu` gives `prod,eu`. `!test`
+ * gives `test`, because the `default` profile is always listed and already covers "not test".
  */
 function profileNameOf(terms: readonly string[]): string {
   const required = terms.filter((term) => !term.startsWith('!'));

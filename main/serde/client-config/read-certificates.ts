@@ -4,8 +4,8 @@
 import { normalizePemText } from './pem.ts';
 
 /**
- * Returns the value of the first setting in `names` that has one. Returns null if none has, or if that value is a
- * placeholder.
+ * Looks up a setting under several alternative names, and returns the first non-empty value. Returns null if there is
+ * none, or if the value is an unresolved placeholder such as `${PASSWORD}`.
  */
 export type SettingLookup = (...names: readonly string[]) => string | null;
 

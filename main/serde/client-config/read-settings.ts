@@ -12,9 +12,12 @@ import { defaultProfile, entriesByProfile } from './profiles.ts';
 import { isGenericConfigKeyWord } from './setting-names.ts';
 
 export type SelectedConnectionSettings = Pick<ConfiguredConnection, 'settings'> & {
-  /** Every entry of the selected profile, including those that have nothing to do with Kafka. */
+  /** Every entry that applies under the selected Spring or Quarkus profile, including entries unrelated to Kafka. */
   readonly entries: readonly ConfigEntry[];
-  /** The selected profile, or null if the file has only one connection and it belongs to no profile. */
+  /**
+   * Name of the connection that was selected from the configuration file, such as `prod`. Null if the file defines only
+   * a default connection.
+   */
   readonly profile: string | null;
   readonly profiles: readonly ConfigProfile[];
 };
@@ -32,8 +35,8 @@ const structuralWords: ReadonlySet<string> = new Set(['services', 'spec', 'templ
  * text is malformed or `profile` does not exist. It also throws if there are several profiles and `profile` is omitted.
  */
 export function selectConnectionSettings(text: string, profile?: string): SelectedConnectionSettings | null {
-  // Do not parse text without any Kafka-related keyword. Otherwise a file that holds only a password could be reported
-  // as malformed.
+  // Parse only text that contains a Kafka-related keyword. Other text, such as a bare password, is not a configuration
+  // and must not cause a syntax error.
   if (!/kafka|bootstrap|broker|advertised|sasl|ssl|security|registry|aws_|^kind:/im.test(text)) return null;
   const all = [...entriesByProfile(parseConfigDocuments(text))].flatMap(([name, entries]) => choicesOf(name, entries));
   const distinct = distinctChoices(all);
@@ -66,8 +69,8 @@ function choicesOf(profile: string, entries: readonly ConfigEntry[]): readonly C
 }
 
 /**
- * Filters the connections that the user can choose from. It drops those without bootstrap servers if any connection has
- * them, and those that only repeat a connection of the file's default profile.
+ * Removes the connections that are not worth offering to the user. A connection is removed if it duplicates one in the
+ * default profile, or if it lacks bootstrap servers while another connection has them.
  */
 function distinctChoices(choices: readonly Choice[]): readonly Choice[] {
   const withAddress = choices.filter((each) => addressOf(each) !== null);

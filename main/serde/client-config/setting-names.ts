@@ -91,8 +91,8 @@ const aliases: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Generic setting names, such as `host` or `user`. They normally count as Kafka settings only if their path mentions
- * Kafka, as in `KAFKA_BROKERS`.
+ * Vague setting names, such as `host` or `user`, keyed by the standard name. They are recognized after the word
+ * "kafka", as in `KAFKA_USER`. `brokers` and `schema.registry` are also recognized without a prefix.
  */
 const generalNames: Readonly<Record<string, readonly string[]>> = {
   'bootstrap.servers': ['brokers', 'broker', 'bootstrap', 'servers', 'server', 'hosts', 'host', 'url', 'broker.url'],
@@ -109,8 +109,8 @@ const specific = new Map([...kafkaNames.map((name) => [compact(name), name] as c
 const general = new Map(bySpelling(generalNames));
 
 /**
- * Words in a configuration key that only group a client's settings, such as `spring` and `consumer`. They do not name a
- * particular service, cluster or environment.
+ * Structural words in a configuration key, such as `spring` and `consumer`. They do not identify a particular service,
+ * cluster or environment.
  */
 const genericPathWords: ReadonlySet<string> = new Set(
   `kafka spring cloud stream binder quarkus mp messaging connector smallrye camel component properties props additional

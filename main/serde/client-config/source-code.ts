@@ -1,5 +1,5 @@
-// Rewrites settings that were copied from source code, so that parse-lines.ts can read them. The code is never
-// evaluated. Pure.
+// Converts client settings that were pasted from source code, such as Java's `props.put(…)` calls, to one `name: value`
+// pair per line for parse-lines.ts. The code is never evaluated. Pure.
 
 const stringLiteral = String.raw`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`;
 const blockComment = /^[ \t]*\/\*[\s\S]*?\*\//gm;
@@ -32,9 +32,10 @@ const concatenation = new RegExp(`^(?:${stringLiteral})\\s*(?:[+%]|\\.format\\()
 const nameOrCall = /^(?!(?:true|false)\b)[a-z_$][\w.$]*(?:[([].*[)\]])?[\s,;)}]*(?:(?:#|\/\/).*)?$/i;
 
 /**
- * Whether `value` is a source code expression rather than literal text. An environment lookup always counts. A variable
- * name, call or concatenation counts only if the line looks like a dictionary member or an argument, because the same
- * text is a literal in a properties file.
+ * Whether `value` is code that computes a setting, such as `process.env.PW`, rather than literal text.
+ *
+ * Text such as `read(pw)` could be a literal password in a properties file, so it counts as code only if `line` looks
+ * like part of a dictionary or an argument list.
  */
 export function isCodeExpression(line: string, value: string): boolean {
   const isMember = /^\s*["'][^"']+["']\s*(?::|=>)|^\s.*,\s*$/.test(line);

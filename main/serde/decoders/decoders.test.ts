@@ -40,7 +40,7 @@ test('a preview that is cut off in the middle of a UTF-8 character still decodes
   expect(decodeAs(bytes('{"a":"é').subarray(0, 7), 'json', true).problem).toBeNull();
 });
 
-test('the auto decoder reads FIX messages, logs with ANSI colors, and JSON after a schema id', () => {
+test('the auto decoder reads FIX messages, ANSI-colored log lines, and JSON after a schema id', () => {
   const fix = '8=FIX.4.4\u00019=112\u000135=A\u000149=SENDER\u000156=TARGET\u000110=062\u0001';
   expect(decodeAs(bytes(fix), 'auto')).toMatchObject({ text: fix, kind: 'text' });
   const log = '\u001b[31mERROR\u001b[0m disk is full';

@@ -32,7 +32,7 @@ test.each([
     'a663626967c2494000000000000000006372617741ff626174c074323032342d30382d31335431303a30303a30305a0782f6fb3ff8000000000000657072696365c482211907cf656f74686572d903e76178',
     '{"big":1180591620717411303424,"raw":"0xff","at":"2024-08-13T10:00:00Z","7":[null,1.5],"price":"19.99","other":{"tag 999":"x"}}',
   ],
-])('recognizes %s and marks it as a guess (%#)', (format, hex, text) => {
+])('auto-detects %s and reports that the format was inferred (%#)', (format, hex, text) => {
   expect(decoded(hex)).toMatchObject({ text, format, guess: expect.stringContaining(format) });
 });
 
@@ -93,7 +93,7 @@ test('decodes JSON in Glue’s framing, compressed or not', () => {
   );
 });
 
-test('decodes Glue-framed Avro and Protobuf with a pasted schema, and names the missing schema otherwise', () => {
+test('decodes Glue-framed Avro and Protobuf with a pasted schema, and names the required schema if none was pasted', () => {
   const avro = '{"type":"record","name":"G","fields":[{"name":"id","type":"long"},{"name":"city","type":"string"}]}';
   expect(decoded(`0300${uuid}0e084f736c6f`).problem).toContain(`it needs ${note}`);
   expect(withSchema('avro', avro, `0300${uuid}0e084f736c6f`)).toMatchObject({ text: '{"id":7,"city":"Oslo"}', note });

@@ -62,9 +62,9 @@ export function decodeAwsGluePayload(bytes: Uint8Array): DecodeResult {
 }
 
 /**
- * Detects MessagePack or CBOR. Random bytes are often valid in these formats, so only two kinds of value are accepted:
- * a map with readable keys, and a list that takes more than 4 bytes. A list of exactly 8 bytes is rejected, because it
- * is more likely a long.
+ * Detects MessagePack or CBOR. Random bytes are often valid in these formats, so only a map with printable keys or a
+ * list is accepted. A list must take more than 4 bytes and not exactly 8, because 4 or 8 bytes are more likely an int
+ * or a long.
  */
 function guessStructure(bytes: Uint8Array): DecodeResult | null {
   const [first = 0] = bytes;

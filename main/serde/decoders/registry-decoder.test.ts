@@ -63,7 +63,7 @@ test.each([
 test.each([
   ['its GUID', '01' + '20a526964ec5ece28763134a96fa1a48' + '0202'],
   ['its id', '0000000002' + '0202'],
-])('decodes an unframed payload whose schema header identifies the schema by %s', (_name, header) => {
+])('decodes a value without Confluent framing when a record header identifies the schema by %s', (_name, header) => {
   expect(read('0a0178', { headerHex: header })).toMatchObject({ text: '{"s":"x"}', problem: null });
 });
 
@@ -88,7 +88,7 @@ test.each([
   ['no registry', '00000000190461', { missing: 'no-registry' }, 'it is missing'],
   ['a schema that fits only together with the framing', '0000000006ff', {}, 'can’t read it'],
   ['a schema that does not fit', '0000000001020661', {}, 'schema 1 (orders-value) can’t read it: at byte'],
-] as const)('shows hex and the reason for %s', (_name, hex, options, reason) => {
+] as const)('falls back to hex and explains why decoding failed: %s', (_name, hex, options, reason) => {
   expect(read(hex, options)).toEqual({ text: hex, kind: 'hex', problem: expect.stringContaining(reason) });
 });
 
@@ -97,11 +97,14 @@ test.each([
   ['a key with an unknown id', '0000000019046162', { part: 'key' }, '419717474'],
   ['a value in a cluster without a registry', '0000000019046162', { missing: 'no-registry' }, '419717474'],
   ['a value that fits the schema of another topic', '0000000001020261', { topic: 'dlq' }, '{"id":1,"note":"a"}'],
-] as const)('reports a guess if 8 bytes could be a long or a framed payload: %s', (_name, hex, options, text) => {
-  expect(read(hex, options)).toMatchObject({ text, problem: null, guess: expect.stringContaining('8 bytes') });
-});
+] as const)(
+  'marks the result as a guess if 8 bytes could be either an int64 or Confluent-framed data: %s',
+  (_name, hex, options, text) => {
+    expect(read(hex, options)).toMatchObject({ text, problem: null, guess: expect.stringContaining('8 bytes') });
+  },
+);
 
-test('decodes an 8-byte value confidently if its schema belongs to the topic, and framed JSON without its schema', () => {
+test('does not mark 8 bytes as a guess if the topic’s schema fits, and decodes framed JSON despite an unknown schema id', () => {
   expect(read('0000000001020261').guess).toBeUndefined();
   expect(read('00000000197b7d')).toMatchObject({ text: '{}', problem: null });
 });

@@ -41,8 +41,8 @@ const compiledMax = 200;
  * Decodes a key or value, given the result of looking up its schema. Bytes that cannot be decoded are usually returned
  * as hex with the reason.
  *
- * A long that starts with a zero byte looks like Confluent's framing with three bytes of payload. If no suitable schema
- * is found, an 8-byte key or value may therefore be decoded as a long and marked as a guess.
+ * An int64 whose first byte is zero looks like Confluent's framing with three bytes of payload. If no suitable schema
+ * is found, 8 bytes may therefore be decoded as an int64 and marked as a guess.
  */
 export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaLookupResult): DecodeResult {
   const { part, bytes, header } = framed;

@@ -20,7 +20,7 @@ test('accepts whitespace and comments around the dots of a Protobuf name', () =>
   expect(written({ kind: 'PROTOBUF', text }, '{"m":[{}],"o":{}}')).toBe('0a001a00');
 });
 
-test('decodes a file that imports Google’s API and descriptor types', () => {
+test('decodes messages with a Protobuf schema that depends on Google’s standard .proto files', () => {
   expect(decoded('protobuf', readSchemaFixture('with-descriptor.proto'), '0000000001000807').text).toBe('{"id":7}');
   const text = 'message M { optional google.protobuf.FileDescriptorProto file = 1; }';
   expect(decoded('protobuf', text, '0a030a0161').text).toBe('{"file":{"unknown 1":["a"]}}');
@@ -63,7 +63,7 @@ test('a value with the Avro schema "bytes" has no length prefix inside Confluent
   expect(written({ kind: 'AVRO', text: '"bytes"', id: null }, '"hello"')).toBe('0a68656c6c6f');
 });
 
-test('requires a branch name to encode a value that fits two records of an Avro union', () => {
+test('requires the type name when a value matches two record types in an Avro union', () => {
   const id = { name: 'id', type: 'string' };
   const record = (name: string, ...fields: object[]) => ({ type: 'record', name, namespace: 'shop', fields });
   const events = { kind: 'AVRO', text: JSON.stringify([record('Placed', id), record('Cancelled', id)]) } as const;
@@ -92,7 +92,7 @@ test('rejects Avro IDL and Avro protocols with an error that names the format', 
   expect(checkSchema('avro', '{"protocol":"Shop","types":[]}').problem).toContain('this is an Avro protocol');
 });
 
-test('accepts a pasted JSON Schema with its referenced schemas appended, or as a schema registry response', () => {
+test('accepts a JSON Schema that is followed by its referenced schemas or wrapped in a registry response', () => {
   const text = readSchemaFixture('order.json') + readSchemaFixture('customer.json');
   expect(() => written({ kind: 'JSON', text }, '{"customer":{"name":1}}')).toThrow('customer.name: "string"');
   const response = JSON.stringify({ schemaType: 'JSON', schema: '{"type":"string"}' });

@@ -1,6 +1,6 @@
-// Looks up a decoder by its id: a built-in decoder or a saved schema. The schema decoders handle Confluent's framing
-// and AWS Glue's. Most Avro and Protobuf producers write Confluent's: a zero byte, the schema id and, for Protobuf, the
-// message indexes. Pure.
+// Looks up a decoder by its id: a built-in decoder or a saved schema. Schema decoders accept the framing of both the
+// Confluent and the AWS Glue registry. Confluent's framing is a zero byte, the schema id and, for Protobuf, the message
+// indexes. Pure.
 
 import { encodeHex } from '../../core/bytes.ts';
 import {
@@ -34,10 +34,11 @@ export type SavedSchema = {
    */
   readonly message: string | null;
   /**
-   * Whether the first .proto file in `text` is the main file rather than an import.
+   * True for a schema that was fetched from a registry. The first .proto file in `text` is then the main file rather
+   * than an import.
    *
-   * The flag is set only for schemas fetched from a registry, so it also turns off the lenient decoding that pasted
-   * schemas get, such as retrying Avro data as if it had no schema id prefix.
+   * Such a schema is also decoded strictly. For example, Avro data that fails to decode is not retried without its
+   * schema id prefix.
    */
   readonly isMainFirst?: boolean;
 };
@@ -159,8 +160,8 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
   return (bytes) => {
     const isGlue = hasGlueFraming(bytes);
     if (!isGlue && (bytes[0] !== 0 || bytes.length < confluentFramingBytes)) return reading(bytes, 0, null);
-    // The bytes look framed, but an unframed value can start the same way by chance. Try the framed form first, since
-    // it is more common.
+    // The bytes seem to start with a Confluent or AWS Glue schema id prefix, but plain Avro can start the same way by
+    // chance. Assume a prefix first, since that is more common.
     try {
       if (isGlue) {
         const { payload, note } = parseGlueFraming(bytes);
@@ -170,8 +171,8 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
       if (type.kind === 'bytes') return reading(addLengthPrefix(bytes.subarray(confluentFramingBytes)), 0, note);
       return reading(bytes, confluentFramingBytes, note);
     } catch (framed) {
-      // If the schema came from a registry, the record is known to refer to it by id, so do not retry the bytes as
-      // plain Avro without a schema id prefix.
+      // Retry the bytes as plain Avro only for a pasted schema. A registry schema was found through the record's schema
+      // id, so the prefix is genuine.
       if (!(framed instanceof SchemaDecodeError) || isMainFirst === true) throw framed;
       try {
         return reading(bytes, 0, null);
@@ -202,8 +203,8 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     if (hasGlueFraming(bytes)) return readGlue(bytes);
     const { from, messageIndexes } = parseProtobufFraming(bytes, (indexes) => types.nameAt(indexes));
     const named = messageIndexes === null ? null : types.nameAt(messageIndexes);
-    // Message indexes that match no message type are an error only for a registry schema. A pasted schema may order its
-    // messages differently from the producer's schema.
+    // Fail if a registry schema has no message type at these indexes. Tolerate this for a schema that the user pasted,
+    // because it may order its messages differently from the producer's schema.
     if (messageIndexes !== null && named === null && schema.isMainFirst === true) {
       throw new SchemaDecodeError(`${schema.name} has no message at index ${messageIndexes.join('.')}`);
     }
@@ -217,16 +218,17 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
 }
 
 /**
- * The lowest valid Protobuf field tag, that of field 1. A smaller byte after the schema id cannot start a message, so
- * it must start Confluent's message indexes. A byte of 8 or more could start either.
+ * The smallest byte that can begin a Protobuf message (field 1, wire type 0). A smaller byte after the schema id must
+ * therefore belong to Confluent's message indexes.
  */
 const lowestTag = 8;
 
 /**
  * Parses Confluent's framing, if any. The framing starts with a zero byte, which a plain Protobuf message never does.
  *
- * Message indexes normally follow the schema id, but the kafkajs registry client omits them. Ambiguous bytes are read
- * as indexes only if `nameAt` finds a message type for them. Otherwise the schema's first message type is assumed.
+ * Message indexes normally follow the schema id, but the kafkajs registry client omits them. If the next bytes could be
+ * either indexes or the message itself, they count as indexes only if `nameAt` finds a message type for them. Otherwise
+ * the schema's first message type is assumed.
  */
 export function parseProtobufFraming(
   bytes: Uint8Array,

@@ -10,7 +10,7 @@ export type SchemaIdOrGuid = number | string;
 
 const guidBytes = 16;
 
-/** The headers that identify the schema when a client writes the payload without framing. */
+/** The record headers that identify the schema when a client does not prefix the key or value with a schema id. */
 export const schemaHeaderNames = { key: '__key_schema_id', value: '__value_schema_id' } as const;
 
 /**
@@ -51,8 +51,8 @@ export function addFramingFromSchemaHeader(bytes: Uint8Array, header: Uint8Array
     header &&
     (schemaGuidFromHeader(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && confluentFramingBytes);
   if (header === null || !indexesAt) return bytes;
-  // Build the framing with a schema id of zero. The id is not needed, because the schema has already been looked up
-  // through the header.
+  // The decoders expect Confluent's 5-byte prefix, so add one. Its schema id can stay zero, because the schema has
+  // already been looked up from the record header.
   const framed = new Uint8Array(confluentFramingBytes + header.length - indexesAt + bytes.length);
   framed.set(header.subarray(indexesAt), confluentFramingBytes);
   framed.set(bytes, framed.length - bytes.length);

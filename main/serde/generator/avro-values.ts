@@ -78,8 +78,8 @@ export function generateAvroValue(
 }
 
 /**
- * Returns the union branches that add the least nesting: those that are not records, or else records that need no
- * nested record, or else all branches.
+ * Returns the union branches that add the least nesting. Non-record types are best, followed by records that need no
+ * nested record. Returns all branches if neither kind exists.
  */
 function shallowest(branches: readonly AvroType[]): readonly AvroType[] {
   const plain = branches.filter((branch) => !needsRecord(branch));

@@ -89,8 +89,8 @@ export class JsonValueGenerator {
   }
 
   /**
-   * Whether an alternative is safe from recursion, which is assumed if none of its required properties contains a
-   * `$ref`.
+   * Whether a branch of `anyOf` or `oneOf` can be generated without recursion. This is assumed if none of the branch's
+   * required properties contains a `$ref`.
    */
   #isLeaf(choice: Json): boolean {
     const reference = isObject(choice) ? choice.get('$ref') : undefined;
@@ -154,8 +154,8 @@ export class JsonValueGenerator {
     const generated: Json[] = [];
     for (let redraws = 0; generated.length < wanted && redraws < redrawsMax;) {
       const each = first[generated.length] ?? (generated.length < first.length + contained ? containing : rest);
-      // Values are derived from the field name, and a name such as "email" yields the same value throughout a message.
-      // After two duplicates, switch to a generic name, so that `uniqueItems` can be satisfied.
+      // With `uniqueItems`, a duplicate array item is generated again. After two duplicates, use a generic field name,
+      // because a name such as "email" yields the same value throughout a message.
       const item = this.#value(each, redraws < 2 ? singularizeName(name) : 'item number', depth + 1);
       redraws = seen !== null && seen.size === seen.add(printJson(item)).size ? redraws + 1 : 0;
       if (redraws === 0) generated.push(item);

@@ -1,5 +1,5 @@
-// Generates messages from a plan that describes keys, values and the key distribution. Each message depends only on the
-// plan and its index, so that a run can be repeated or resumed. Pure.
+// Generates messages from a plan that describes keys, values and the key distribution. The same plan and sequence
+// number always give the same message, so that a run can be repeated or resumed. Pure.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isObject, JsonParseError, parseJson, printJson, type Json } from '../json/json-tree.ts';
@@ -51,7 +51,9 @@ type MakePart = (
 
 /**
  * Returns a function that generates the message with a given index. `randomOf` must return the same random sequence for
- * the same arguments. Throws InvalidSchema if the plan is unusable. The returned function can throw InvalidSchema or
+ * the same arguments.
+ *
+ * Throws InvalidSchema if `plan` has an invalid schema or key field. The returned function can throw InvalidSchema or
  * SchemaValueError.
  */
 export function createMessageGenerator(
@@ -78,8 +80,8 @@ export function createMessageGenerator(
     if (key.kind !== 'field') {
       return { key: generatedKey && generatedKey.bytes(generatedKey.value), value: generated.bytes(generated.value) };
     }
-    // Generate an extra value from a seed that depends only on which of the `keyCount` keys this message gets, and copy
-    // its key field. Messages that get the same key then have the same field value.
+    // The record key comes from a field of the value, but only `keyCount` distinct keys may occur. Take that field from
+    // a second value that is seeded by the key's number, so that the same number always gives the same key.
     const keyFieldValue = memberOf(makeValue(randomOfKey(), null).value, key.field);
     const value =
       keyFieldValue === undefined || !isObject(generated.value)
@@ -92,7 +94,10 @@ export function createMessageGenerator(
   };
 }
 
-/** Parses a template's output as JSON if possible, so that a field can be used as the key. */
+/**
+ * Parses a generated string value as JSON if possible. A template produces only text, and the record key can be copied
+ * only from a field of a parsed object.
+ */
 function withFields(generated: ReturnType<MakePart>): ReturnType<MakePart> {
   if (typeof generated.value !== 'string') return generated;
   try {

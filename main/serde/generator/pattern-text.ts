@@ -130,7 +130,10 @@ class PatternReader {
     return () => characters[this.#random.below(characters.length)] ?? '';
   }
 
-  /** Reads one literal or escape and returns characters that match it. */
+  /**
+   * Reads one literal character or escape sequence of the regular expression, and returns characters that match it,
+   * such as all digits for `\d`.
+   */
   #character(): string {
     const token = this.#next();
     if (token !== '\\') return token;

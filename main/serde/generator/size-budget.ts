@@ -4,13 +4,15 @@
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 
 type Limits = {
-  /** Beyond this depth, optional nesting is left out. */
+  /**
+   * Beyond this nesting depth, the generator leaves out optional parts of the value, such as nullable fields and array
+   * items.
+   */
   readonly optionalDepth: number;
   readonly valuesMax: number;
   /**
-   * The maximum number of extra values generated from parts of the schema that were already visited, such as later
-   * array items or recursive fields. First visits do not count, so that a schema with many fields still gets all of
-   * them.
+   * The maximum number of values that may come from reusing a schema node, as later array items and recursive fields
+   * do. The first use of each node is free, so that a schema with many fields still gets all of them.
    */
   readonly repeatsMax: number;
 };
@@ -43,14 +45,17 @@ export class SizeBudget {
   }
 
   /**
-   * Whether to prefer union branches that do not nest further. This is true beyond `optionalDepth`, but only on a retry
-   * after a value was too large.
+   * Whether the generator should prefer union branches that do not nest further. Always false on the first attempt. On
+   * a retry after an oversized value, it is true beyond `optionalDepth`.
    */
   prefersLeaves(depth: number): boolean {
     return this.#limits.optionalDepth < usualDepth && this.isDeep(depth);
   }
 
-  /** Counts one generated value for the schema node `part`. Throws OverBudget if a limit is exceeded. */
+  /**
+   * Charges one value, generated from the schema node `part`, to the budget. Throws OverBudget if there are too many
+   * values or they are nested too deeply.
+   */
   spend(part: unknown, depth: number): void {
     const { valuesMax, repeatsMax } = this.#limits;
     if (depth > depthMax) throw new OverBudget(`more than ${depthMax} levels of nesting`);
@@ -61,8 +66,8 @@ export class SizeBudget {
   }
 
   /**
-   * Adds `count` to the bytes used by the generated message, and throws OverBudget beyond `bytesMax`. Call it for a
-   * value whose length the schema dictates, if possible before allocating the value.
+   * Charges `count` bytes to the budget, and throws OverBudget beyond `bytesMax`. Call it, if possible before
+   * allocating, wherever a schema can demand a huge value, as with `minLength` or an Avro `fixed` size.
    */
   spendBytes(count: number): void {
     this.#bytes += count;
@@ -71,8 +76,9 @@ export class SizeBudget {
 }
 
 /**
- * Calls `make` with a size budget, and retries with less optional nesting if the value is too large. With `isMinimal`,
- * optional parts are left out from the start. Throws InvalidSchema if even the required parts are too large.
+ * Calls `make` with a size budget. If the value is too large, retries with a lower depth limit for optional parts. With
+ * `isMinimal`, optional parts are left out from the start. Throws InvalidSchema if even the required parts are too
+ * large.
  */
 export function generateWithinBudget<Value>(make: (budget: SizeBudget) => Value, isMinimal = false): Value {
   let excess = '';

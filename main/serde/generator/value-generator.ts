@@ -22,15 +22,18 @@ export type ValueGenerator = (random: RandomSource) => Json;
  */
 const attemptsMax = 30;
 /**
- * Fallbacks for later attempts. From attempt 20 on, the schema's `examples` are ignored, because they may be invalid.
- * From attempt 25 on, optional properties are omitted too, because the schema may not allow them together.
+ * The attempt numbers at which generating a valid JSON Schema value falls back to simpler candidates. From attempt 20,
+ * the schema's `examples` are ignored, because they may be invalid. From attempt 25, optional properties are omitted
+ * too, because they may be mutually exclusive.
  */
 const [withoutExamplesFrom, minimalFrom] = [20, 25];
 
 /**
- * Returns a function that generates valid values for a schema. `message` is the Protobuf message type, or null for the
- * first one. If the schema is a single primitive, `name` serves as its field name. Throws InvalidSchema if the schema
- * is invalid. The returned function throws InvalidSchema if it cannot generate a valid value.
+ * Returns a function that generates valid values for a schema. Both functions throw InvalidSchema if the schema is
+ * unusable.
+ *
+ * `message` is the Protobuf message type, or null for the first one. Values are chosen to suit field names, so `name`
+ * supplies one for a schema without fields, such as a plain string.
  */
 export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): ValueGenerator {
   const { kind, text } = schema;

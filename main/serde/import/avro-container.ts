@@ -106,8 +106,8 @@ async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompres
 }
 
 /**
- * Returns the names of the top-level fields that hold plain bytes, including nullable ones. The key and value in a
- * topic backup are such fields.
+ * Returns the names of the top-level fields of type `bytes`, including nullable ones but not logical types such as
+ * decimal.
  */
 function bytesFieldsOf(type: AvroType): readonly string[] {
   const isBytes = (each: AvroType): boolean =>

@@ -93,7 +93,7 @@ test('imports text that begins like a binary format or has a stray control chara
   }
 });
 
-test('limits the decompressed size of a file, a line and an Avro block', async () => {
+test('rejects a compressed file that expands too much, or that contains an oversized line or Avro block', async () => {
   const members = (count: number): Buffer =>
     Buffer.concat(Array<Buffer>(count).fill(gzipSync(Buffer.alloc(megabyte, 'x'))));
   const { bytes } = await openFileContents(sourceOf(members(300)).blob);

@@ -196,7 +196,7 @@ test('reports an invalid JSON line and imports the others', async () => {
   ]);
 });
 
-test('reports and skips a comment above JSON lines', async () => {
+test('reports a // comment line in a JSON Lines file as invalid, and imports the other lines', async () => {
   const source = pastedSource('// exported today\n{"key":"a","value":1}\n{"key":"b","value":2}\n');
   expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['a', 'b']);
   expect(await invalidRowErrors(source)).toEqual([expect.stringMatching(/^1: not valid JSON/)]);
@@ -408,6 +408,6 @@ test.each([
   ['a tombstone', '{"key":"k","value":null}', { key: true, value: false }],
   ['a schema header', `{"key":null,"value":"x","headers":${guidHeader}}`, { key: false, value: false }],
   ['a late plain value', `${framedLine.repeat(300)}{"key":null,"value":"x"}`, { key: false, value: true }],
-])('reports whether any key or value lacks a schema id in a file with %s', async (_, text, unframed) => {
+])('reports whether any key or value in the file lacks a schema id (case: %s)', async (_, text, unframed) => {
   expect((await scanToEnd(pastedSource(text))).unframed).toEqual(unframed);
 });

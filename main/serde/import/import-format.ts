@@ -76,8 +76,8 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
   // commas by chance.
   const isText = /\.(log|txt)$/i.test(fileName ?? '') && separator !== '\t';
   if (isTable || head === true || (head === null && !isText)) return { kind: 'table', separator, head };
-  // Without evidence of a table, treat the file as plain lines, because prose can have the same number of commas on
-  // each line. The exception is two tab-separated cells, which are a key and a value as kcat prints them.
+  // Consistent separators alone do not prove a table, since lines of prose can all contain the same number of commas.
+  // Fall back to plain lines, except for kcat's format of a key, a tab and a value.
   return separator === '\t' && tableOf(beginning, separator).lines[0]?.cells.length === 2
     ? { kind: 'keyed', separator }
     : { kind: 'lines' };
@@ -105,8 +105,8 @@ export function detectLineAndColumnLayout(form: ImportFormat, beginning: string)
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
   const columns = normalizeColumnNames((lines[0]?.cells ?? []).map((cell) => (hasHead ? cell : null)));
-  // Collect the cells that follow a separator, to check whether they all start with a space. Ignore lines with quotes,
-  // because the CSV parser has already dropped the space before a quoted cell.
+  // Detect tables written as `a, b, c`, where the space after each separator is not part of the cell. Ignore lines with
+  // quotes, because the CSV parser has already dropped the space before a quoted cell.
   const following = lines.flatMap(({ cells, text }) => (text.includes('"') ? [] : cells.slice(1)));
   const table = {
     columns,
@@ -138,13 +138,15 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
   if (valid * 2 > lines.length) return { kind: 'json', byLine: true };
   const opening = lines.slice(0, 20).filter((line) => !startsWithComment(line.trimStart()));
   if (!/^\s*[{[]/.test(opening[0] ?? '')) return null;
-  // If every line is a JSON key, a tab and a value, the file has the `keyed` format and is not JSON.
+  // Lines such as `{"id":1}<TAB>value` hold a record key and a value. They belong to the `keyed` format, although they
+  // start like JSON.
   if (lines.every((line) => /^\{.*\}\t\S/.test(line))) return null;
   // Treat text that starts like a JSON object as JSON without parsing it. Parsing would misclassify the whole file if
   // only its first object is invalid, for example because it contains NaN.
   if (/^\s*(?:\[\s*)?\{\s*"/.test(opening.join('\n'))) return { kind: 'json', byLine: false };
   const [value] = new JsonRowReader().take(beginning, isWhole);
-  // If the first value extends past the sample, decide by its opening characters.
+  // If the first value is too long to fit in `beginning`, it cannot be parsed. Judge whether it is JSON by its opening
+  // characters instead.
   const isJson =
     value === undefined ? !isWhole && /^\s*(?:\{\s*["}]|\[\s*[[{"\]])/.test(beginning) : value.problem === null;
   return isJson ? { kind: 'json', byLine: false } : null;
@@ -211,8 +213,8 @@ const median = (counts: readonly number[]): number =>
   counts.toSorted((a, b) => a - b)[Math.floor(counts.length / 2)] ?? 0;
 
 /**
- * Finds the separator that splits nearly all lines into the same number of cells, or null if there is none. Half of the
- * lines are enough if the file extension (`isTable`) or the first line indicates a table.
+ * Finds the separator that gives at least 90% of the lines the same number of cells, or returns null if there is none.
+ * The threshold drops to 50% if the file extension (`isTable`) or a header line already suggests a table.
  */
 function separatorOf(beginning: string, isTable = false): string | null {
   const found = separators.flatMap((separator) => {
@@ -241,8 +243,9 @@ function shapeOf(cell: string): 'year' | 'date' | 'data' | 'text' {
 }
 
 /**
- * Whether a first line that contains numbers or dates could still be a header. Examples are column numbers (`0,1,2`),
- * and `region,2024,2025` above rows such as `north,10,12`, where a cell differs in type from all cells below it.
+ * Whether a first line that contains numbers or dates could still be a header. It could if it numbers the columns
+ * (`0,1,2`), or if one cell is of a different kind than all cells below it, such as the year `2024` above plain
+ * numbers.
  */
 function mayNameColumns(names: readonly (string | null)[], others: readonly TableLine[]): boolean {
   const numbers = names.flatMap((name) => (name !== null && /^\s*\d+\s*$/.test(name) ? [Number(name)] : []));

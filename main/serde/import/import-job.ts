@@ -27,8 +27,7 @@ export type ImportScanStatistics = {
   readonly leftOut: number;
   readonly tombstones: number;
   /**
-   * `key` is true once the scan has found a non-null key without a schema id, and `value` once it has found such a
-   * value.
+   * Whether the rows read so far include a key, or a value, that has no schema id. Null keys and values do not count.
    */
   readonly unframed: Readonly<Record<RecordPart, boolean>>;
   readonly oldestTimestamp: number | null;
@@ -58,7 +57,8 @@ export async function* scanFile(source: ImportSource, choices: FileImportChoices
       yield* count(source, view);
       return;
     } catch (error) {
-      // The file turned out not to be valid UTF-8 partway through. Restart the scan with the more likely encoding.
+      // Invalid UTF-8 appeared partway through the file. Restart the scan with the encoding that the error suggests:
+      // Windows-1252 or damaged UTF-8.
       if (!(error instanceof EncodingError)) throw error;
       view = await inspectFile(source, { ...choices, encoding: error.likely });
     }
@@ -74,8 +74,8 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
     const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
-      // After the preview rows, keys and values are encoded only to find out whether any lacks a schema id. One such
-      // key settles that for all keys, so `unframed` lets `rowToRecord` skip encoding the rest. The same applies to
+      // Rows beyond the preview need their key's bytes only to check for a schema id prefix. Once any key without a
+      // prefix has been found (`unframed.key`), the check is over, so skip encoding further keys. The same applies to
       // values.
       const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
       if (record.problem !== null) {
@@ -139,8 +139,8 @@ export type ImportBatch = {
   readonly indexes: Float64Array;
   readonly lines: Float64Array;
   /**
-   * The decoded JSON that the file provides for records that carry a schema id. The map's key is the record's position
-   * in the batch.
+   * For each record that has a schema id, the readable JSON that a Highwater export stores next to the raw bytes, if
+   * any. Keyed by the record's position in the batch.
    */
   readonly framed: ReadonlyMap<number, DecodedKeyValueJson>;
 };
@@ -152,8 +152,8 @@ export type ImportBatchOptions = {
   readonly begin: number;
   readonly limits: BatchLimits;
   /**
-   * The number of partitions over which records without a key or partition are spread round-robin. Otherwise a whole
-   * batch would go to one partition.
+   * The topic's partition count. Records with neither a key nor a partition are spread round-robin over these
+   * partitions, so that a whole batch does not go to a single one.
    */
   readonly partitionCount: number;
 };

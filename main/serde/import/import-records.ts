@@ -75,7 +75,8 @@ export function guessColumnMapping(rows: readonly ImportRow[], form: ImportForma
   const value = named(commonColumns, 'value', 'payload') ?? (hasPosition ? 'value' : null);
   const isKeyCommon = key !== null && (counts.get(key) ?? 0) * 2 >= validRows.length;
   if (value !== null && (isKeyCommon || commonColumns.every(isRecordFieldName))) {
-    // For JSON, map `key` and `headers` even if no sampled row has them, because later rows may.
+    // In a JSON file, assume that members named `key` and `headers` hold the record's key and headers even if the
+    // sample has none. They may first appear later in the file.
     const optional = (name: string): string | null => named(all, name) ?? (form.kind === 'json' ? name : null);
     const timestamp = named(all, 'timestamp', 'ts', 'time');
     // Never guess the partition: the source partition is not necessarily the intended destination.
@@ -94,8 +95,8 @@ export function guessColumnMapping(rows: readonly ImportRow[], form: ImportForma
 }
 
 /**
- * Whether the row looks like a record printed by rpk or kcat: it has a partition, an offset and only record fields.
- * These tools omit null fields, so a missing key or value in such a row means null.
+ * Whether the row looks like a record printed by rpk or kcat: it has a partition and an offset, and all its other
+ * fields have Kafka names such as `key` or `timestamp`. A missing key or value in such a row means null.
  */
 function isRecordWithPosition({ cells }: ImportRow): boolean {
   return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordFieldName);
@@ -112,8 +113,10 @@ export type RowToRecordOptions = {
 const placeholder = new Uint8Array();
 
 /**
- * Converts a row to a record. An invalid row gives a record with `problem` set. If `skipped.key` or `skipped.value` is
- * true, that part is replaced by empty bytes unless it is null, which avoids encoding it when records are only counted.
+ * Converts a row to a record. An invalid row gives a record with `problem` set.
+ *
+ * A caller that only counts records can set `skipped.key` or `skipped.value` to avoid the cost of encoding. A non-null
+ * key or value is then returned as empty bytes.
  */
 export function rowToRecord(
   row: ImportRow,
@@ -239,8 +242,8 @@ function headersOf(text: string | null): readonly RecordHeader[] {
 }
 
 /**
- * The decoded JSON text of a key and a value, as Highwater's export stores it in the `decoded` member next to the raw
- * bytes. Null for a part that has none.
+ * A record's key and value as readable JSON, which a Highwater export stores next to the raw bytes. Each is null if the
+ * file has no such JSON for it.
  */
 export type DecodedKeyValueJson = Readonly<Record<'key' | 'value', string | null>>;
 

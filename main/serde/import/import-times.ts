@@ -38,8 +38,8 @@ export function parseImportedTimestamp(text: string, order: DateOrder | null): P
 }
 
 /**
- * Returns whether the day or the month comes first, if the date itself shows it, as 13.01.2026 does. Returns null if
- * the date is ambiguous or does not end with the year.
+ * Returns the order of day and month when a number above 12 reveals it: 13.01.2026 is day-first. Returns null if the
+ * date is ambiguous or does not end with the year.
  */
 export function impliedDateOrder(text: string): DateOrder | null {
   const { one, two } = yearLast.exec(text.trim())?.groups ?? {};

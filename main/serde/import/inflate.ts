@@ -10,8 +10,8 @@ import { UnreadableFile } from './unreadable-file.ts';
 const inputPieceBytes = 16_384;
 
 /**
- * Decompresses a stream. If the data is invalid, throws UnreadableFile with the message `damaged`. Errors from reading
- * `input` are rethrown unchanged.
+ * Decompresses a stream. If the data is invalid, throws UnreadableFile and uses the `damaged` argument as its message.
+ * Errors from reading `input` are rethrown unchanged.
  */
 export async function* inflate(
   input: ByteQueue,

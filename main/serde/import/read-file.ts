@@ -68,8 +68,8 @@ export function readRows({ blob }: ImportSource, view: InspectedFile): AsyncGene
 }
 
 /**
- * Splits decoded text into rows. While `isDamaged` returns true, a row that contains the replacement character U+FFFD
- * is marked as invalid.
+ * Splits decoded text into rows. `isDamaged` reports whether the file is known to contain invalid UTF-8. If so, each
+ * row that contains the replacement character U+FFFD is marked as invalid.
  */
 export async function* splitRows(
   chunks: AsyncIterable<TextChunk>,

@@ -7,8 +7,8 @@ export type ImportRow = {
   /** The row's source text. */
   readonly text: string;
   /**
-   * The cells by column name. For a JSON object, each cell is the source text of a member. In a table, an empty
-   * unquoted cell is null.
+   * The cells by column name. If the row is a JSON object, each property is a cell that holds the value's JSON text. If
+   * it is a CSV row, an empty unquoted cell is null.
    */
   readonly cells: ReadonlyMap<string, string | null>;
   /** Why the row is invalid, or null. */

@@ -174,8 +174,8 @@ export class TableRowReader implements RowReader {
     const { columns } = this.#shape;
     const extra = cells.slice(columns.length).filter((cell) => cell !== null).length;
     const count = extra > 0 ? columns.length + extra : cells.length;
-    // A row with extra cells is invalid. A row may lack its last cells, but it must have more than one: a line with a
-    // single cell is usually a note or the closing fence of a pasted Markdown block.
+    // A row with extra cells is invalid, but missing trailing cells are allowed. A line with a single cell is also
+    // rejected, because it is usually a note or the closing fence of a pasted Markdown block.
     const hasWrongCellCount = extra > 0 || (cells.length === 1 && columns.length > 1);
     const named = columns.slice(0, cells.length).map((name, index) => [name, cells[index] ?? null] as const);
     const words = count === 1 ? '1 cell' : `${count} cells`;

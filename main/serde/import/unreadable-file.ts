@@ -1,4 +1,5 @@
-// Recognizes files that cannot be imported, so that their bytes are never produced as lines of text. Pure.
+// Detects binary files that cannot be imported. Without this check, their bytes would be split into lines and written
+// to the topic as records. Pure.
 
 import { detectUtf16 } from '../file-text.ts';
 
@@ -17,7 +18,7 @@ type BinaryFormat = {
   readonly advice: string;
   /** The format's signature, as one character per byte. */
   readonly magic: string;
-  /** The position of `magic`, if it is not the start. */
+  /** The byte offset of the signature in the file. Defaults to 0. */
   readonly at?: number;
   /**
    * A pattern that the start of the file must also contain. It distinguishes formats that share a signature, such as
@@ -50,8 +51,8 @@ const binaryFormats: readonly BinaryFormat[] = [
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
 export const binaryDetectionPrefixBytes = 8192;
 /**
- * A file in an unknown format counts as binary if it contains a zero byte and more than this fraction of control
- * characters. In compressed data, the fraction is about a tenth.
+ * Unless it is UTF-16, a file in an unknown format counts as binary if it contains a zero byte and more than this
+ * fraction of control characters. In compressed data, the fraction is about a tenth.
  */
 const controlShareMax = 0.05;
 
@@ -65,8 +66,8 @@ export function hasMagicBytes(bytes: Uint8Array, magic: string, at = 0): boolean
  */
 export function rejectBinaryFile(beginning: Uint8Array): void {
   const controls = beginning.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x1b)).length;
-  // A file without control characters is text, unless it is a PDF. Skip the magic byte checks below for it, because
-  // ordinary text can start with the same letters as a binary format, such as "ORC".
+  // Accept any file without control characters as text, except a PDF. Checking signatures first would reject ordinary
+  // text that happens to start with one, such as "ORC".
   if (controls === 0 && !hasMagicBytes(beginning, '%PDF-')) return;
   const text = String.fromCharCode(...beginning);
   const format = binaryFormats.find(

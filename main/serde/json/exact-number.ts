@@ -1,9 +1,12 @@
-// Exact numbers. JavaScript rounds 1669859068457630241 and drops the zero of 1.10, so such numbers keep their text and
-// are compared digit by digit. Pure.
+// Parses and compares numbers without losing digits. JavaScript rounds 1669859068457630241 and drops the zero of 1.10,
+// so such numbers keep their text and are compared digit by digit. Pure.
 
 import { JsonNumber } from './json-tree.ts';
 
-/** Returns a plain number if it prints as the same text, and a JsonNumber otherwise. */
+/**
+ * Parses `text` as a JavaScript number if that preserves its spelling. Otherwise, as for `1.10`, returns a JsonNumber
+ * that keeps the text.
+ */
 export function parseExactNumber(text: string): number | JsonNumber {
   const number = Number(text);
   return String(number) === text ? number : new JsonNumber(text);
@@ -21,7 +24,7 @@ type Parts = {
   readonly sign: -1 | 0 | 1;
   /** The significant digits, without leading or trailing zeros. */
   readonly digits: string;
-  /** The position of the decimal point relative to the start of `digits`: 2 for 12.5, and -1 for 0.05. */
+  /** The decimal exponent when the number is written as 0.DIGITS × 10^whole. For example, 12.5 is 0.125 × 10^2. */
   readonly whole: number;
 };
 

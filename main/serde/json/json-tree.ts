@@ -25,7 +25,7 @@ const spacePattern = /[ \t\r\n]*/y;
 const spaceAndCommentsPattern = /[ \t\r\n]*(?:(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)[ \t\r\n]*)*/y;
 
 /**
- * Parses JSON and throws JsonProblem if it is invalid. The `comments` option allows comments, which Avro's schema
+ * Parses JSON and throws `JsonParseError` if it is invalid. The `comments` option allows comments, which Avro's schema
  * parser accepts.
  */
 export function parseJson(

@@ -10,8 +10,8 @@ type Shared = {
   readonly mode: MaskRules['mode'];
   readonly matchedPaths: Set<string>;
   /**
-   * Cache of `MaskPathCursor` objects. Fields that match the masking rules in the same way share one object, so the
-   * cache stays bounded however many field names the records contain.
+   * Cache of cursors, keyed by their matching state. Fields with the same state share one cursor, so the cache stays
+   * bounded however many field names the records contain.
    */
   readonly cursors: Map<string, MaskPathCursor>;
 };
@@ -39,8 +39,8 @@ export class MaskPathCursor {
   }
 
   /**
-   * Creates the starting position for masking a record; `child` descends from there. Each of `paths` that matches a
-   * field on the way is added to `matchedPaths` as text.
+   * Creates the cursor for the root of a record. Whenever one of `paths` matches a field below the root, the path's
+   * text is added to `matchedPaths`.
    */
   static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): MaskPathCursor {
     const partial = paths.map((path) => ({ path, at: 0 }));
@@ -48,7 +48,7 @@ export class MaskPathCursor {
   }
 
   /**
-   * Returns the cursor for a field inside this one. `alias` is a second name of the field, such as the JSON name of a
+   * Returns the cursor for the nested field `name`. `alias` is a second name of that field, such as the JSON name of a
    * Protobuf field.
    */
   child(name: string, alias = name): MaskPathCursor {
@@ -56,8 +56,8 @@ export class MaskPathCursor {
     const key = alias === name ? name : `${name}\n${alias}`;
     const known = this.#children.get(key);
     if (known !== undefined) return known;
-    // A field name with dots, which is common for headers, also matches an unquoted path. For example, the header
-    // `trace.id` matches `headers.trace.id`.
+    // Try the name and its alias as single path segments, and also the name split at its dots. The path
+    // `headers.trace.id` then matches a header named `trace.id`.
     const spellings = [[name], [alias], name.split('.')];
     const next = new Map<string, PartialMatch>();
     const step = (matches: readonly PartialMatch[], each: string) => advance(matches, each, this.#shared.mode);
@@ -77,8 +77,8 @@ export class MaskPathCursor {
   }
 
   /**
-   * Whether a field's free text, such as XML or a log line, appears to contain a field from the masking rules. For the
-   * rule `**.email`, examples are `email=…` and `<email>`.
+   * Whether unstructured text, such as XML or a log line, appears to contain data that the masking rules select. For
+   * the rule `**.email`, examples are `email=…` and `<email>`.
    */
   hasMaskedFieldIn(text: string): boolean {
     if (this.isUntouched) return false;
@@ -88,8 +88,8 @@ export class MaskPathCursor {
 }
 
 /**
- * Builds a regular expression that finds masked field names in free text. For the path `customer.email`, it finds
- * `email=`, `email:` and `<email>`. Returns null if no path ends in a field name.
+ * Builds a regular expression that searches free text for the last segment of each masking path. For `customer.email`,
+ * it finds `email=`, `email:` and `<email>`. Returns null if no path has a plain name as its last segment.
  */
 function fieldPatternOf(matches: readonly PartialMatch[]): RegExp | null {
   const names = matches.flatMap(({ path }) => {
@@ -102,8 +102,8 @@ function fieldPatternOf(matches: readonly PartialMatch[]): RegExp | null {
 }
 
 /**
- * Compares field names. Case is ignored in the mode `only`, where paths list the fields to mask. Case matters in the
- * mode `allExcept`, where paths list the fields to keep. Either way, a field with unexpected capitalization is masked.
+ * Compares field names so that a difference in case never exposes a field. If the paths list the fields to mask
+ * (`only`), case is ignored. If they list the fields to keep (`allExcept`), case must match.
  */
 function isSameName(first: string, second: string, mode: MaskRules['mode']): boolean {
   return mode === 'only' ? first.toLowerCase() === second.toLowerCase() : first === second;
@@ -121,8 +121,8 @@ function advance(matches: readonly PartialMatch[], name: string, mode: MaskRules
 }
 
 /**
- * Returns the positions in `path` from which matching can continue: `at` itself, and the position after each `**` that
- * starts there, because `**` can match zero field names.
+ * Returns the positions in `path` from which matching can continue. A `**` can match zero field names, so the result
+ * has `at` and each position that is reached by skipping consecutive `**` segments.
  */
 function withWildcardsSkipped(path: MaskPath, at: number): PartialMatch[] {
   return [{ path, at }, ...(path.segments[at]?.kind === 'any' ? withWildcardsSkipped(path, at + 1) : [])];

@@ -10,7 +10,7 @@ import { maskText } from './text-masks.ts';
 import { UnmaskableRecordError } from './unmaskable.ts';
 import type { ScalarMasker } from './value-masks.ts';
 
-/** The rules of a JSON Schema for one position in a document. */
+/** The JSON Schema constraints that apply to one value in a JSON document, such as a single property. */
 export type JsonConstraints = {
   /** Returns the constraints of an object's member or an array's item. */
   child(name: string | number): JsonConstraints;
@@ -90,8 +90,8 @@ export function maskJsonScalar(masks: ScalarMasker, scalar: string): string {
 }
 
 /**
- * Whether the text starts like a non-empty JSON object. The object may be nested in arrays, or in JSON strings if it
- * was serialized more than once.
+ * Whether the text opens a non-empty JSON object. Leading brackets, quotes and escapes are skipped, so `[{"a"` and the
+ * twice-serialized `"{\"a\"` also count.
  */
 export function startsLikeJson(text: string): boolean {
   return /^(?:[[\s"]|\\[nrt]?)*\{(?:\s|\\[nrt]?)*"/.test(text);
@@ -101,8 +101,8 @@ export function startsLikeJson(text: string): boolean {
  * Masks a string field of a JSON, Avro or Protobuf record. If the string holds a JSON object, as an outbox payload
  * does, the masking rules also apply to the fields inside it.
  *
- * Throws `UnmaskableRecordError` rather than copy text that might expose a masked field, such as malformed JSON or XML
- * with that field's name.
+ * Throws `UnmaskableRecordError` if copying the string could leak data. That is the case for malformed JSON, and for
+ * other text, such as XML, that names a field to be masked.
  */
 export function maskString(masks: ScalarMasker, text: string, field: MaskPathCursor): string {
   const mayBeJson = startsLikeJson(text);

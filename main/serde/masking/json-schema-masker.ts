@@ -17,8 +17,8 @@ type AnySchema = Schema | boolean;
 
 const attemptsMax = 40;
 /**
- * If the schema lacks a minimum or a maximum for a number, assume a range of at least this many increments, such as 0
- * to 1000 for an integer.
+ * Width of the range that a masked number is drawn from when the schema lacks a minimum or a maximum. It is counted in
+ * steps between allowed values, so an unbounded integer gets 0 to 1000.
  */
 const openRangeSteps = 1000;
 
@@ -109,8 +109,8 @@ function childSchemas(schema: Schema, name: string | number): readonly AnySchema
 
 /** Yields other masked values to try, as JSON text, when the schemas reject the default masked value `usual`. */
 function* candidatesFor(masks: ScalarMasker, schemas: readonly Schema[], usual: string): Generator<string> {
-  // The first candidates come from applying the mask again to its own output. They are preferred to the random
-  // candidates below because they are less likely to collide with the masked value of another input.
+  // First try masking the rejected value again, several times. Masking maps different inputs to different outputs, so
+  // these values are less likely than random ones to collide with another input's masked value.
   let repeated = usual;
   for (let attempt = 0; attempt < attemptsMax; attempt++) yield (repeated = maskJsonScalar(masks, repeated));
   const random = masks.permutation.random(`schema ${usual}`);
@@ -141,8 +141,10 @@ const formatPatterns: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the number at the fraction `share` (0 to 1) of the range that the schemas allow. `isFine` requests decimal
- * places even in a wide range, where whole numbers are otherwise used.
+ * Picks a number within the schemas' limits: `share` 0 gives the lowest allowed value, and a `share` near 1 gives the
+ * highest.
+ *
+ * A range wider than 100 normally yields whole numbers. Set `isFine` to get decimal places there too.
  */
 function numberInRange(schemas: readonly Schema[], share: number, isFine: boolean): string {
   const numbers = (...keywords: readonly string[]): number[] =>

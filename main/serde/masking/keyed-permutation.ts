@@ -1,7 +1,8 @@
-// Secret permutations of integer ranges, on which masking is built. Pure.
+// Shuffles a range of integers in a way that depends on a secret. Masked values are derived from this permutation.
+// Pure.
 //
-// A hash would map some different inputs to the same output. With short keys that happens often, and compaction would
-// then delete records and joins would mix them up. A permutation cannot collide.
+// A hash would often map two short record keys to the same output. Compaction would then delete unrelated records, and
+// a join would match the wrong ones. A permutation has no collisions.
 
 import { encodeHex } from '../../core/bytes.ts';
 import type { RandomSource } from '../generator/field-values.ts';
@@ -38,10 +39,10 @@ export class KeyedPermutation {
     }
     const side = BigInt(Math.ceil(Math.sqrt(Number(size)))) + 1n;
     const label = `${domain} ${size}`;
-    // Compute decrypt((encrypt(value) + 1) mod size). Unlike plain encryption, this never maps a value to itself.
+    // Encrypt the value, add 1, and decrypt. Unlike plain encryption, this never maps a value to itself.
     //
-    // The Feistel cipher works on [0, side²), which is larger than [0, size), so encryption and decryption are each
-    // repeated until the result is in range (cycle walking).
+    // The cipher works on a slightly larger range than [0, size), so each encryption and decryption is repeated until
+    // its result is below `size` (cycle walking).
     let rank = value;
     do rank = this.#encrypt(label, rank, side);
     while (rank >= size);

@@ -57,7 +57,7 @@ function hasLuhnChecksum(text: string): boolean {
 export class PersonalFieldFinder {
   readonly #found = new Map<string, { readonly names: readonly string[]; readonly reason: string }>();
 
-  /** Returns up to `suggestionsMax` of the fields found so far that are not masked yet. */
+  /** Returns up to `suggestionsMax` fields that appear to hold personal data and are not masked yet. */
   suggestions(isMasked: (names: readonly string[]) => boolean): readonly MaskFieldSuggestion[] {
     const open = [...this.#found].filter(([, { names }]) => !isMasked(names));
     return open.slice(0, suggestionsMax).map(([path, { reason }]) => ({ path, reason }));
@@ -87,8 +87,8 @@ export class PersonalFieldFinder {
       const text = (value instanceof JsonNumber ? value.text : (value ?? '')).slice(0, inspectedLengthMax);
       const byValue = personalValues.find(([matches]) => matches(text))?.[1];
       if (byValue !== undefined) return this.#suggest(names, `contains what looks like ${byValue}`);
-      // Check the names of the enclosing fields too, outermost first. This suggests `value.address` once instead of
-      // each field inside it.
+      // Check the names of the enclosing fields too, outermost first. The user is then advised to mask `value.address`
+      // as a whole, rather than each field inside it.
       for (let length = 2; length <= names.length; length++) {
         const name = normalizeFieldName(names[length - 1] ?? '');
         const byName = personalNames.find(([pattern]) => pattern.test(name))?.[1];

@@ -117,8 +117,8 @@ export class ProtoMasker {
   }
 
   /**
-   * Masks one map entry. The keys of a masked map are data, so they are masked too. Boolean keys are kept, because
-   * masking would make them all false.
+   * Masks one map entry. When the whole map is masked, so are its keys, which can be personal data such as email
+   * addresses. Boolean keys are kept: a masked boolean is always false, so the keys would collide.
    */
   #maskEntry(
     keyName: ScalarName,

@@ -198,7 +198,7 @@ test('different short keys are never masked to the same value', () => {
   expect(keys.filter((key, index) => key !== '' && masked[index] === key)).toEqual([]);
 });
 
-test('keeps the exact text of unmasked JSON, and masks every occurrence of a duplicate member', () => {
+test('keeps the exact text of unmasked JSON, and masks every value of a repeated JSON key', () => {
   const json = '{ "id": 9007199254740993, "p":1.10, "e": "ada", "s":"\\u00e4",\n"e":"ada", "l": [ ], "o": {} }';
   const masker = maskerOf(only('e'));
   expect(maskPlain(masker, json)).toBe(json.replaceAll('ada', maskPlain(maskerOf(only('value')), 'ada')));
@@ -233,7 +233,7 @@ test('masks header values, but not the header that holds the schema id', () => {
   expect(text).toMatch(/"id":"(?!customer)[a-z]{8}-[a-z]{3}"/);
 });
 
-test('masks the keys of a masked map', () => {
+test("a rule that selects a map field also masks the map's keys", () => {
   const json = '{"seen":{"ada@example.com":1}}';
   const fields = [{ name: 'seen', type: { type: 'map', values: 'int' } }];
   const masker = maskerOf(only('seen'));

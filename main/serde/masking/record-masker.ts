@@ -116,9 +116,11 @@ export class RecordMasker {
   }
 
   /**
-   * Masks a key, value or header that has no schema id. Binary data can be masked only as a whole, and only if
-   * `allowsBinary` is set. Callers set it for keys and headers, which are often plain binary ids. They do not set it
-   * for record values, whose internal structure masking would destroy.
+   * Masks a key, value or header that has no schema id.
+   *
+   * Binary data throws UnmaskableRecordError unless `allowsBinary` is set and the rules mask all of it. `allowsBinary`
+   * is set for keys and headers, which are often plain binary ids. It is not set for record values, because masking
+   * would destroy their internal structure.
    */
   #maskUnframed(bytes: Uint8Array, cursor: MaskPathCursor, allowsBinary: boolean): Uint8Array {
     if (bytes.length === 0) return bytes;

@@ -16,8 +16,8 @@ const ipv4Pattern = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
 const timePattern =
   /^(?:(\d{4}-\d\d-\d\d)(?:$|([T ])))?(?:(\d\d:\d\d:\d\d)((?:\.\d{1,9})?(?:Z|[+-]\d\d(?::?\d\d)?)?))?$/;
 /**
- * The longest text that is masked with a permutation, which avoids collisions. Permuting longer text would be slow, so
- * it is replaced with pseudorandom characters.
+ * Text up to this length is masked with a one-to-one mapping, so that different short keys stay different. That would
+ * be slow for longer text, which is replaced with pseudorandom characters.
  */
 const permutedLengthMax = 24;
 
@@ -105,7 +105,9 @@ function alphabetOf(character: string): string {
   return scriptAlphabets.get(key) ?? lowerCase;
 }
 
-/** Replaces each character with one from the corresponding entry of `alphabets`. */
+/**
+ * Replaces `characters[i]` with a character from `alphabets[i]`. An alphabet of one character yields that character.
+ */
 function replaceCharacters(masks: ScalarMasker, characters: readonly string[], alphabets: readonly string[]): string {
   const alphabetIndexes = alphabets.map((alphabet, at) => alphabet.indexOf(characters[at] ?? ''));
   if (characters.length > permutedLengthMax || alphabetIndexes.includes(-1)) {

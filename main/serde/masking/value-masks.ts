@@ -16,9 +16,8 @@ const typeLimits = [-(2n ** 63n), -(2n ** 53n) + 1n, -(2n ** 31n), ...[31n, 32n,
 const secondNanoseconds = 1_000_000_000n;
 const decadeDays = 3652n;
 /**
- * Date boundaries, in days since 1970: the starts of the years 1 and 10000, and both ends of the range of a 64-bit
- * nanosecond timestamp. Masking replaces a date with a nearby one on the same side of each boundary, so the result is
- * still in range for its type.
+ * Boundaries that masking never moves a date across, so that the date stays valid for its type. In days since 1970: the
+ * start of year 1, the two ends of the 64-bit nanosecond timestamp range, and the start of year 10000.
  */
 const dayLimits = [-719_162n, -106_751n, 106_751n, 2_932_897n];
 const cachedIntegersMax = 50_000;
@@ -71,9 +70,8 @@ export class ScalarMasker {
   }
 
   /**
-   * Masks a date, a time of day or a timestamp. A date is in days since 1970, and the others are in units of
-   * `unitNanoseconds`. The fraction of a second is kept. Falls back to masking a plain integer if a time of day is
-   * outside 0 to 24 hours, or if a masked timestamp would overflow 64 bits.
+   * Masks a date, a time of day or a timestamp. `count` is in days since 1970 for a date, and otherwise in units of
+   * `unitNanoseconds`.
    */
   time(count: bigint, kind: 'date' | 'time' | 'timestamp', unitNanoseconds: bigint): bigint {
     if (kind === 'date') return this.day(count);
@@ -95,8 +93,8 @@ export class ScalarMasker {
   /**
    * Masks an enum value by mapping it to one of `symbols`. Their order does not affect the mapping.
    *
-   * If there are only two symbols, swapping them would reveal the original, so both map to the alphabetically first
-   * one. For the same reason, a masked boolean is always false.
+   * The permutation never maps a value to itself, so with two symbols it would swap them, which is trivial to reverse.
+   * Both therefore map to the alphabetically first one.
    */
   symbol(symbol: string, symbols: readonly string[]): string {
     const sorted = symbols.toSorted();
@@ -105,7 +103,10 @@ export class ScalarMasker {
     return sorted[Number(next)] ?? symbol;
   }
 
-  /** Maps `value` to another value in the range [from, to) that lies on the same side of every limit in `limits`. */
+  /**
+   * Maps `value` to another value in the range [from, to) without crossing any of `limits`. For example, with the limit
+   * 2^31, a value below 2^31 stays below it.
+   */
   #within(domain: string, value: bigint, [from, to]: readonly [bigint, bigint], limits: readonly bigint[]): bigint {
     for (const limit of limits) {
       if (limit <= value && limit > from) from = limit;

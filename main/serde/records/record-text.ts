@@ -4,8 +4,8 @@
 // forms:
 // - `null`: a null key or value.
 // - `"text"`: UTF-8 text.
-// - `{…}`, `[…]`, `1.10`, `true`: that JSON text itself, with its digits, key order and whitespace. An export uses this
-//   form only for values that are objects or arrays.
+// - `{…}`, `[…]`, `1.10`, `true`: the bytes are this JSON, exactly as written. An export uses this form only for
+// values that are objects or arrays.
 // - `{"base64":"AP8="}`: binary data. An optional "decoded" member shows the decoded value. An import uses the bytes.
 //
 // "headers" is `{"h":"w"}`, or `[{"key":"h","value":"w"},…]` if a name is repeated. "timestamp" is ISO 8601, or epoch
@@ -16,13 +16,10 @@
 // one of these forms:
 // - an empty cell: null.
 // - `base64:AP8=`: binary data.
-// - a leading apostrophe: the literal text after the apostrophe.
+// - `'text`: escaped text. An import removes the apostrophe.
 //
-// An export adds the apostrophe to:
-// - the empty string.
-// - text that a spreadsheet would alter, because it starts with = + - @ or whitespace.
-// - numbers and numeric timestamps of 16 or more digits, which a spreadsheet would round.
-// - text that starts with an apostrophe or with `base64:`.
+// An export escapes text that an import would misread, such as the empty string, and text that a spreadsheet would
+// alter, such as `=1+1` or a number of 16 or more digits.
 //
 // CSV files from earlier Highwater versions have no timestampType column. In those files the apostrophe escapes only
 // formulas. Their empty cells are read as null, although the original may have been an empty string.

@@ -1,5 +1,5 @@
-// Parses bytes from JSON strings, either in the hex form that the decoders display or in the JSON encoding of Avro or
-// Protobuf. Pure.
+// Converts text to the value of an Avro or Protobuf bytes field. Accepts hex such as "0x00ff", and each format's own
+// JSON encoding of bytes. Pure.
 
 import { decodeBase64 } from '../../core/bytes.ts';
 

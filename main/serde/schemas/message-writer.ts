@@ -43,9 +43,8 @@ export type MessageWriter = {
    */
   messageAt(messageIndexes: readonly number[]): string | null;
   /**
-   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. Returns null for
-   * Protobuf, JSON Schema and payloads that it cannot decode. The caller then uses the text that it decoded for
-   * display.
+   * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. Returns null for an
+   * undecodable payload and for other formats. The caller then falls back to the record's displayed text.
    */
   toEdit(payload: Uint8Array): string | null;
 };
@@ -101,7 +100,7 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
 const withoutMessages = { messages: [], messageAt: () => null, toEdit: () => null };
 
 /**
- * Parses JSON text and encodes it. Throws JsonProblem for invalid JSON, and SchemaValueError if the value does not
+ * Parses JSON text and encodes it. Throws JsonParseError for invalid JSON, and SchemaValueError if the value does not
  * match the schema.
  */
 export function encodeJsonText(writer: ValueWriter, json: string): Uint8Array<ArrayBuffer> {

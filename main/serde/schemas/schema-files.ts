@@ -12,7 +12,10 @@ export const schemaFileLimitMessage = `a schema or template can have at most ${s
 
 type Language = 'avro' | 'protobuf' | 'json';
 
-/** Infers the language from a file's name and content, including the `schemaType` of a registry response. */
+/**
+ * Infers whether a file holds an Avro, Protobuf or JSON schema, from its name and content. The file may also be a saved
+ * schema registry response, which names the format in `schemaType`.
+ */
 export function detectSchemaLanguage(fileName: string, text: string): Language {
   if (/\.proto$/i.test(fileName)) return 'protobuf';
   if (/\.(?:avsc|avdl|avpr)$/i.test(fileName)) return 'avro';
@@ -48,8 +51,9 @@ const jsonKeywords = [
 const jsonTypes: readonly Json[] = ['object', 'integer', 'number'];
 
 /**
- * Infers whether a JSON document is an Avro schema, a JSON Schema or a registry response with Protobuf. It checks only
- * top-level keywords and the `items` of an array type, because nested objects can use any keyword as a property name.
+ * Infers the schema language of a JSON document, which is either a schema or a registry response with a `schemaType`.
+ * Checks only top-level keywords and the `items` of an array type, because nested objects can use any keyword as a
+ * property name.
  */
 function languageOf(schema: Json): Language {
   if (!isObject(schema)) return typeof schema === 'boolean' ? 'json' : 'avro';

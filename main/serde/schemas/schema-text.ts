@@ -13,8 +13,8 @@ export type SchemaText = {
 const registryTypes: Readonly<Record<string, string>> = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' };
 
 /**
- * Splits the text into schemas, taking the schema out of each registry response. Throws InvalidSchema if a response
- * holds a schema that is not in `language`.
+ * Splits pasted text into schemas. Each part may be a bare schema or a schema registry response that contains one.
+ * Throws InvalidSchema if such a response declares a language other than `language`.
  */
 export function extractSchemas(text: string, language: 'Avro' | 'Protobuf' | 'JSON Schema'): readonly SchemaText[] {
   const documents = /^\s*["{[]/.test(text) ? documentsOf(text) : [text];
@@ -61,8 +61,9 @@ function unwrapped(document: string): Unwrapped {
 }
 
 /**
- * Runs `compile`. A user may paste a schema registry's response, which names the schema's references without including
- * them. If `compile` then throws InvalidSchema, those names are added to the error message.
+ * Runs `compile`, and adds a hint to any InvalidSchema that it throws: the names of the referenced schemas that the
+ * user should also paste. The names come from pasted schema registry responses, which list references without including
+ * them.
  */
 export function withReferenceNamesInErrors<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
   try {

@@ -28,7 +28,10 @@ abstract class TypedText {
 
 /** A decimal such as "19.90". Filters compare it as an exact number. */
 export class DecimalValue extends TypedText {
-  /** Creates the decimal unscaled / 10^scale. Returns null unless the scale is an integer within ±`scaleMax`. */
+  /**
+   * Creates a decimal with the value `unscaled / 10^scale`. Returns null unless `scale` is an integer within
+   * ±`scaleMax`.
+   */
   static of(unscaled: bigint, scale: number): DecimalValue | null {
     if (!Number.isInteger(scale) || Math.abs(scale) > scaleMax) return null;
     const decimal = scale < 0 ? { unscaled: unscaled * 10n ** BigInt(-scale), scale: 0 } : { unscaled, scale };

@@ -41,7 +41,7 @@ export class PathTracker {
   within<Result>(part: string | number, write: () => Result): Result {
     this.#path.push(part);
     const result = write();
-    // The pop is skipped if `write` throws. `attempt` then restores the path.
+    // No `finally` is needed. After a SchemaValueError, the `attempt` method restores the field path.
     this.#path.pop();
     return result;
   }

@@ -128,7 +128,7 @@ export class ConnectionAdmission {
     this.#delayedCloses.clear();
   }
 
-  /** Schedules another admission pass if connections are waiting. */
+  /** Schedules another attempt to admit the waiting connections, if there are any. */
   #retryWaiting(): void {
     if (this.#waiting.length > 0 && !this.#isClosed) this.#arm();
   }

@@ -34,8 +34,8 @@ export type RequestContext = Requester & {
   /** The raw request including its header but not the length prefix, for forwarding in an Envelope. */
   readonly requestFrame: Buffer;
   /**
-   * Set on share group requests while Highwater's fault injection is returning errors. Returns the error code that the
-   * handler must report for a topic, or NONE.
+   * Returns the error code that fault injection has chosen for a topic, or NONE. Set only for ShareFetch and
+   * ShareAcknowledge, whose handlers must run even during a fault to advance the share session epoch.
    */
   readonly injectedTopicError?: (topic: string) => number;
 };

@@ -8,8 +8,8 @@ const bucketsPerDoubling = 12;
  */
 const bucketCount = 31 * bucketsPerDoubling + 1;
 /**
- * The minimum length of a time window. Five minutes is chosen to approximate Kafka's histograms, which give almost no
- * weight to older samples.
+ * How long latency samples are collected before a read starts a new time window. Five minutes approximates Kafka's
+ * histograms, which give almost no weight to older samples.
  */
 const windowMs = 300_000;
 

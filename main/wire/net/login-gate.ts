@@ -17,8 +17,8 @@ const loginsPerBroker: RateLimit = { perSecond: 2, burst: 2 };
  */
 const transientBackoffMs = 1000;
 /**
- * How long `admit` with `failsFast` keeps rethrowing a transient login failure. This period is longer than
- * `transientBackoffMs`, so that the failure is still remembered at the next retry.
+ * How long a transient login failure is remembered. Until then, a caller that makes only one login attempt gets the
+ * same error immediately, without contacting the broker again.
  */
 const recentFailureMs = 3000;
 const addressesMax = 1000;
@@ -34,8 +34,9 @@ export class LoginGate {
   }
 
   /**
-   * Waits until a login to `address` may be attempted. After a recent permanent failure, such as a wrong password, it
-   * throws that LoginError instead. With `failsFast`, it also throws a recent transient failure at this address.
+   * Waits until a login to `address` may be attempted. After a recent permanent failure, such as a wrong password,
+   * throws that LoginError instead. With `failsFast`, does the same if a login to `address` recently failed for a
+   * transient reason.
    */
   async admit(address: string, { failsFast = false } = {}): Promise<void> {
     this.#requireNoRefusal();

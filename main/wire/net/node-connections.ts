@@ -50,7 +50,9 @@ type NodeState = {
   readonly endpoint: NodeEndpoint;
   /** The promise of the current connection attempt. It is kept after the attempt has succeeded. */
   client: Promise<RpcClient> | null;
-  /** The connected client. It may have closed since. */
+  /**
+   * The client of the latest connection attempt, or null unless that attempt succeeded. Check `isOpen` before using it.
+   */
   open: RpcClient | null;
   failureCount: number;
   blockedUntilMs: number;
@@ -69,8 +71,8 @@ export class NodeConnections {
   }
 
   /**
-   * Sends a request to a node. Requests are sent in call order. During the node's reconnect backoff, it fails
-   * immediately with NetworkError. If `loginGate` is set, a failed login is thrown as LoginError.
+   * Sends a request to a node. Requests are sent in call order. Rejects immediately with NetworkError during the node's
+   * reconnect backoff. With the `loginGate` option, a failed SASL login rejects with LoginError.
    */
   send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
     return this.#withConnection(nodeId, (client) => client.send(api, body, options));

@@ -27,7 +27,7 @@ test('when unread responses exceed 128 MiB, closes the connection that has been 
   expect(lost).toEqual(['b']);
 });
 
-test('keeps a connection with one oversized response open, and shrinks fetch responses until it is read', () => {
+test('a single oversized response does not close its connection, but shrinks other fetch responses while unread', () => {
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');

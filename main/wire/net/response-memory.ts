@@ -37,8 +37,8 @@ export class ResponseMemoryLimiter {
     else this.#holders.set(holder, bytes);
     while (this.#heldBytes > unreadBytesMax) {
       const [first] = this.#holders.keys();
-      // Free memory by closing the longest-stalled connections, but stop at the one being updated (`holder`). Its
-      // client has not had time to read the new response.
+      // Close the longest-stalled connections to free memory. Stop at `holder` itself, because its client has not had
+      // time to read the new response.
       if (first === undefined || first === holder) return;
       this.hold(first, 0);
       first.evict();

@@ -76,7 +76,7 @@ export class Router {
     }
   }
 
-  /** Whether the API of the request in this frame allows it to start before earlier requests have completed. */
+  /** Whether the request in `frame` may start before earlier requests on its connection have completed. */
   isPipelined(frame: Buffer): boolean {
     return frame.length >= headerBytesMin && this.#routesByKey[int16At(frame, 0)]?.isPipelined === true;
   }

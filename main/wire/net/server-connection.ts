@@ -52,8 +52,8 @@ export type ConnectionEnvironment = {
   /** Limits the memory held by requests. It is shared by all connections of the listener. */
   readonly memory: RequestMemoryLimiter;
   /**
-   * Limits the memory held by unread responses. All client listeners of a node share one limiter, and the controller
-   * listener has its own.
+   * Limits the memory held by responses that clients have not read yet. All client listeners of a node share one
+   * limiter, and the controller listener has its own.
    */
   readonly answers: ResponseMemoryLimiter;
   /** The listener's SASL authentication, or null if it does not use SASL. */
@@ -62,7 +62,9 @@ export type ConnectionEnvironment = {
   readonly tls: ListenerTls | null;
   /** The current request observer, if any. */
   tap: RequestTap | null;
-  /** Returns the monotonic time until which a connection is throttled and starts no requests, or 0 if it is not. */
+  /**
+   * Returns the monotonic time at which a connection's quota throttling ends, or 0 if the connection is not throttled.
+   */
   mutedUntilMs(connectionId: string): number;
   /** Reports the problem for which a connection is being closed, so that it can be logged. */
   onProblem(problem: ConnectionProblem): void;
@@ -80,7 +82,10 @@ type InFlight = {
 type Waiting = { readonly frame: Buffer; readonly receivedMs: number };
 
 const lengthPrefixBytes = 4;
-/** While queued requests are being started, buffered responses are flushed to the socket once they reach this size. */
+/**
+ * Responses are collected so that they can be sent in one write. When a burst of requests has produced this many bytes,
+ * they are written without waiting for the rest.
+ */
 const writeBytesMax = 1024 * 1024;
 
 export class ServerConnection implements RequestSource {
@@ -325,7 +330,10 @@ export class ServerConnection implements RequestSource {
     );
   }
 
-  /** Sends a synchronous response, or queues it if earlier responses are still pending. */
+  /**
+   * Sends the response of a handler that finished immediately. If earlier responses are still pending, it is queued
+   * behind them to keep request order.
+   */
   #respond(entry: InFlight): void {
     if (this.#inFlight.length > 0) this.#inFlight.push(entry);
     else this.#send(entry);

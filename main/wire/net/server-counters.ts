@@ -25,7 +25,10 @@ export class ServerCounters {
   connectionsAccepted = 0;
   /** The number of connections that are waiting for admission because of a connection count or rate limit. */
   connectionsWaiting = 0;
-  /** Connections closed without being served, usually because their address exceeded its count or rate limit. */
+  /**
+   * The number of connections closed without being served, usually because their IP address had too many connections or
+   * opened them too quickly.
+   */
   connectionsRefused = 0;
   connectionsIdleClosed = 0;
   /** The number of requests that could not be served and caused their connection to be closed. */

@@ -179,8 +179,8 @@ async function connectBystander(port: number): Promise<{ answer(): Promise<void>
   let count = 0;
   return {
     answer: async () => {
-      // Make two round trips, because the server closes a disconnected client's connection one event-loop iteration
-      // later.
+      // Each round trip takes at least one event-loop iteration. Make two, because the server handles a client's
+      // disconnect one iteration late.
       for (let turn = 0; turn < 2; turn++) {
         client.send(Buffer.concat(hello.chunks));
         await client.frames(++count);
@@ -209,7 +209,7 @@ describe('client disconnects', () => {
     expect(started).toEqual([1, 2, 3]);
   });
 
-  it('closes the connection when an in-flight request fails after the disconnect', async () => {
+  it("releases a disconnected client's connection when its in-flight request fails", async () => {
     let fail = (): void => undefined;
     const heartbeat = (): Promise<object> => new Promise((_, reject) => (fail = () => reject(new Error('broken'))));
     const { server } = await start({ heartbeat });
@@ -249,7 +249,7 @@ describe('ApiVersions', () => {
     expect(next?.readInt32BE(0)).toBe(8);
   });
 
-  it('advertises the versions of the routes, with Produce starting at version 0', async () => {
+  it('advertises the version range of each served API, with Produce starting at version 0', async () => {
     const { server } = await start();
     expect(server.router.advertised).toEqual([
       { apiKey: 0, minVersion: 0, maxVersion: 13 },

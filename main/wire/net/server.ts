@@ -76,7 +76,10 @@ export type ServerOptions = {
   readonly limits?: Partial<ServerLimits>;
   /** Connection quotas shared with the node's other listeners. If absent, the server creates its own. */
   readonly quotas?: ConnectionQuotas;
-  /** Response memory shared with the node's other listeners. If absent, the server creates its own. */
+  /**
+   * Limits the memory held by responses that clients have not read yet. Pass one limiter to all listeners that share
+   * the limit. If absent, the server creates its own.
+   */
   readonly answers?: ResponseMemoryLimiter;
   /**
    * If true, this listener is exempt from the node-wide connection count and rate limits. Set for a dedicated

@@ -16,8 +16,8 @@ import { buildBatch } from '../records/batch-builder.ts';
 export type CoordinatorKey = { readonly keyType: 0 | 1; readonly key: string };
 
 /**
- * Sends a transactional producer's requests. Each send is a single attempt. If no response arrives, it resolves to null
- * or throws.
+ * Sends a transactional producer's requests, one attempt per call. An implementation may report a missing response
+ * either by resolving to null or by throwing.
  */
 export type TransactionTransport = {
   toCoordinator<Q, P>(to: CoordinatorKey, api: Api<Q, P>, request: Encodable<Q>, version: number): Promise<P | null>;

@@ -1,5 +1,6 @@
 // The framing of records in coordinator topics. The key is an int16 type followed by a version 0 body. The value is an
-// int16 version followed by the body, or null for a tombstone. The schemas are in messages/*-coordinator-records.ts.
+// int16 version followed by the body, or null for a tombstone. The schemas are in messages/, for example in
+// group-coordinator-records.ts.
 
 import { ProtocolError } from './protocol-error.ts';
 import type { LogRecordSchema, Encodable } from './schema.ts';

@@ -7,8 +7,8 @@ import { FrameSizeError } from './protocol-error.ts';
 const prefixBytes = 4;
 const eagerFrameBytesMax = 1024 * 1024;
 /**
- * The socket reads directly into a frame's buffer only if the buffer has at least this many free bytes. For less, the
- * extra read call costs more than the copy that it saves.
+ * The minimum free space in a frame's buffer for the socket to read directly into it. A direct read saves a copy but
+ * can take an extra system call, which does not pay off for fewer bytes.
  */
 const directReadBytesMin = 16 * 1024;
 
@@ -24,8 +24,9 @@ export class FrameSplitter {
   #frameFilled = 0;
 
   /**
-   * `frameBytesMax` limits the frame size, for example to `socket.request.max.bytes` on a server. A frame of up to
-   * `eagerFrameBytesMax` bytes is allocated at once. The buffer of a larger frame grows as its bytes arrive.
+   * `frameBytesMax` is the maximum frame size, such as a server's `socket.request.max.bytes`. A frame of up to
+   * `eagerFrameBytesMax` bytes gets a full-size buffer up front. The buffer of a larger frame grows as its bytes
+   * arrive.
    */
   constructor(options: { readonly frameBytesMax: number; readonly eagerFrameBytesMax?: number }) {
     this.frameBytesMax = options.frameBytesMax;

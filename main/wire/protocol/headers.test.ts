@@ -59,7 +59,7 @@ describe('headers', () => {
     expect(apiVersionsApi.response.decode(reader, 3).errorCode).toBe(0);
   });
 
-  test('encodes large records without copying them, and includes them in the frame length', () => {
+  test("encodeResponse does not copy large records, and counts them in the frame's length prefix", () => {
     const records = Buffer.alloc(100_000, 1);
     const { chunks, size } = encodeResponse(fetchApi, 12, 1, { responses: [{ partitions: [{ records }] }] });
     expect(chunks.some((chunk) => chunk.buffer === records.buffer && chunk.length === records.length)).toBe(true);
@@ -129,7 +129,8 @@ describe('stored records', () => {
 test('randomUuid generates another id if the first one starts with a dash', () => {
   let drawn = 0;
   const random = {
-    // The first call returns bytes that encode to a UUID starting with "-". Later calls return bytes for a valid UUID.
+    // The first call returns bytes that encode to a UUID starting with "-", which Kafka never generates. Later calls
+    // return bytes for an acceptable UUID.
     bytes: (count: number) => new Uint8Array(count).fill(drawn++ === 0 ? 0xfb : 0x11),
   };
   const id = randomUuid(random);

@@ -1,5 +1,5 @@
 // The errors of encoding and decoding. ProtocolError means that bytes or a value do not match the schema.
-// UnsupportedVersionError means that the requested version does not exist or lacks a field.
+// UnsupportedVersionError means that the requested version is unavailable or lacks a field.
 
 /** Thrown for malformed input, or for a value that cannot be encoded. */
 export class ProtocolError extends Error {
@@ -37,8 +37,8 @@ export class FrameSizeError extends ProtocolError {
 }
 
 /**
- * Thrown when a message does not have the requested version, or when that version lacks a field that is set and not
- * ignorable. It corresponds to UNSUPPORTED_VERSION (35).
+ * Thrown when the required version of a message is unavailable, or when that version cannot encode a field's value. It
+ * corresponds to UNSUPPORTED_VERSION (35).
  */
 export class UnsupportedVersionError extends ProtocolError {
   override readonly name: string = 'UnsupportedVersionError';

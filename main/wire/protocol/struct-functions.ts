@@ -35,8 +35,9 @@ export type StructCodecSpec = {
   /** Reads the `count` tagged fields at the end of the struct. Null in versions without tagged fields. */
   readonly readTagged: ((reader: WireReader, values: StructValues, count: number) => void) | null;
   /**
-   * Writes the tagged fields. Throws if the struct sets a field that this version cannot encode and that is not
-   * ignorable. The call is skipped if the struct sets only untagged fields of this version.
+   * Writes the tagged fields, and throws if a field would be lost because this version lacks it (ignorable fields are
+   * dropped). The generated write function calls this only if such fields are set. Otherwise it writes the tag count of
+   * 0 itself, in flexible versions.
    */
   readonly writeRest: Write<StructValues>;
 };

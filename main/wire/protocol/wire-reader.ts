@@ -108,9 +108,9 @@ export class WireReader {
     throw new ProtocolError(`64-bit integer ${value} is outside ±(2^53−1)`);
   }
 
-  // Implements `int64Saturating` when the `wide` option is set: large values are returned as bigints instead of being
-  // clamped. Exactly 2^53−1 also becomes a bigint. The schemas use that number in place of Kafka's default of 2^63−1,
-  // and the two must not be confused.
+  // Implements `int64Saturating` for the `wide` option: large values are returned as bigints instead of being clamped.
+  // Where a Kafka field defaults to 2^63−1, the schemas here default to the number 2^53−1. A real 2^53−1 on the wire is
+  // therefore also returned as a bigint, so that it is not mistaken for that default.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);
@@ -191,7 +191,10 @@ export class WireReader {
     return this.#view(this.int32());
   }
 
-  /** Reads bytes whose length plus one is stored as a varint, as a view of the frame. Zero means null. */
+  /**
+   * Reads compact bytes and returns a view of the frame. The prefix is a varint that holds the length plus one, or 0
+   * for null.
+   */
   compactBytes(): Buffer | null {
     return this.#view(this.unsignedVarint() - 1);
   }

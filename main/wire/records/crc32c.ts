@@ -6,8 +6,9 @@ import { createNativeLibraryLoader } from './native-library.ts';
 
 const nativeFromBytes = 320;
 /**
- * Loading the native library takes 10 ms, so a process that checksums little data should not load it. It is loaded once
- * inputs of at least `nativeFromBytes` add up to this many bytes, which JavaScript checksums in 1 to 2 ms.
+ * The number of bytes to checksum in JavaScript before loading the native library. Only ranges of at least
+ * `nativeFromBytes` count. Loading takes 10 ms, while this many bytes take only 1 to 2 ms, so a process that handles
+ * little data never loads the library.
  */
 const loadAfterBytes = 512 * 1024;
 

@@ -35,7 +35,9 @@ export class LegacyMessage {
     this.sizeInBytes = logOverheadBytes + buffer.readInt32BE(position + 8);
   }
 
-  /** The timestamp without rounding. */
+  /**
+   * The exact timestamp. A value beyond 2^53, which a JavaScript number would round, is returned as a decimal string.
+   */
   get exactTimestamp(): Timestamp {
     if (Number.isSafeInteger(this.timestamp)) return this.timestamp;
     return parseRecordTimestamp(String(this.#buffer.readBigInt64BE(this.#position + timestampAt))) ?? this.timestamp;

@@ -23,7 +23,10 @@ export function onLibraryMissing(notify: (library: MissingNativeLibrary) => void
   for (const each of missing.known) notify(each);
 }
 
-/** Returns a lazy getter for the native library, which falls back to the slower `portable` implementation. */
+/**
+ * Returns a function that loads the native library on its first call. If loading fails, the function returns the slower
+ * `portable` implementation instead.
+ */
 export function createNativeLibraryLoader<Library>(name: string, portable: () => Library): () => Library {
   let library: Library | null = null;
   return () => (library ??= loadOr(name, portable));

@@ -166,7 +166,7 @@ export class RecordBatch {
     return this.isLegacy ? this.maxTimestamp : int64At(this.buffer, this.position + baseTimestampAt);
   }
 
-  /** The base timestamp without rounding. Format 2 only. */
+  /** The base timestamp as a bigint, which stays exact beyond 2^53. Format 2 only. */
   get exactBaseTimestamp(): bigint {
     return this.buffer.readBigInt64BE(this.position + baseTimestampAt);
   }

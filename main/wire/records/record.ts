@@ -22,7 +22,7 @@ export type StoredRecord = {
    */
   readonly timestamp: number;
   readonly exactTimestamp: Timestamp;
-  /** The record's sequence number, or −1 if the producer is not idempotent. */
+  /** The record's sequence number, or −1 if its batch has none, for example because the producer is not idempotent. */
   readonly sequence: number;
   /** The key and value are views of the batch, or of its decompressed contents. */
   readonly key: Buffer | null;
@@ -129,8 +129,8 @@ export class RecordCursor {
    * 2^53.
    */
   get exactTimestamp(): Timestamp {
-    // JavaScript numbers round values beyond 2^53. If the base timestamp or the delta is that large, their sum in
-    // `timestamp` may be wrong, however small it is.
+    // A base timestamp or delta beyond 2^53 was rounded when it was read as a number. In that case `timestamp` may be
+    // wrong even if its own value is below 2^53.
     const isRounded = this.exactBaseTimestamp !== null || !Number.isSafeInteger(this.timestampDelta);
     if (this.logAppendTime !== null || (!isRounded && Number.isSafeInteger(this.timestamp))) return this.timestamp;
     let at = this.position;

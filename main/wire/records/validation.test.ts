@@ -91,7 +91,7 @@ test('recompresses for compression.type, keeping the records, producer and seque
   expect([...readBatchRecords(stored)].map((record) => record.key?.toString())).toEqual(['k0', 'k1', 'k2', 'k3', 'k4']);
 });
 
-test('rejects a batch that exceeds max.message.bytes after being rebuilt', () => {
+test('rejects a compressed batch that exceeds max.message.bytes when the topic stores it uncompressed', () => {
   const bytes = batchOf(400, { compression: 'gzip' });
   const result = validateForLeader(bytes, { ...settings, compressionType: 'none', messageBytesMax: 5000 });
   expect(refusal(result)?.errorCode).toBe(ErrorCode.MESSAGE_TOO_LARGE);

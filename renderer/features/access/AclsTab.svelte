@@ -31,8 +31,8 @@
   type Kind = keyof typeof operationsByResource;
   const kinds = Object.keys(operationsByResource) as Kind[];
   /**
-   * `kind`, `name` and `operation` come from the URL. Together they select the resource and operation whose permitted
-   * principals are shown.
+   * The access check answers "Who can perform `operation` on the resource with this `kind` and `name`?" All three
+   * values come from the URL.
    */
   const kind = $derived(kinds.find((each) => each === router.query('on')) ?? 'topic');
   const name = $derived(

@@ -19,7 +19,7 @@
   const model = getModel();
   const samples = new MetricSamples<BrokerSample>();
   const isConnected = $derived(cluster.connected);
-  // Reload the history after a reconnect, because the engine kept the samples that the page missed.
+  // Reload the history after a reconnect, because the backend kept the samples that the page missed.
   $effect(() =>
     isConnected
       ? samples.follow(

@@ -49,7 +49,7 @@ test('counts the partitions and records that losing a broker would affect', () =
   });
 });
 
-test('predicts that losing a second of three voters costs the quorum its majority', () => {
+test('predicts that the quorum loses its majority if one of three voters is down and another fails', () => {
   const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
   expect(predictBrokerLossImpact(model, 3)).toMatchObject({ losesMajority: true, moved: 0, leaderless: 5 });
 });
@@ -69,6 +69,6 @@ test('computes the quorum majority over all voters, including voters that are do
   });
 });
 
-test('returns null for a broker that is already down', () => {
+test('predictBrokerLossImpact makes no prediction for a broker that is already down', () => {
   expect(predictBrokerLossImpact(cluster([broker(1), broker(2, 'killed'), broker(3)]), 2)).toBeNull();
 });

@@ -15,7 +15,7 @@ const nothing: BrokerLossImpact = {
   losesMajority: false,
 };
 
-test('lists only the effects of a broker loss that apply, most severe first', () => {
+test('describes a broker loss with the most severe effect first, and omits effects with a count of zero', () => {
   expect(describeBrokerLossImpact(nothing)).toEqual(['No effect on other brokers or clients.']);
   expect(describeBrokerLossImpact({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
     'This is the active controller, so another one is elected.',

@@ -1,4 +1,4 @@
-// Builds the fault injection items of a broker's menu, which offers only the most common faults.
+// Builds the fault injection items of a broker's menu. Only the most common faults are included.
 
 import type { Component } from 'svelte';
 import CircleX from '@lucide/svelte/icons/circle-x';

@@ -32,13 +32,13 @@ type LimitEdit = {
   /** The new limit, or null to remove the setting. */
   readonly value: number | null;
   readonly forAllBrokers: boolean;
-  /** Whether the user switched between this broker and all brokers. */
+  /** Whether the user changed the limit's scope from this broker to all brokers, or the reverse. */
   readonly isScopeChanged: boolean;
 };
 
 /**
- * Returns the config changes needed to apply an edit of a listener's connection limit, in order. A change whose
- * `brokerId` is null sets the cluster-wide default.
+ * Returns the config changes that apply an edit to a listener's connection limit. Send them in the returned order. A
+ * change whose `brokerId` is null targets the cluster-wide default.
  */
 export function planLimitChanges(current: ConfigView | undefined, edit: LimitEdit): readonly LimitChange[] {
   const { brokerId, forAllBrokers, isScopeChanged } = edit;

@@ -10,7 +10,7 @@ test("a draft's changes omit unchanged keys and masked passwords", () => {
   expect(draft.changes).toEqual({ topic: 'orders', fail: null });
 });
 
-test('a connector draft saves a typed password without showing it, and keeps the stored password when cleared', () => {
+test('a connector draft masks a typed password, and reverts to the stored password when the field is emptied', () => {
   const draft = new ConnectorDraft(stored);
   draft.setSecret('db.password', 'new secret');
   expect(draft.changes).toEqual({ 'db.password': 'new secret' });
@@ -26,7 +26,7 @@ test('flattens a pasted create-connector request into a config, without rounding
 });
 
 test.each(['{"a": ', '[]', '{"a": {"b": 1}}', '{"a": 1, "a": 2}'])(
-  'editing a form field leaves the invalid JSON text %s unchanged',
+  'setting a key does not change a connector draft whose text is the invalid config %s',
   (text) => {
     const draft = new ConnectorDraft(stored);
     draft.text = text;

@@ -8,8 +8,8 @@ const debounceMs = 400;
 
 export class LiveConnectorValidation extends RequestState<ConfigValidation> {
   /**
-   * The config that was validated last, or null if it is still to be validated. The result is in `value`, or the error
-   * in `refusal`.
+   * The config that the latest result (`value` or `refusal`) belongs to. It starts as null, and setting it to null
+   * triggers a new validation.
    */
   checked = $state.raw<ConnectorConfig | null>(null);
 

@@ -1,4 +1,6 @@
-<!-- Compares the verdicts of two drill runs, showing only the metrics that differ. -->
+<!--
+  Compares the results of two runs of a drill (a scripted failure scenario), showing only the metrics that differ.
+-->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { formatMeasureLabel, formatMeasureValue } from '../../../main/rehearsal/timeline/measure-words.ts';

@@ -114,7 +114,8 @@
    * Starts the drill. If it would run programs on this computer, first shows their commands and asks for confirmation.
    */
   async function confirmOrRun(): Promise<void> {
-    // `drafts.write` also parses the source. Call it now so that `drill.programs` reflects the latest edits.
+    // `drill` is derived from the parsed draft. Parse the latest edits now, through `drafts.write`, so that the check
+    // below is not stale.
     if (draft && name !== undefined) await feed.drafts.write(name, draft.source);
     if (drill && drill.programs.length > 0) isConfirmingRun = true;
     else await run();
@@ -292,8 +293,8 @@
           {/key}
         {/if}
         <!--
-          The steps of a drill with prediction questions usually start collapsed, because a step such as "Wait until
-          payments-0 has a new leader" can reveal the outcome.
+          Collapse the list of steps if it could give away the answers to the drill's quiz, as "Wait until payments-0
+          has a new leader" would.
         -->
         <details open={drill.questions.length === 0 || drill.situation === null || draft !== undefined}>
           <summary>Steps</summary>

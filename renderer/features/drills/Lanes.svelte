@@ -21,7 +21,7 @@
   };
   const { lanes, fromMs = 0, toMs, atMs, onseek, tickText = (second) => `${second} s` }: Props = $props();
 
-  /** Width of the label column. The charts below the timeline reserve the same space. */
+  /** Width of the label column, in pixels. The charts below the timeline reserve the same space. */
   const labelWidth = 104;
   const laneHeight = 24;
   let width = $state(800);

@@ -21,8 +21,8 @@
   const model = getModel();
 
   /**
-   * The model of the cluster that the drill runs on. This is the workspace's cluster, unless the drill started a
-   * temporary cluster.
+   * The cluster to display: the run's temporary cluster if it reports one, otherwise the cluster that is open in the
+   * app.
    */
   const shown = $derived(run.ownCluster === undefined ? model.current : buildClusterModel(run.ownCluster));
   const events = $derived(

@@ -1,4 +1,4 @@
-<!-- A one-sentence status line above an incident or a lab run that is in progress. -->
+<!-- A status line that describes the current phase of a running exercise or experiment. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -128,7 +128,7 @@
   section {
     min-width: 0;
   }
-  /* Keep the heading above the cursor line, which would otherwise cross it at the start of the run. */
+  /* Draw the heading in front of the vertical time cursor, which would otherwise cut through its text. */
   h2 {
     position: relative;
     z-index: 2;

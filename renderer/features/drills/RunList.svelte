@@ -35,8 +35,8 @@
 </script>
 
 <!--
-  The icon of a passed run is gray instead of green. Passing does not mean that nothing went wrong: some drills expect
-  records to be lost.
+  A passed run gets a gray icon, because green would suggest that no data was lost. A scenario that expects to lose
+  records passes when it loses them.
 -->
 {#snippet outcome(run: DrillRunSummary)}
   <StateGlyph

@@ -177,7 +177,9 @@
 
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
 {#if run}
-  <!-- The verdict scrolls with the rest of the page. If it were fixed at the top, it would fill a small window. -->
+  <!--
+    The result summary scrolls with the page. Pinned to the top, it would leave no room for the rest in a small window.
+  -->
   <div class="run" data-testid="verdict">
     {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}
     <Replay bind:this={replay} {run} {atMs} onseek={seek}>

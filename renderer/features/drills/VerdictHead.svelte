@@ -10,8 +10,8 @@
 
   const { status, parts, unmet } = $derived(buildVerdictHeadline(verdict));
   /**
-   * Show what the run teaches only if it passed. For a simulated on-call incident, `IncidentReport` shows the lesson
-   * instead.
+   * The takeaway to display, which applies only to a run that passed. If the result has an `incident` report,
+   * `IncidentReport` displays the takeaway instead.
    */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>

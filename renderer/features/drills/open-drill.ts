@@ -1,4 +1,5 @@
-// Opens a chosen or dropped YAML file: a drill in the editor, or a project in the dialog that creates its cluster.
+// Opens a YAML file that the user chose or dropped. A drill file (a scripted failure scenario) opens in the editor. A
+// project file (a cluster definition) opens the dialog for creating a cluster.
 
 import { isProjectFile } from '../../../main/contract/project-source.ts';
 import type { ClusterPageState } from '../../state/context.ts';

@@ -8,7 +8,7 @@ export const plotMarginRight = 28;
 
 export type TimeWindow = { readonly fromMs: number; readonly toMs: number };
 
-/** Width of the window at maximum zoom. */
+/** The shortest time range that the user can zoom in to. */
 const narrowestMs = 20;
 
 /**

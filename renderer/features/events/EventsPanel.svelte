@@ -154,8 +154,8 @@
         {#if row.kind === 'fold'}
           {@const Chevron = row.isOpen ? ChevronDown : ChevronRight}
           <!--
-            This collapsible row needs no key handler, because it expands when the arrow keys select one of its hidden
-            events.
+            This row needs no key handler. The list's arrow keys step through all events, and a collapsed group expands
+            when the selection enters it.
           -->
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div

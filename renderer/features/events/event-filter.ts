@@ -54,7 +54,7 @@ export function traceEventCauses(event: JournalEvent, events: readonly JournalEv
   const chain = [event];
   for (let cause = event.cause; cause !== null;) {
     const found = byId.get(cause);
-    // A cycle would be a bug in the journal, but it must not hang the page.
+    // The chain of causes should never contain a cycle. Stop if it does, so that the page cannot hang.
     if (found === undefined || chain.includes(found)) break;
     chain.push(found);
     cause = found.cause;

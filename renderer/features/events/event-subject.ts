@@ -1,4 +1,4 @@
-// Names the broker that a row of events is about.
+// Determines which broker a group of cluster events is about.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 

@@ -33,7 +33,7 @@ const brokers = [broker(1), broker(2), broker(3)];
 const headlineOf = (changes: Partial<ClusterView> = {}, extrapolatedMs = 0) =>
   buildClusterHeadline(buildClusterModel(buildTestClusterView({ brokers, ...changes })), extrapolatedMs);
 
-test('describes the current state of the brokers and partitions', () => {
+test('the cluster headline reports a healthy cluster, a killed broker and a leaderless partition', () => {
   expect(headlineOf()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });
   const killed = [broker(1, { process: 'killed' }), broker(2), broker(3)];
   const short = [testPartition('orders', 0, { inSyncReplicas: [2, 3], leader: 2 })];

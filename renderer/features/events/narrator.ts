@@ -33,8 +33,8 @@ export function describeLatestEvent(events: readonly JournalEvent[]): EventDescr
 }
 
 /**
- * Adds the time since the preceding fault, if it applies to this event. An example is "…, 412 ms after broker 2 was
- * killed."
+ * Appends the time since a recent fault, as in "…, 412 ms after broker 2 was killed." Returns `sentence` unchanged if
+ * there was no recent fault, or if the event is itself a fault.
  */
 function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: readonly JournalEvent[]): string {
   const finder = new LatestFaultTracker();
@@ -49,7 +49,8 @@ function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: rea
   const delay = formatDuration(since);
   const afterFault = `${delay} after ${describeFaultAsClause(fault.entry)}`;
   if (event.entry.kind !== 'client.recovered') return `${sentence.replace(/\.$/, '')}, ${afterFault}.`;
-  // The outage usually lasted as long as the time since the fault. Mention its duration only if the two differ.
+  // Writes are usually blocked from the moment of the fault, so `outage` would only repeat `delay`. Mention it only if
+  // it differs.
   const outage = formatDuration(event.entry.unavailableMs);
   return `Writes resumed ${afterFault}.${outage === delay ? '' : ` They were blocked for ${outage}.`}`;
 }

@@ -18,8 +18,8 @@ const alwaysShown: ReadonlySet<JournalKind> = new Set([
 ]);
 
 /**
- * Whether an event is routine and may be collapsed. Minor events and the events of cluster startup (up to
- * `readyWallMs`) are routine. The exceptions are failures, `cluster.ready` and the kinds in `alwaysShown`.
+ * Whether an event is routine and may be collapsed: it has a low display weight, or occurred during cluster startup (up
+ * to `readyWallMs`). Failures, `cluster.ready` and the kinds in `alwaysShown` are never routine.
  */
 function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolean {
   const { tone, weight } = eventStyleOf(entry);
@@ -29,8 +29,8 @@ function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolea
 
 /**
  * Builds the rows of the event list from `bursts` (groups of related events), which must be ordered newest first. Two
- * or more consecutive routine bursts share one collapsible row. That row is expanded if `opened` contains the key of
- * any of its bursts, so it stays expanded when new bursts are added.
+ * or more consecutive minor or startup bursts collapse into one row, which is expanded if `opened` contains any of
+ * their keys.
  */
 export function foldRoutineEvents(
   bursts: readonly EventBurst[],

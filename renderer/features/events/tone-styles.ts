@@ -1,4 +1,4 @@
-// The status icon for each tone (severity) of journal event.
+// The shape and color of the status icon for each event severity.
 
 import type { EventTone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';

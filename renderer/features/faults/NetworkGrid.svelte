@@ -59,7 +59,7 @@
     const chosenAct = act[event.key];
     if (chosenAct === undefined) return;
     event.preventDefault();
-    // Keep Space from reaching the global shortcut that pauses the view.
+    // Stop propagation, because the space bar is also a global shortcut that pauses the view.
     event.stopPropagation();
     chosenAct();
   }

@@ -10,13 +10,16 @@ const active = (...faults: Fault[]): ActiveFault[] =>
 const draft = (...links: readonly (readonly [NetworkLink['from'], NetworkLink['to'], LinkCondition])[]) =>
   new Map(links.map(([from, to, condition]) => [linkKey({ from, to }), condition]));
 
-/** Returns the condition of every link after applying the plan. */
+/**
+ * Removes the faults in `clear`, adds those in `add`, and returns the resulting state of each network link (cut,
+ * delayed and so on).
+ */
 function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof planFaults>) {
   const left = [...faults.filter(({ id }) => !clear.includes(id)), ...active(...add)];
   return new Map(allNetworkLinks(ids).map((link) => [linkKey(link), computeLinkCondition(left, link.from, link.to)]));
 }
 
-test('planFaults merges a cut in both directions into one fault, and turns a client-to-broker cut into an inbound fault of the broker', () => {
+test('planFaults creates one fault per disconnected link, with the direction `both`, `out` or `in`', () => {
   expect(planFaults([], draft([1, 2, cut], [2, 1, cut], [3, 1, cut], ['clients', 2, cut]), ids)).toEqual({
     clear: [],
     add: [

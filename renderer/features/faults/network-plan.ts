@@ -81,8 +81,8 @@ export function planFaults(
       wanted.push(...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
-    // One fault can cover many network links. The faults in `touched` will be cleared, so re-create them on the links
-    // that the user did not change, such as this one.
+    // A fault that affects an edited link is removed entirely (see `touched`), although it may also cover unedited
+    // links. Re-create its effect on each of those links.
     for (const { fault } of touched) {
       if (!affectsLink(fault, link.from, link.to)) continue;
       const { brokerId: _, peer: __, direction: ___, ...what } = fault;

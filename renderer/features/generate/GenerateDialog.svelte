@@ -90,8 +90,8 @@
           value={form.subject ?? ''}
           onchange={({ currentTarget }) => {
             const { value } = currentTarget;
-            // Revert the dropdown for now. It switches to the chosen subject only after that subject's schema has
-            // loaded successfully.
+            // Restore the previous selection. `chooseSubject` switches to the new subject only once its schema has
+            // loaded.
             currentTarget.value = form.subject ?? '';
             void form.chooseSubject(value || null);
           }}

@@ -26,8 +26,8 @@ export class MessageGeneratorForm {
   problem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry: () => unknown } | null>(null);
   #isLoading = $state(false);
   /**
-   * Whether the key schema and the value schema could not be loaded. `load` sets a flag in advance and clears it on
-   * success, so that the flag stays set if a request throws.
+   * True for each schema that is unavailable. `load` sets these flags before its requests and clears them on success,
+   * so a request that throws leaves them set.
    */
   #failed = $state({ key: false, value: false });
   #value = $state.raw<SchemaCodec | null>(null);
@@ -111,8 +111,8 @@ export class MessageGeneratorForm {
   }
 
   /**
-   * Resets the key source to a field that looks like an id, or else to numbered keys. If keys are generated from a
-   * schema, that choice is kept.
+   * Picks the default for record keys: a field of the value that looks like an id, or else `key-1`, `key-2` and so on.
+   * Does nothing if keys are generated from a schema.
    */
   #chooseKey(): void {
     if (this.key === 'schema') return;

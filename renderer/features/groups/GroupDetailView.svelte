@@ -89,10 +89,10 @@
   ]);
 
   /**
-   * The effect of the offset deletion that is being confirmed:
+   * The effect of the offset deletion that is being confirmed. A null count is unknown.
    * - `partitions` is the number of committed offsets that it removes.
-   * - `again` is the number of records that would be reread with `auto.offset.reset=earliest`.
-   * - `skipped` is the number of records that would be skipped with `auto.offset.reset=latest`.
+   * - `again` is the number of offsets that would be reread with `auto.offset.reset=earliest`.
+   * - `skipped` is the number of offsets that would be skipped with `auto.offset.reset=latest`.
    */
   const deletionImpact = $derived.by(() => {
     const sum: { partitions: number; again: number | null; skipped: number | null } = {

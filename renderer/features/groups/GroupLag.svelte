@@ -28,7 +28,7 @@
   const samples = new MetricSamples<GroupMetricsSample>();
   const groupId = $derived(group.groupId);
   const isConnected = $derived(cluster.connected);
-  // Reload the history after a reconnect, because the engine kept the samples that the page missed.
+  // Reload the history after a reconnect. The backend keeps sampling while the page is disconnected.
   $effect(() =>
     isConnected
       ? samples.follow(

@@ -18,7 +18,7 @@
   type Props = {
     group: GroupView;
     times: GroupLagTimes | undefined;
-    /** Why the request for `times` failed, or null. */
+    /** The error message if the group's lag in time (`times`) could not be loaded, otherwise null. */
     failure: string | null;
   };
   const { group, times, failure }: Props = $props();

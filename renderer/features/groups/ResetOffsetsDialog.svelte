@@ -44,8 +44,8 @@
   let partitions = $state('');
   const plan = new RequestState<OffsetResetPlan & { readonly question: Input }>();
 
-  // `group` is replaced by cluster updates. The preview depends on these derived values instead, so that it does not
-  // reload on every update.
+  // Each cluster update creates a new `group` object. The preview depends on these derived strings instead, so that it
+  // does not reload on every update.
   const groupId = $derived(group.groupId);
   const groupState = $derived(group.state);
   /** Whether all members belong to the demo workload, the only consumers that the page can stop. */

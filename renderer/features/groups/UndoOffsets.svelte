@@ -28,7 +28,7 @@
     const next = button.nextElementSibling;
     isUndoing = true;
     await actions.undoOffsets(groupId, number);
-    // Reload the last change even if the undo failed, because the group may have changed since the button was shown.
+    // Check again what can be undone, even if this undo failed. The group may have changed since the previous check.
     await reload();
     isUndoing = false;
     await tick();

@@ -1,5 +1,5 @@
-// Labels for a group's lag status, the age of its oldest unread record, and the time until retention may delete that
-// record.
+// Display text for consumer lag: status labels, the age of the oldest unread record, and the time until retention may
+// delete that record.
 
 import type { GroupLagTimes, PartitionLagTimes } from '../../../main/contract/lag-views.ts';
 import type { GroupStatus } from '../../../main/contract/views.ts';

@@ -1,5 +1,6 @@
 <!--
-  A filterable table of the resources, such as partitions and groups, that a health check finding or an outage affects.
+  A filterable table of affected resources, such as partitions and groups. It is shown for health check findings and
+  for predicted outages.
 -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';

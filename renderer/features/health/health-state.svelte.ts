@@ -12,9 +12,8 @@ type Snapshot<Value> = { readonly value: Value; readonly fingerprint: number };
 export class HealthState {
   readonly check = new RequestState<Snapshot<HealthCheckReport>>();
   /**
-   * The cluster layout from which outages are predicted. It has its own request, so that it can be refreshed after
-   * every cluster change. The full health check is too slow for that, because it may wait several seconds for a second
-   * sample.
+   * The cluster layout from which outages are predicted. It is loaded separately from the health check, which can take
+   * several seconds and is too slow to repeat whenever the cluster changes.
    */
   readonly shape = new RequestState<Snapshot<ClusterShape>>();
   readonly #bridge: EngineTransport;

@@ -22,7 +22,7 @@ test('outage targets round-trip through the URL, including rack names with comma
   });
 });
 
-test('the replication fingerprint changes with the ISR or min.insync.replicas, but not with offsets', () => {
+test('the hash of the replication state changes with the ISR or min.insync.replicas, but not with offsets', () => {
   const of = (changes: Partial<PartitionView>): number =>
     replicationFingerprint(buildClusterModel(buildTestClusterView({ partitions: [testPartition('t', 0, changes)] })));
   expect(of({ highWatermark: 7 })).toBe(of({}));

@@ -1,5 +1,5 @@
-// The rows of the Health screen's lists: the topics, partitions, groups and brokers that a finding or an outage
-// affects.
+// Lists the topics, partitions, groups and brokers that are affected by a failed health check or a predicted outage, as
+// table rows.
 
 import type { Finding } from '../../../main/contract/findings.ts';
 import type { StoppedGroup } from '../../../main/contract/outage/group-outcome.ts';

@@ -1,4 +1,7 @@
-<!-- A form for choosing a diagnosis or a repair, and the broker, topic or client that it applies to. -->
+<!--
+  A form in the on-call exercise. The user chooses the suspected cause of the failure or a repair to request, and the
+  broker, topic or client that it applies to.
+-->
 <script lang="ts" generics="Kind extends string">
   import type { IncidentTargetKind, IncidentTargets } from '../../../main/contract/incident-views.ts';
   import { formatBrokerTopicOrClient } from './incident-words.ts';

@@ -1,4 +1,7 @@
-<!-- Asks for confirmation before an incident is closed, because closing reveals its cause and cannot be undone. -->
+<!--
+  Asks for confirmation before ending the on-call exercise, because ending it reveals the hidden fault and cannot be
+  undone.
+-->
 <script lang="ts">
   import { formatIncidentChoice, incidentCauses, type OnCallView } from '../../../main/contract/incident-views.ts';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,7 @@
-<!-- The form that starts an on-call incident, with a choice of difficulty and seed. -->
+<!--
+  The form that starts an on-call exercise, in which the user diagnoses and fixes a hidden fault. It offers a
+  difficulty and a random seed.
+-->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';

@@ -1,4 +1,5 @@
-// Formats the targets, times and repeated log lines of an incident.
+// Display text for simulated incidents (troubleshooting exercises): difficulty levels, resource names, elapsed time and
+// log repeat counts.
 
 import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
 import type { IncidentTargetKind } from '../../../main/contract/incident-views.ts';

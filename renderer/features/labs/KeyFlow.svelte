@@ -1,6 +1,6 @@
 <!--
   A flow diagram from keys to partitions, and on to consumers or brokers. It highlights overloaded consumers and
-  brokers. The bands only illustrate values that are also shown as text.
+  brokers.
 -->
 <script lang="ts">
   import type { SkewMetrics } from '../../../main/rehearsal/labs/models/key-load.ts';

@@ -24,12 +24,12 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const model = getModel();
-  // `usableBrokerIds` returns a new array after every cluster update. Depend on its JSON text instead, so that an
-  // update causes the loads to be recomputed only if the ids change.
+  // `usableBrokerIds` returns a new array after every cluster update. Its JSON text changes only when the ids do, which
+  // avoids needless recomputation.
   const brokerIdsText = $derived(JSON.stringify(usableBrokerIds(model.current)));
   const setup = $derived(readKeySkewSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
   const streamText = $derived(JSON.stringify(setup.stream));
-  // Depend on the key distribution's settings as a JSON string, so that the keys are hashed again only when a setting
+  // Svelte compares strings by value, so going through `streamText` rehashes the keys only when the key distribution
   // changes.
   const keys = $derived(expandKeyDistribution(JSON.parse(streamText) as typeof setup.stream));
   const fixedLayout = $derived(readProposedKeySkewFix(query, setup.layout));
@@ -37,8 +37,8 @@
   const after = $derived(computeKeyLoad(setup, keys, fixedLayout));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
-   * A suggestion to add consumers instead of splitting hot keys, which would break their ordering. Null unless the
-   * proposed fix splits keys, consumers are the bottleneck, and adding some would be enough.
+   * A suggestion to add consumers, which keeps each key's records in order. It is offered when the proposed fix splits
+   * hot keys although more consumers would be enough. Otherwise it is null.
    */
   const cheaper = $derived.by(() => {
     const fix =

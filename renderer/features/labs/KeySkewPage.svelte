@@ -21,7 +21,10 @@
 
   const { cluster, kept, router } = getPage();
   const model = getModel();
-  /** Whether the cluster is external. The lab can compute loads for any cluster, but a live run needs a local one. */
+  /**
+   * Whether the cluster is external. If so, this page only predicts the load, because running the workload requires a
+   * local cluster.
+   */
   const isExternal = $derived(model.current.facts.external !== null);
   const feed = new KeySkewRunTracker(cluster.bridge);
   onMount(() => feed.follow());

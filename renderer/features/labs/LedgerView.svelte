@@ -27,7 +27,10 @@
   const buckets: readonly LedgerOutcome[] = ['lost', 'twice', 'unknown', 'once'];
   const ledger = $derived(run.value?.verdict?.ledgers?.find((each) => each.client === client));
   let wanted = $state<LedgerOutcome | null>(null);
-  /** Default to the worst outcome that has any records. */
+  /**
+   * The delivery outcome (lost, duplicated and so on) whose records are listed. It defaults to the worst outcome that
+   * occurred.
+   */
   const bucket = $derived(
     wanted !== null && (ledger?.[wanted] ?? 0) > 0
       ? wanted

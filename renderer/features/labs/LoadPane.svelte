@@ -26,7 +26,7 @@
     room: number;
     marked: ReadonlySet<number>;
     price: string | null;
-    /** A suggestion to add consumers instead of splitting hot keys, and a callback that applies it. */
+    /** An alternative fix for key skew that only adds consumers. `sentence` describes it, and `use` applies it. */
     cheaper?: { readonly sentence: string; readonly use: () => void } | null;
     fields: Snippet;
     onkey: (key: string) => void;

@@ -39,8 +39,8 @@
   let busy = $state(false);
   let tombstoneCount = 0;
 
-  // The topic on which the lab triggers frequent retention checks, or undefined if it needs none. Lowering the broker's
-  // check interval instead would affect all topics.
+  // The topic whose retention check is triggered on a timer, or undefined outside the retention scenario or before the
+  // topic exists. Lowering the broker's check interval instead would affect all topics.
   const checkedTopic = $derived(scenario?.name === 'retention' ? view?.topic : undefined);
   $effect(() => {
     const topic = checkedTopic;

@@ -1,4 +1,7 @@
-<!-- A lab's number field, whose value is stored in the URL. Out-of-range input is not applied. -->
+<!--
+  A number field for a parameter of the key-skew simulation. Its value is stored in the URL, and out-of-range input is
+  not applied.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import NumberField from '../../ui/NumberField.svelte';

@@ -13,13 +13,13 @@ const setup: KeySkewLabSetup = {
 };
 const load = computeKeyLoad(setup, expandKeyDistribution(setup.stream));
 
-test("layOutFlowDiagram stacks record keys vertically, and scales their flows to fill the busiest partition's row", () => {
+test('the Sankey diagram stacks record keys vertically, and is scaled so that the busiest partition fills its row', () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
   const { keys, bands, height, rowHeight } = layOutFlowDiagram(load.flows, 4, most);
   expect(keys.map(({ key }) => key)).toEqual(['shoes', null]);
   expect(keys[1]?.top).toBeGreaterThan((keys[0]?.top ?? 0) + (keys[0]?.height ?? 0));
   expect((keys[1]?.top ?? 0) + (keys[1]?.height ?? 0)).toBeCloseTo(height, 5);
-  // The top and bottom y coordinates at which each key's flow reaches the busiest partition.
+  // The top and bottom y coordinates of each Sankey curve that ends at the busiest partition.
   const ends = bands
     .filter(({ partition }) => partition === load.skew.hottestPartition)
     .map(({ path }) => /100 ([\d.]+)V([\d.]+)/.exec(path)?.slice(1).map(Number) ?? []);
@@ -28,7 +28,7 @@ test("layOutFlowDiagram stacks record keys vertically, and scales their flows to
   expect(low - high).toBeCloseTo(rowHeight - 3, 0);
 });
 
-test('builds one block per range of adjacent partitions that a consumer owns, for both predicted and measured loads', () => {
+test('the key-skew diagram draws a consumer once for each range of adjacent partitions that it owns', () => {
   const computed = buildPredictedFlowData(setup, load);
   expect(computed.blocks.map(({ name, row, rows }) => [name, row, rows])).toEqual([
     ['worker-1', 0, 2],

@@ -10,7 +10,7 @@ export type PartitionLoadRow = {
   readonly perSecond: number;
   /** Fraction of all records. */
   readonly share: number;
-  /** The partition's leader, or null if the diagram shows a prediction that ignores brokers. */
+  /** The partition's leader, or null if the load is computed for consumers only, without modelling brokers. */
   readonly leader: number | null;
   /** The measured consumer lag, or null if the diagram shows a prediction instead of a live run. */
   readonly lag: number | null;
@@ -66,8 +66,8 @@ export function buildPredictedFlowData(setup: KeySkewLabSetup, load: KeyLoadDist
 }
 
 /**
- * Builds the diagram data for a live run. Rates and lag are measured in `run`. Only the flows from keys to partitions
- * come from the prediction in `load`.
+ * Builds the diagram for a workload that is running on the cluster. `run` provides the measured rates and lag. Traffic
+ * per key is not measured, so it is taken from the computed distribution in `load`.
  */
 export function buildLiveRunDiagramData(run: KeySkewLabRunView, load: KeyLoadDistribution): FlowDiagramData {
   const total = run.partitions.reduce((sum, { perSecond }) => sum + perSecond, 0);
@@ -162,8 +162,8 @@ export const flowDiagramViewBoxWidth = 100;
 /**
  * Lays out the Sankey diagram of records flowing from keys to partitions.
  *
- * `most` sets the scale: the flows into a partition fill its row if it receives this fraction of all records. `rowOf`
- * returns the row index of a partition.
+ * `most` is the fraction of all records that fills a partition's row. With 0.5, a partition that receives a quarter of
+ * the records is half full. `rowOf` returns the row index of a partition.
  */
 export function layOutFlowDiagram(
   flows: KeyLoadDistribution['flows'],

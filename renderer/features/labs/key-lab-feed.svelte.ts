@@ -1,4 +1,5 @@
-// Tracks the key-skew lab's live run. It requests the run's history once, and then receives updates from the engine.
+// Tracks the metrics of the key-skew experiment that runs on the cluster. It requests the history once, and then
+// receives pushed updates.
 
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { KeySkewLabRunView } from '../../../main/contract/lab-views.ts';

@@ -16,7 +16,7 @@ test('parses hot keys with their percentages', () => {
   });
 });
 
-test('scales down shares that exceed 100 % and reports the problem', () => {
+test("scales down hot keys' percentages that add up to more than 100 %, and reports the problem", () => {
   const { keys, problem } = parseHotKeys('a 150, b 50');
   expect(keys.map(({ share }) => share)).toEqual([0.75, 0.25]);
   expect(problem).toBe('the shares add up to 200 %');
@@ -70,7 +70,7 @@ test('gives a line with an unreadable count a weight of 1, and reports the line 
   });
 });
 
-test('does not split keys that contain commas or numbers, or mistake the first key for a header', () => {
+test('treats each line as one whole key if the list has no count column', () => {
   const keysOf = (text: string): string[] => parseKeyList(text).keys.map(({ key }) => key);
   expect(keysOf('Doe, John\nRoe, Jane\n')).toEqual(['Doe, John', 'Roe, Jane']);
   expect(keysOf('customer 17\n4711\n-\n')).toEqual(['customer 17', '4711', '-']);

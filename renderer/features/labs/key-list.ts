@@ -22,7 +22,7 @@ export function parseHotKeys(text: string): ParsedHotKeys {
   const total = keys.reduce((sum, { share }) => sum + share, 0);
   if (total > 1 + 1e-9) problem ??= `the shares add up to ${Math.round(total * 100)} %`;
   if (keys.length > hotKeysMax) problem ??= `more than ${hotKeysMax} hot keys`;
-  // If the shares exceed 100 %, scale them down proportionally. `problem` reports this.
+  // If the hot keys' percentages add up to more than 100 %, scale them down proportionally.
   const scale = Math.max(1, total);
   return { keys: keys.slice(0, hotKeysMax).map(({ key, share }) => ({ key, share: share / scale })), problem };
 }
@@ -30,11 +30,11 @@ export function parseHotKeys(text: string): ParsedHotKeys {
 export type ParsedKeyList = {
   readonly keys: readonly { readonly key: string; readonly weight: number }[];
   readonly lines: number;
-  /** Number of distinct keys dropped after the first `keyListLengthMax`. */
+  /** Number of distinct keys that were dropped because the list exceeded its size limit, `keyListLengthMax`. */
   readonly leftOut: number;
   /**
-   * Number of lines whose record count could not be parsed. Each gets a weight of 1. This is 0 if the input has no
-   * count column.
+   * Number of lines with an unreadable value in the count column. Each such line counts as one record. An input without
+   * a count column has no such lines.
    */
   readonly uncounted: number;
 };

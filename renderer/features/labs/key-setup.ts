@@ -24,8 +24,8 @@ const hotConsumerKeys = 'shoes 20, games 20, phones 20';
  */
 const hotBrokerKeys = 'shoes 20, watches 20, toys 20';
 /**
- * The parameter defaults for the scenario in which a broker is overloaded. Large records and no processing time make
- * its bandwidth the bottleneck instead of the consumers.
+ * Defaults for the scenario with an overloaded broker. Records are large and take no time to process, so the bottleneck
+ * is the broker's bandwidth.
  */
 const hotBrokerDefaults: Partial<Record<NumericParameterName, number>> = { bytes: 2000, work: 0 };
 const brokersMax = 3;
@@ -77,8 +77,8 @@ export function readKeyDistributionKind(query: Query): KeyDistributionKind {
 }
 
 /**
- * Reads the settings of the key-skew experiment from the URL parameters. `list` is the text of the record keys that the
- * user pasted, which is too long for the URL.
+ * Reads the settings of the key-skew experiment from the URL parameters. Pasted record keys can be too long for a URL,
+ * so they are passed separately in `list`.
  */
 export function readKeySkewSetup(query: Query, list: string, brokerIds: readonly number[]): KeySkewLabSetup {
   const brokers = { ids: brokerIds, bytesPerSecond: readNumericParameter(query, 'link') * 1000 };

@@ -19,7 +19,7 @@ const setup: KeySkewLabSetup = {
 const keys = expandKeyDistribution(setup.stream);
 
 test('describeConsumerLoad reports how fast an overloaded consumer falls behind', () => {
-  // 400 records per second at 5 ms each need two seconds of work per second. One consumer handles 200.
+  // The load is 400 records per second. At 5 ms per record, one consumer can process only 200 per second.
   expect(describeConsumerLoad(setup, computeKeyLoad(setup, keys))).toMatch(
     /^worker-\d needs 200 % of its time and falls behind by 200 records per second; the consumers’ total capacity is too low\.$/,
   );
@@ -56,7 +56,7 @@ test('suggests adding consumers when more consumers alone would remove the overl
   expect(requiredConsumers && suggestMoreConsumers(requiredConsumers)).toBe(
     'Or keep the plain keys and their order: with 12 consumers the busiest needs 47 % of its time.',
   );
-  // A single key that needs two seconds of work per second overloads any consumer.
+  // This single key carries twice the load that one consumer can process, so adding consumers cannot help.
   expect(findRequiredConsumerCount(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 

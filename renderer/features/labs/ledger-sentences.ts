@@ -10,7 +10,9 @@ export const deliveryOutcomeLabels: Readonly<Record<LedgerOutcome, string>> = {
   unknown: 'unknown',
 };
 
-/** Returns the short summary shown in a cell of the delivery lab. */
+/**
+ * Returns a short summary of delivery outcomes, such as `24 lost, 3 twice`, or `each once` if there were no problems.
+ */
 export function deliveryOutcomeSummary({ twice, lost, unknown }: LedgerCounts): string {
   const parts = [
     ...(lost > 0 ? [`${formatCount(lost)} lost`] : []),

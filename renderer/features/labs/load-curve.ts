@@ -4,7 +4,7 @@
 export type PartitionRankedByLoad = {
   readonly partition: number;
   readonly share: number;
-  /** The combined share of this partition and all partitions before it in ascending order of load. */
+  /** The fraction of all records in this partition plus all partitions ranked below it by load. */
   readonly cumulative: number;
 };
 

@@ -8,7 +8,7 @@ import {
   generateKeyedSampleRecords,
 } from './log-lab.ts';
 
-test('a thousand updates of twenty keys fill a segment', () => {
+test('generateKeyedSampleRecords repeats a fixed set of keys, and generates enough data to fill a log segment', () => {
   const records = generateKeyedSampleRecords(3000);
   expect(records).toHaveLength(keyedSampleRecordCount);
   expect(new Set(records.map(({ key }) => key)).size).toBe(keyCount);
@@ -23,6 +23,6 @@ test('a tombstone has a null value and the key of an earlier update', () => {
   expect(tombstoneRecord(23).value).toBeNull();
 });
 
-test("the lab's topic names are recognized as belonging to a drill or lab", () => {
+test('the retention and compaction demo topics are recognized by name as created by the app', () => {
   expect(cleanupScenarios.filter(({ topic }) => !isDrillOrLabResource(topic))).toEqual([]);
 });

@@ -10,9 +10,9 @@ export type CleanupScenario = {
   readonly configs: Readonly<Record<string, string>>;
 };
 
-/** The smallest segment size that Kafka allows. A thousand updates fill one segment. */
+/** The smallest segment size that Kafka allows, so that a thousand sample records fill a segment. */
 const segmentBytes = 1_048_576;
-/** The interval at which the lab triggers a retention check of its topic while the retention scenario is shown. */
+/** How often the retention demo triggers a retention check of its own topic. Kafka's default is five minutes. */
 export const retentionCheckMs = 5000;
 
 export const cleanupScenarios: readonly CleanupScenario[] = [
@@ -57,7 +57,10 @@ const record = (key: string, value: string | null): LabRecord => ({
   timestamp: null,
 });
 
-/** Returns a thousand update records, numbered from `written`. */
+/**
+ * Returns a thousand sample records that cycle through a fixed set of keys. Each value contains a sequence number. The
+ * numbers start at `written`, the number of records written so far.
+ */
 export function generateKeyedSampleRecords(written: number): LabRecord[] {
   return Array.from({ length: keyedSampleRecordCount }, (_, index) => {
     const text = JSON.stringify({ update: written + index, note: '' });

@@ -19,6 +19,6 @@ test("returns a topic's partition count and the consumer count of its largest gr
   expect(countPartitionsAndConsumers({ ...model, groups: [] }, 'orders')).toEqual({ partitions: 6, members: null });
 });
 
-test('does not offer internal topics or topics with too many partitions for the lab', () => {
+test('selectableTopics omits internal topics and topics that have too many partitions', () => {
   expect(selectableTopics(model).map(({ topic }) => topic)).toEqual(['orders']);
 });

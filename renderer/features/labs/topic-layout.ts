@@ -1,4 +1,4 @@
-// Derives a key-skew lab layout (partition and consumer counts) from a topic in the current cluster.
+// Reads the partition and consumer counts of a real topic, so that the key-skew simulation can copy them.
 
 import type { TopicView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -14,8 +14,8 @@ export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): read
 }
 
 /**
- * Returns a topic's partition count, and the number of members that read it in its largest consumer group. `members` is
- * capped at the limit of the key-skew experiment, and is null if the topic has no consumers.
+ * Returns a topic's partition count and its consumer count, `members`. If several groups read the topic, the highest
+ * count is used, up to the maximum in `keySkewParameterRanges`. `members` is null if the topic has no consumers.
  */
 export function countPartitionsAndConsumers(
   { topics, groups }: Pick<ClusterModel, 'topics' | 'groups'>,

@@ -1,6 +1,7 @@
 <!--
-  A bar above the cluster's screens that shows the current step of the course, with a button to the next step. It also
-  marks a drill step as done when that drill passes, even if the user started the drill outside the course.
+  A bar that shows the current step of the built-in Kafka course, with a button to the next step. Some steps are drills
+  (scripted failure scenarios). This component marks such a step as done when the drill passes, even if it was started
+  outside the course.
 -->
 <script lang="ts">
   import GraduationCap from '@lucide/svelte/icons/graduation-cap';
@@ -36,8 +37,8 @@
       beginCourseStep(page, next.step);
       return;
     }
-    // The next unfinished step, if there is one, is in another lesson. Open the Learn screen instead of that step, so
-    // that the user sees the lesson's introduction first.
+    // No next step was found in the current lesson. Return to the course overview, so that the user reads the next
+    // lesson's introduction first.
     preferences.courseStep = null;
     router.go('learn', [], next === null ? {} : { lesson: next.lesson.id });
   }

@@ -1,4 +1,7 @@
-<!-- One lesson of the course: its introduction, its steps, its optional drills and its terms. -->
+<!--
+  One lesson of the Kafka course: its introduction, its steps, and links to further drills (scripted failure scenarios)
+  and glossary entries.
+-->
 <script lang="ts">
   import type { DrillSummary } from '../../../main/contract/drill-views.ts';
   import type { Lesson } from '../../../main/rehearsal/timeline/course.ts';

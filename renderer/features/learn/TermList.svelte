@@ -7,8 +7,8 @@
 
   const { terms, onleave }: { terms: readonly GlossaryTerm[]; onleave?: () => void } = $props();
   const { cluster, router } = getPage();
-  // The topic that the links use as an example. It is chosen once, so that the links do not change when another topic
-  // becomes the busiest.
+  // The Kafka topic to open when a glossary entry links to a partition page. It is chosen once, so that the link does
+  // not change when another topic becomes the busiest.
   const exampleTopic = cluster.model === null ? undefined : sortTopicsByTraffic(cluster.model)[0]?.topic;
 
   function linkTo(place: GlossaryLinkTarget): { href: string; text: string } {

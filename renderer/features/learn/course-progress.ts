@@ -32,8 +32,8 @@ export function routeForCourseStep(step: CourseStep): PageAddress {
 }
 
 /**
- * Returns a course step's title and task. Until the drill library has loaded, a drill step uses the drill's name as its
- * title.
+ * Returns the title and task of a course step. For a step that runs a drill (a scripted failure scenario), they come
+ * from `drills`. If the drill is not listed there, its name is the title.
  */
 export function describeCourseStep(step: CourseStep, drills: readonly DrillSummary[]): { title: string; task: string } {
   if (step.kind === 'exercise') return step;

@@ -22,7 +22,7 @@ test('every name and alias in the glossary matches only its own term', () => {
   }
 });
 
-test('every explanation is one sentence', () => {
+test('every glossary definition is exactly one sentence', () => {
   expect(glossary.filter(({ explanation }) => /\. /.test(explanation) || !explanation.endsWith('.'))).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-// The type of a glossary entry, and the screens that entries link to.
+// Defines the structure of glossary entries, and the screens that they can link to.
 
 import type { RouteQuery, ScreenName } from '../../state/route.ts';
 
@@ -14,7 +14,7 @@ export type GlossaryLinkTarget =
 
 export type GlossaryTerm = {
   readonly name: string;
-  /** Other spellings on the screens. Plurals in -s and -es are matched automatically. */
+  /** Other spellings of the term that appear in the UI. Plurals in -s and -es are matched automatically. */
   readonly aliases: readonly string[];
   /** A one-sentence explanation. Statements about Kafka must be true of Apache Kafka 4.3.1. */
   readonly explanation: string;

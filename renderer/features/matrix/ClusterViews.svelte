@@ -16,8 +16,8 @@
   // The view to use if neither the URL nor the preferences select one. It depends on the cluster's size, and is
   // computed only once so that creating a topic does not switch views.
   const bySize = untrack(() => defaultViewForClusterSize(model.current));
-  // The last view that the URL selected. It is remembered because clearing the table's filter removes the selection
-  // from the URL, and that must not switch views.
+  // The last layout (diagram or table) that the URL requested. A `filter` parameter implicitly requests the table,
+  // which must stay open when the filter is cleared.
   let requested: ReturnType<typeof requestedView> = null;
   const view = $derived.by(() => {
     requested = requestedView(router.route.query) ?? requested;

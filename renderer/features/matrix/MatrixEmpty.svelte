@@ -14,7 +14,8 @@
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
   /**
-   * Whether internal topics exist and are hidden. The "Under-replicated" and "No leader" filters always include them.
+   * Whether the search skipped internal topics. It never does under the "Under-replicated" and "No leader" filters,
+   * which ignore the preference to hide them.
    */
   const excludesInternal = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const searchedCount = $derived(

@@ -118,7 +118,10 @@
   .cell.active {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
-  /* Show the status label in full or not at all. A label that does not fit wraps onto a hidden line. */
+  /*
+   * Show the status label in full or not at all. A label that is too wide wraps to a second line, which the fixed
+   * height cuts off.
+   */
   .word {
     height: 16px;
     color: var(--text-2);

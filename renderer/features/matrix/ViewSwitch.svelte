@@ -1,7 +1,4 @@
-<!--
-  Switches the Cluster screen between the animated cluster diagram (the stage) and the partition table, and remembers
-  the choice.
--->
+<!-- Switches the Cluster screen between the animated diagram and the partition table, and remembers the choice. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { getPage } from '../../state/context.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { testTopic } from '../../state/fixtures.test-data.ts';
 import { requestedView, defaultViewForClusterSize } from './cluster-view-choice.ts';
 
-test('requestedView selects the table when the URL has a table parameter, unless it explicitly requests the diagram', () => {
+test('a `filter`, `show` or `network` URL parameter selects the table view, unless `view` requests the diagram', () => {
   expect(requestedView({})).toBeNull();
   for (const query of [{ filter: 'orders' }, { show: 'offline' }, { network: 'shown' }]) {
     expect(requestedView(query)).toBe('table');

@@ -5,8 +5,8 @@ import type { ClusterScreenLayout } from '../../state/preferences.svelte.ts';
 import type { RouteQuery } from '../../state/route.ts';
 
 /**
- * A cluster within both of these limits opens in the diagram view by default. Partitions of internal topics do not
- * count. The table gives a better overview of a larger cluster.
+ * A cluster opens as a diagram by default if it has at most `stageBrokersMax` brokers and `stagePartitionsMax`
+ * non-internal partitions. A larger cluster opens as a table, which gives a better overview.
  */
 const stageBrokersMax = 12;
 const stagePartitionsMax = 200;

@@ -87,7 +87,8 @@
   }
 
   function stateOf({ index, problem }: PreviewRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
-    // Do not highlight a parse error until the user has clarified the file's format, because that may resolve it.
+    // Do not highlight parse errors while the file's format is still ambiguous. They may disappear once the user
+    // chooses a format.
     if (problem !== null && hasOpenQuestions) return { word: problem, tone: 'quiet' };
     if (problem !== null) return { word: `skipped: ${problem}`, tone: 'lost' };
     const outcome = job.outcomes.get(index);

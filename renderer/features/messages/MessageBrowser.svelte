@@ -137,8 +137,8 @@
   let place: TableScrollAnchor | null = null;
   onDestroy(() => {
     const lastShown = lastSeen === undefined ? null : { partition: lastSeen.partition, offset: lastSeen.offset };
-    // Save the scroll position with the query that was last run. The URL cannot supply that query, because it already
-    // points to the next screen when this component is destroyed.
+    // Save the scroll position, along with the query that it belongs to. Take the query from `feed`, because the URL
+    // has already changed to the next screen.
     work.scrolled = place && { query: JSON.stringify(feed.question), place, lastShown };
   });
   $effect(() => {
@@ -169,8 +169,8 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // The number of offsets after the last one read, for a paused live view or a finished read. A finished read_committed
-  // read reports 0, because the remaining offsets may belong to open transactions.
+  // The number of offsets beyond the loaded messages, once the list is paused or has reached the end. With
+  // read_committed, a list at its end reports 0, because the remaining offsets may belong to open transactions.
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {

@@ -42,8 +42,8 @@
    */
   const coloredTokensMax = 2_000;
   /**
-   * A truncated message of up to this size (key plus value) is loaded in full automatically. For a larger one, the user
-   * must click "Load all".
+   * The list truncates large messages. They are reloaded in full automatically if their full key and value together do
+   * not exceed this size. Otherwise the user must click "Load all".
    */
   const autoLoadBytesMax = 1024 * 1024;
   const full = new RequestState<MessageView>();

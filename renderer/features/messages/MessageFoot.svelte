@@ -27,8 +27,8 @@
       ? plural(some.length, 'partition')
       : `${some.length === 1 ? 'partition' : 'partitions'} ${formatList(some)}`;
   /**
-   * The partitions' offset ranges as they were at the time of the read. Offsets written since then are left out,
-   * because the Refresh button shows their count.
+   * The partitions' offset ranges as they were at the time of the read. Offsets written since then are reported
+   * separately, as "Refresh (N new)".
    */
   const bounds = $derived.by(() => {
     if (live || waiting === 0) return feed.bounds;
@@ -36,8 +36,8 @@
     return feed.bounds.map((each) => ({ ...each, endOffset: ends.get(each.partition) ?? each.endOffset }));
   });
   /**
-   * True while loading and no records have been scanned yet, except in a live view. The footer shows "Reading…" instead
-   * of counts.
+   * Whether the read is still waiting for its first records, in which case the footer shows "Reading…". Always false in
+   * a live view.
    */
   const isAwaitingFirstResponse = $derived(feed.loading && !live && feed.scanned === 0);
   /**

@@ -21,7 +21,10 @@
     onoldest: () => void;
   };
   const { feed, topic, begin, searching, total, leftOut, onfurther, onclear, onproduce, onoldest }: Props = $props();
-  /** Whether to show the "From the oldest" button. A search from "Newest" offers "Search further back" instead. */
+  /**
+   * Whether to show the "Show oldest" button. It is hidden while searching the newest records, where the user can
+   * extend the search instead.
+   */
   const hasOlder = $derived(total > 0 && begin !== 'oldest' && !(searching && begin === 'last'));
   const unsearchedText = $derived.by(() => {
     if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older records were not searched`;

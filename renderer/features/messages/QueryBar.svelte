@@ -35,7 +35,8 @@
 
   const applied = $derived(router.query('where'));
   /**
-   * The text in the filter expression field. Typing overwrites it, and a new `where` parameter in the URL resets it.
+   * The text in the filter expression field. The user can edit it, and it is reset whenever the URL's `where` parameter
+   * changes.
    */
   let where = $derived(applied);
   let whereProblem = $state<string | null>(null);
@@ -129,9 +130,7 @@
     </datalist>
   </form>
   {@render children()}
-  <!--
-    The "Per key" view always reads committed data records only, so it has no menu for isolation and control records.
-  -->
+  <!-- This menu is hidden in the "Per key" view, which always uses read_committed and skips control records. -->
   {#if begin !== 'latest'}<Menu
       heading="Isolation and control records"
       items={[

@@ -1,6 +1,7 @@
 <!--
-  Shows notices about a read: offset gaps, quota throttling, filter errors and records that could not be decoded. If a
-  schema lookup failed in a non-live view, it polls until the lookup succeeds and then reloads the list.
+  Shows notices about the message list: offset gaps, quota throttling, filter errors and records that could not be
+  decoded. Also retries a failed schema lookup and reloads the list when the lookup succeeds, except while the list
+  follows the end of the log.
 -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';

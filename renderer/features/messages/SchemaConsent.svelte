@@ -25,8 +25,8 @@
      */
     isChecking: boolean;
     /**
-     * The connection to use if `topic` is in another cluster, or null for the displayed cluster. Recreate the component
-     * to switch clusters, because the registry's subjects are not reloaded.
+     * The connection to the cluster that has `topic`, or null for the displayed cluster. This component loads the
+     * cluster's Schema Registry subjects only once, so recreate the component to switch clusters.
      */
     other?: { readonly request: EngineTransport['request']; readonly hasRegistry: boolean } | null;
   };

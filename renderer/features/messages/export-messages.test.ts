@@ -76,7 +76,7 @@ test('a raw export contains only the values, while JSON and CSV exports also con
   expect(await file('ndjson', [guessed])).toContain('"key":{"base64":"AAAAAAAAACo="}');
 });
 
-test('an export includes the decoded key of an internal record, and writes an invalid date as a number', async () => {
+test("exports the decoded key of an internal topic's record, and an out-of-range timestamp as a number", async () => {
   const internal = { key: '{"type":"OffsetCommit"}', value: null };
   const own = { ...message, internal, key: encoded('\0\u0001billing'), value: null, timestamp: 8.64e15 + 1 };
   const line = JSON.parse(await file('ndjson', [withKey(own, { text: internal.key })])) as Record<string, unknown>;

@@ -10,7 +10,7 @@ export type LineDiffResult = {
    */
   readonly before: number;
   readonly after: number;
-  /** False if the differing part exceeds `comparedLinesMax`, so that the rest of the texts was not compared. */
+  /** True if the texts were compared completely. False if the diff was cut off after `comparedLinesMax` lines. */
   readonly isWhole: boolean;
 };
 

@@ -28,8 +28,8 @@ import type { ResponseCache } from '../../state/response-cache.ts';
 export type MessageFeedStartPosition =
   | { readonly kind: 'oldest' }
   /**
-   * Reads the newest `count` messages. `back` limits a search to about that many of the newest offsets, summed over all
-   * partitions.
+   * Reads backwards from the log end to find the newest `count` matching messages. If `back` is set, the scan stops
+   * after about that many offsets, summed over all partitions.
    */
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
   | { readonly kind: 'offset'; readonly offset: number }
@@ -71,7 +71,7 @@ export class MessageFeed {
   /** The offset at which the scanned range starts in each partition. */
   started = $state.raw<readonly PartitionOffset[]>([]);
   refusal = $state.raw<ErrorResponse | null>(null);
-  /** Partitions whose leaders did not respond. */
+  /** Partitions whose offsets could not be read, for example because their leader did not respond. */
   unanswered = $state.raw<readonly number[]>([]);
   problems = $state.raw<readonly { readonly partition: number; readonly message: string }[]>([]);
   scanned = $state(0);
@@ -121,8 +121,10 @@ export class MessageFeed {
   }
 
   /**
-   * Runs a query. If it repeats the previous search with a longer range, only the additional offsets are scanned. When
-   * paging forward, it keeps loading pages to reach the offsets in `wanted`, such as that of the selected message.
+   * Runs a query. If the query only extends the previous search further back, the offsets already scanned are skipped.
+   *
+   * `wanted` lists positions to load if they are beyond the first page, for example the position of the selected
+   * message.
    */
   async ask(question: FeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#generation;
@@ -317,8 +319,8 @@ export class MessageFeed {
   }
 
   /**
-   * Retries the start offset lookup for partitions whose leader did not respond. Each partition whose lookup now
-   * succeeds is added to the live view.
+   * Retries the start offset lookup for the partitions in `unanswered`. Each partition whose lookup now succeeds is
+   * added to the live view.
    */
   async #retryLeaderlessPartitions(number: number): Promise<void> {
     const { question } = this;
@@ -333,7 +335,7 @@ export class MessageFeed {
 
   /**
    * Sends one read request and applies the response. Returns false if the request failed or made no progress. When
-   * tailing the topic (`question.live`), an empty response counts as success.
+   * tailing the topic, an empty response counts as success.
    */
   async #read(number: number, limit: number, waitMs: number): Promise<boolean> {
     const { question } = this;
@@ -346,8 +348,8 @@ export class MessageFeed {
       const response = await (isFirst
         ? this.#responses.request('messages.read', input)
         : this.#bridge.request('messages.read', input));
-      // Discard the response if another read has started or the view is paused. Resuming requests the same records
-      // again.
+      // Discard the response if the query was replaced or stopped, or the view is paused. Resuming requests the same
+      // records again.
       if (number !== this.#generation || this.paused) return true;
       const moved = response.positions.some((one, index) => one.offset !== this.positions[index]?.offset);
       this.positions = response.positions;
@@ -393,8 +395,8 @@ const isCacheable = ({ live, from, text, expression }: FeedQuery): boolean =>
   !live && from.kind !== 'latest' && text === '' && expression === '';
 
 /**
- * Returns the maximum number of records per request. A backward read uses the highest limit, because it must see all
- * messages in its range to pick the newest.
+ * Returns the maximum number of records per request. A query for the newest messages (`last`) has to read its whole
+ * offset range, so it requests more than one page at a time.
  */
 const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? recordsPerReadMax : pageSize);
 

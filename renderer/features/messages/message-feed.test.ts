@@ -73,7 +73,7 @@ test('clears the listed messages when a search starts, and when a request fails'
   expect(feed.refusal?.message).toBe('no broker answers');
 });
 
-test('a live view adds a partition once its leader responds', async () => {
+test('starts tailing a partition once its leader responds', async () => {
   let hasLeader = false;
   const read: number[][] = [];
   const place = (partition: number) => ({ partition, offset: 7 });
@@ -123,7 +123,7 @@ test('a stopped search is marked as stopped, not as complete', async () => {
   expect([feed.stopped, feed.atEnd]).toEqual([false, true]);
 });
 
-test('a forward read continues until it includes the selected message', async () => {
+test('loads further pages until the selected message is in the list', async () => {
   const bounds = [{ partition: 0, logStartOffset: 0, endOffset: 10_000 }];
   const request = async (endpoint: string, { positions }: { positions?: { offset: number }[] }) => {
     if (endpoint === 'messages.positions') return { positions: [{ partition: 0, offset: 0 }], bounds, unanswered: [] };

@@ -28,7 +28,7 @@ export type NewestMessagesQuery = {
 export type NewestMessagesState = {
   /** Sorted by timestamp. */
   readonly messages: readonly MessageView[];
-  /** The number of matches that were read but are older than `messages`. */
+  /** The number of matching messages that were dropped because only the newest `count` are kept. */
   readonly older: number;
   readonly bounds: readonly PartitionBounds[];
   readonly unanswered: readonly number[];
@@ -122,8 +122,8 @@ export async function* readNewestMessages(
 }
 
 /**
- * Clamps each start position to `until`, where the already scanned range begins. Positions are counted back from the
- * log end, so new writes can push them into that range.
+ * Caps each partition's start position at its offset in `until`, where the previous round of the backward search
+ * started. A start position is computed as "N offsets before the log end", so new writes can move it past `until`.
  */
 function clampPositions(
   positions: readonly PartitionOffset[],

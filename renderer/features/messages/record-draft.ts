@@ -13,14 +13,14 @@ export type KeyOrValueDraft = {
   encoder: EncoderName;
   /** If set, `text` is JSON to be encoded with this schema. Otherwise `encoder` applies. */
   schema: SchemaCodec | null;
-  /** The Protobuf message type, or null for the first one. */
+  /** The Protobuf message type to encode as, or null for the first type in the schema. */
   message: string | null;
   /** Whether the schema is identified by a payload prefix or a header. */
   naming: SchemaIdLocation;
   /**
-   * The original bytes from an existing record or file, with the form's initial text and format for them, which are
-   * used to detect edits. Null for a value that the user typed from scratch. `given.text` is null if the bytes are too
-   * large to edit.
+   * The original bytes from an existing record or file, or null for a value that the user typed from scratch. Also
+   * holds the text and format that the form first showed, so that edits can be detected. `given.text` is null if the
+   * bytes are too large to edit.
    */
   readonly given: ({ readonly text: string | null } & GivenBytes & ShownBy) | null;
 };
@@ -33,8 +33,8 @@ export type HeaderDraft = {
   key: string;
   value: KeyOrValueDraft;
   /**
-   * For a header that carries a schema id, whether it belongs to the key or the value. Such a header is regenerated
-   * when the record is sent. Undefined for other headers, and if decoding with that schema failed.
+   * Set if this header holds the schema id that was used to decode the record's key or value, and says which of the
+   * two. Such a header is regenerated when the record is sent.
    */
   names?: 'key' | 'value';
 };

@@ -16,7 +16,7 @@ test('describes a single partition by its offset range', () => {
   expect(text).toBe('offsets 10 to 1,500 of 5 to 4,000');
 });
 
-test('reports the total of searched and skipped offsets when there are several partitions', () => {
+test('counts searched offsets and skipped offsets across several partitions', () => {
   const bounds = [bound(0, 0, 100), bound(1, 50, 250)];
   const started = [
     { partition: 0, offset: 20 },

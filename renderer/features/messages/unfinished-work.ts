@@ -10,7 +10,8 @@ type UnfinishedWork = {
   /** The record that was edited in the produce form but not sent. */
   draft: RecordDraft | null;
   /**
-   * The saved scroll position and the query that it belongs to. To restore it, the list must be read up to `lastShown`.
+   * The message list's saved scroll position and the query that it belongs to. Messages up to `lastShown` must be
+   * loaded before the position can be restored.
    */
   scrolled: {
     readonly query: string;

@@ -283,8 +283,8 @@ function viewCommands(
   model: ClusterModel,
 ): PaletteCommand[] {
   /**
-   * Wraps a command that changes the partition matrix, so that it first opens the Cluster screen, which shows the
-   * matrix.
+   * Wraps a command that filters, collapses or expands the partition table on the Cluster screen, so that it opens that
+   * screen first.
    */
   const inMatrix = (change: () => void) => (): void => {
     if (router.route.screen !== 'cluster') router.go('cluster');

@@ -12,13 +12,13 @@ const model = buildClusterModel(
 );
 const found = (typed: string): readonly string[] => filterModelByName(model, typed, 2).topics.map(({ topic }) => topic);
 
-test('keeps only the matching topics if the cluster has more topics than the limit', () => {
+test('keeps only the topics that match the typed text when there are too many to list', () => {
   expect(found('open topic ZEB')).toEqual(['zebra', 'zebra-2']);
   expect(found('kill leader of payments-0')).toEqual(['payments']);
   expect([...filterModelByName(model, 'zebra', 2).partitions.keys()]).toEqual(['zebra', 'zebra-2']);
 });
 
-test('keeps all topics if the search contains no topic name, or if the topic count is within the limit', () => {
+test('filters nothing out if the typed text names no topic, or if all topics fit in the palette', () => {
   expect(found('open topic')).toEqual(names);
   expect(filterModelByName(model, 'zebra', 10)).toBe(model);
 });

@@ -8,8 +8,9 @@ const labelWords = new Set(
 );
 
 /**
- * Returns the model with only the topics and groups that match the typed text, best matches first. A model with at most
- * `max` topics and at most `max` groups is returned unchanged.
+ * Returns the model with only the topics and groups that match the typed text, best matches first. Text that consists
+ * only of command words, such as "open topic", filters nothing out. A model with at most `max` topics and at most `max`
+ * groups is returned unchanged.
  */
 export function filterModelByName(model: ClusterModel, typed: string, max: number): ClusterModel {
   if (model.topics.length <= max && model.groups.length <= max) return model;

@@ -25,7 +25,7 @@ test.each(['customer-911', 'kil', 'sigkill', 'kill-switch', 'kill the lights', '
   },
 );
 
-test('ranks a command containing every typed word above the offer to search a topic for that text', () => {
+test('a command that contains every typed word ranks higher than the message search', () => {
   expect(labelsFor('broker 2')).toEqual(['Open broker 2', 'Search orders']);
 });
 

@@ -17,7 +17,8 @@ const destructiveVerbs: ReadonlySet<string> = new Set(
  */
 const wordMatchScore = 1;
 /**
- * The score of a glossary term whose name equals the typed text. Only a command with exactly that label ranks higher.
+ * The score of a glossary term whose name equals the typed text. Only a command whose label equals the typed text,
+ * ignoring a final "s", ranks higher.
  */
 const exactTermScore = 3;
 const exactLabelScore = 4;

@@ -30,13 +30,13 @@ test('marks an epoch as diverged if replicas report different start offsets, ign
   expect(rows[0]?.starts.get(3)).toBeNull();
 });
 
-test('does not report diverged logs when one replica has deleted more of its oldest epoch', () => {
+test("does not report divergence when record deletion has advanced the start offset of a replica's oldest epoch", () => {
   const trimmed = replica(2, [0, 30], [2, 40]);
   const rows = buildLeaderEpochRows([replica(1, [0, 10], [2, 40]), trimmed, replica(3, [2, 45])]);
   expect(rows.map(({ disagrees }) => disagrees)).toEqual([false, false]);
 });
 
-test('reports diverged logs when an epoch starts on one replica at an offset that another holds in an older epoch', () => {
+test('reports divergence when two replicas assign the same offset to different leader epochs', () => {
   const [newest] = buildLeaderEpochRows([replica(1, [0, 0], [2, 40]), replica(2, [2, 35])]);
   expect(newest?.disagrees).toBe(true);
 });

@@ -8,7 +8,10 @@ export type EpochRow = {
   readonly epoch: number;
   /** The epoch's start offset per broker, or null for a replica that has no entry for the epoch. */
   readonly starts: ReadonlyMap<number, number | null>;
-  /** Whether the logs have diverged: one replica has an offset in this epoch that another has in an older epoch. */
+  /**
+   * Whether the logs have diverged: the same offset belongs to this epoch on one replica and to an older epoch on
+   * another.
+   */
   readonly disagrees: boolean;
 };
 
@@ -40,7 +43,8 @@ export function buildLeaderEpochRows(replicas: readonly ReplicaLogView[]): reado
         replica.epochs.find((one) => one.epoch === epoch)?.startOffset ?? null,
       ]),
     );
-    // Deleting records advances the start offset of a replica's oldest epoch, so only its later epochs have exact starts.
+    // Skip each replica's oldest epoch. Deleting records moves that epoch's start offset forward, so a higher start
+    // offset there does not mean divergence.
     const exact = replicas.flatMap((replica) => replica.epochs.slice(1).filter((one) => one.epoch === epoch));
     const earliest = Math.min(...[...starts.values()].filter((start) => start !== null));
     return { epoch, starts, disagrees: exact.some(({ startOffset }) => startOffset > earliest) };

@@ -38,8 +38,7 @@ export function forecastRetention(
 
 /**
  * Returns the number of offsets in a segment. The active segment is counted up to `endOffset`, the last known log end
- * offset. Returns null if that offset is clearly stale, because the count would be negative, or zero for a segment with
- * data.
+ * offset. Returns null if `endOffset` is so stale that it predates the segment's first record.
  */
 export function countSegmentOffsets(
   { baseOffset, nextBaseOffset, logBytes }: SegmentView,

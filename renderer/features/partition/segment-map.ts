@@ -3,8 +3,8 @@
 import type { IndexEntryView, TimeIndexEntryView } from '../../../main/contract/endpoints/segments.ts';
 
 /**
- * A connector line in the segment diagram, drawn from an index entry (`at`) to its position in the log (`to`). Both are
- * fractions of the diagram's width.
+ * A line in the segment diagram, drawn from an index entry (`at`) to its position in the log (`to`). Both are fractions
+ * of the diagram's width.
  */
 export type IndexEntryConnector = {
   readonly at: number;
@@ -14,10 +14,13 @@ export type IndexEntryConnector = {
   readonly timestamp: number | null;
 };
 
-/** The approximate maximum number of lines drawn per index. More lines would merge into a gray area. */
+/**
+ * The segment diagram draws lines for only about this many entries of each index file. More lines would merge into a
+ * gray area.
+ */
 const pointersMax = 120;
 
-/** Builds the diagram's connector lines from offset index entries to the file positions that they store. */
+/** Builds the lines in the segment diagram that link each offset index entry to the file position that it stores. */
 export function buildOffsetIndexConnectors(
   entries: readonly IndexEntryView[],
   logBytes: number,
@@ -32,8 +35,8 @@ export function buildOffsetIndexConnectors(
 }
 
 /**
- * Builds the diagram's connector lines from time index entries to the log. Such an entry has no file position, so the
- * position is interpolated from the offset index.
+ * Builds the lines in the segment diagram that link time index entries to the log. Such an entry has no file position,
+ * so the position is interpolated from the offset index.
  */
 export function timeIndexPointers(
   timeEntries: readonly TimeIndexEntryView[],

@@ -1,6 +1,6 @@
 <!--
-  Lists the Kafka APIs at which faults were injected into the tested program, with the result of each fault. Each
-  result links to its replay.
+  Lists the Kafka APIs that the program under test calls, with the result of each fault injected at those requests.
+  Each result links to a replay of that test run.
 -->
 <script lang="ts">
   import type { ApiUsageSummary, ProbeMomentResult } from '../../../main/contract/probe-views.ts';

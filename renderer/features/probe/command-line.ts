@@ -1,5 +1,5 @@
-// Splits a typed command into the program and its arguments, without a shell. Quotes group words. A backslash escapes
-// only a quote character, so Windows paths need no escaping.
+// Splits a typed command into the program and its arguments, without a shell. Quotes group words. A backslash can
+// escape only a quote character. Other backslashes, as in Windows paths, are kept.
 
 /** Returns the words of the command, or null if a quote is not closed. */
 export function splitCommand(line: string): readonly string[] | null {

@@ -33,8 +33,8 @@
   let secondsFit = $state(true);
   let bytesFit = $state(true);
   /**
-   * The estimated time to benchmark one producer preset, in seconds: two measured phases plus setup. Killing a leader
-   * adds time to restart the broker and read the log back.
+   * The estimated time to benchmark one producer configuration (preset), in seconds. It covers setup, the throughput
+   * and latency phases, and the optional phase that kills a leader.
    */
   const aboutSecondsEach = $derived(seconds * 2 + 2.5 + (withKill ? 7 + seconds : 0));
   const round = $derived.by(() => {

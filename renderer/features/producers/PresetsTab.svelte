@@ -16,7 +16,7 @@
   const presets = new RequestState(cluster.responses.last('producers.presets', {}));
   let measurement = $state.raw<ProducerBenchmarkView | null>(null);
   let refusal = $state.raw<ErrorResponse | null>(null);
-  /** Presets that the user excluded from the measurement. */
+  /** Names of the producer presets that the user unchecked, so that they are not benchmarked. */
   let leftOut = $state.raw<ReadonlySet<string>>(new Set());
 
   $effect(() => {

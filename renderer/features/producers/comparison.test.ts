@@ -39,7 +39,7 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): PresetBench
   },
 });
 
-it('findBestPresets picks no winner for a tie or for the lost records metric', () => {
+it('findBestPresets picks no winner for a tie, and does not rank presets by lost records', () => {
   const [rate, p50] = performanceMetricRows;
   const results = [result('a', 10), result('b', 20)];
   expect(rate && findBestPresets(rate, results)).toEqual(new Set(['b']));
@@ -48,7 +48,7 @@ it('findBestPresets picks no winner for a tie or for the lost records metric', (
   expect(lost && findBestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
-it('a noisy benchmark with overlapping preset results gets a warning and no winner', () => {
+it('warns and picks no winner when throughput varies widely between benchmark rounds', () => {
   const [rate] = performanceMetricRows;
   const measured = (preset: string, ...rates: number[]): PresetBenchmarkResult => ({
     ...result(preset, rates[1] ?? 0),
@@ -64,12 +64,12 @@ it('a noisy benchmark with overlapping preset results gets a warning and no winn
   expect(noisyMachineWarning(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);
 });
 
-it('uses the "lost" tone if even one record is lost after a leader is killed', () => {
+it('reports data loss if even one record is lost after a leader is killed', () => {
   expect(describeLeaderKillOutcome(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
   expect(describeLeaderKillOutcome(result('a', 1), true)?.tone).toBe('ok');
 });
 
-it('says "by chance" if an unsafe producer preset loses nothing after a leader is killed', () => {
+it("attributes a loss-free leader kill to chance if the producer's settings are unsafe", () => {
   expect(describeLeaderKillOutcome(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',

@@ -22,11 +22,14 @@ export type MetricRow = {
   readonly tip: string;
   readonly value: (result: PresetBenchmarkResult) => number | null;
   readonly text: (value: number) => string;
-  /** Returns the value for a single round. Absent if the metric is not measured per round. */
+  /**
+   * Returns the metric's value in one round (repetition) of the benchmark. Only metrics that are measured per round
+   * have this function.
+   */
   readonly ofRound?: (round: ProducerBenchmarkRound) => number | null;
   /** Which direction is better, or null if neither is. */
   readonly better: 'more' | 'less' | null;
-  /** Set for metrics that should be zero, such as lost records. Any value above zero is highlighted as a problem. */
+  /** True if the metric should be zero, as for lost records. Any value above zero is highlighted as a problem. */
   readonly isHarm?: true;
 };
 
@@ -151,8 +154,8 @@ export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: PresetBenc
 }
 
 /**
- * The largest acceptable spread of a preset's throughput across rounds, as a fraction of the median. A larger spread
- * suggests that the machine was too busy.
+ * The largest acceptable spread in throughput between repetitions of the same benchmark, as a fraction of the median. A
+ * larger spread suggests that the machine was too busy.
  */
 const spreadMax = 0.35;
 /**
@@ -173,9 +176,9 @@ export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): 
 }
 
 /**
- * Returns the producer presets with the best value for one metric. Each benchmark is repeated in rounds, and a winner's
- * worst round must beat the best round of every losing preset by more than `winningMarginMin`. The set is empty if
- * there is no clear winner or the metric is not ranked.
+ * Returns the producer presets with the best value for one metric. The set is empty if the metric is not ranked or
+ * there is no clear winner. A winner is clear if even its worst benchmark round leads every losing preset by more than
+ * `winningMarginMin`.
  */
 export function findBestPresets(row: MetricRow, results: readonly PresetBenchmarkResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
@@ -228,8 +231,8 @@ export function formatProducerSetting(name: string, value: string): string {
 
 /**
  * Summarizes what happened to a producer's records when a leader was killed, or returns null if that test was not run.
- * `isSafe` is false if the producer's settings allow loss, duplicates or reordering. A clean result is then attributed
- * to chance.
+ * `isSafe` is false if the producer's settings allow loss, duplicates or reordering. If none of these occurred anyway,
+ * the summary says that this was by chance.
  */
 export function describeLeaderKillOutcome(
   result: PresetBenchmarkResult,

@@ -1,4 +1,7 @@
-<!-- Lists the quorum elections in the journal and shows the messages of the selected one. -->
+<!--
+  Lists the KRaft quorum's recorded elections, and shows the selected one as a sequence diagram of vote requests and
+  responses.
+-->
 <script lang="ts">
   import type { JournalEvent } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';

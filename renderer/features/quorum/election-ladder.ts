@@ -1,4 +1,4 @@
-// Groups the quorum's journal events into elections, each a list of steps for the sequence diagram.
+// Groups the quorum's recorded events into elections, each a list of steps for the sequence diagram.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { eventTimeMs } from '../../state/bursts.ts';
@@ -23,7 +23,7 @@ export type ElectionStep = {
         readonly look: 'stands' | 'wins' | 'follows' | 'resigns';
         readonly word: string;
       };
-  /** The reason for a denied vote, a pre-vote round or a resignation. Null for other steps. */
+  /** Why the node denied a vote, started a pre-vote or resigned. Null for any other kind of election step. */
   readonly reason: string | null;
 };
 
@@ -32,10 +32,12 @@ export type Election = {
   readonly epoch: number;
   readonly steps: readonly ElectionStep[];
   readonly winner: number | null;
-  /** The existing leader that a node went back to following, if the election had no winner. Otherwise null. */
+  /**
+   * The id of the previous leader, if the election had no winner and a node returned to that leader. Otherwise null.
+   */
   readonly kept: number | null;
   readonly beganMs: number;
-  /** Time from the first step until a leader was elected, or null if none was. */
+  /** Time from the start of the election until a leader was elected, or null if none was. */
   readonly tookMs: number | null;
 };
 
@@ -71,8 +73,8 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // Whether the node follows a leader that predates the current election. This is the case if the leader's epoch is
-    // the one in which the current election began, or one for which a `leaderElected` event was already seen.
+    // Whether the node is returning to an existing leader. A new leader always has a higher epoch, so the leader of the
+    // epoch in which this election began is not new. Nor is a leader whose win was already seen.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (isCandidacy) current.followed = null;

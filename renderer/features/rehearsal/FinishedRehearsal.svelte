@@ -1,6 +1,6 @@
 <!--
-  The result of a rehearsal, which reproduces an outage on a temporary clone of the cluster. It shows the verdict, the
-  comparison with the prediction, the replay and the steps.
+  The result of a rehearsal, which reproduces an outage on a temporary clone of the cluster. It compares the predicted
+  effects with the observed ones, and shows a replay of the run.
 -->
 <script lang="ts">
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
@@ -15,8 +15,8 @@
 
   let seekPositionMs = $state<number | null>(null);
   /**
-   * The replay position. It starts at the end of the last step, so that the diagram shows the cluster during the
-   * measured outage.
+   * The replay position. It defaults to the end of the last step, which measures the outage, so that the diagram shows
+   * the cluster while the brokers are down.
    */
   const atMs = $derived(seekPositionMs ?? Math.round(run.steps.at(-1)?.endMs ?? 0));
   const onseek = (ms: number): void => void (seekPositionMs = Math.max(0, Math.round(ms)));

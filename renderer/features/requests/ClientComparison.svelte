@@ -15,7 +15,7 @@
   type Props = {
     clients: readonly ClientView[];
     requests: readonly RequestView[];
-    /** Keys of the two compared clients. */
+    /** The two compared clients, each identified by its `ClientView.key`. */
     chosen: readonly [string, string];
     onchoose: (chosen: readonly [string, string]) => void;
     onclose: () => void;
@@ -35,7 +35,10 @@
 
   const own = $derived(chosen.map((key) => requests.filter(({ client }) => client === key)));
   const firstMs = $derived(Math.min(...own.map(([first]) => first?.wallMs ?? Infinity)));
-  /** The most recent faults since the first recorded request of either client, newest first. */
+  /**
+   * The latest faults that occurred after one of the two compared clients sent its first recorded request, newest
+   * first.
+   */
   const faults = $derived(
     model.current.events
       .filter((event) => {
@@ -46,7 +49,10 @@
       .slice(-faultsOffered)
       .reverse(),
   );
-  /** Id of the selected fault, `all` for the whole history, or null for the newest fault. */
+  /**
+   * The id of the fault at which the comparison starts. Null starts at the newest fault, and `all` at the first
+   * recorded request.
+   */
   let sinceId = $state<string | null>(null);
   const since = $derived(faults.find(({ id }) => id === sinceId) ?? (sinceId === 'all' ? null : (faults[0] ?? null)));
   /**

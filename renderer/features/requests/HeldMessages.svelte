@@ -25,7 +25,7 @@
 
   const openedMs = cluster.engineNowMs;
   const sentencesMax = 4;
-  /** Events that occur within this time after a message is released or dropped are still listed as its consequences. */
+  /** How long the page keeps listing new events after an intercepted request or response is released or dropped. */
   const aftermathMs = 10_000;
 
   const holds = $derived(
@@ -39,7 +39,7 @@
   let closedId = $state<string | null>(null);
   /**
    * The last intercepted message that was released or dropped while this screen was open. Null if there is none, or if
-   * the user has closed it.
+   * the user has dismissed its row.
    */
   const ended = $derived.by(() => {
     const event = model.current.events.findLast(({ entry }) => endOf(entry) !== null);
@@ -54,8 +54,8 @@
 
   const message = new RequestState<Message | null>();
   /**
-   * The id of the `hold` fault whose intercepted message was last fetched. A message can be fetched only while it is
-   * being held, so its fields are unavailable if it was released or dropped before it was displayed.
+   * The id of the `hold` fault for which this page last requested the intercepted message's fields. They are available
+   * only while the message is held, so for any other finished hold the page reports them as unavailable.
    */
   let requestedId = $state<string | null>(null);
   const limits = new RequestState<ReadonlyMap<string, number>>();
@@ -100,9 +100,7 @@
           })
           .slice(-sentencesMax),
   );
-  /**
-   * A summary of the latest requests that the client has sent since a `hold` fault intercepted its request or response.
-   */
+  /** A summary of the latest requests that the client sent after its request or response was intercepted. */
   const requested = $derived.by(() => {
     if (shown === null || shown.held.from !== 'clients') return [];
     const { clientId, sinceWallMs } = shown.held;

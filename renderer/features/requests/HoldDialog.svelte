@@ -32,15 +32,15 @@
   const clientIds = $derived([
     ...new Set(clients.flatMap(({ kind, clientId }) => (kind === 'client' && clientId !== null ? [clientId] : []))),
   ]);
-  // `link` is a network link in the form `from:to`. Brokers send no requests to clients, so for `1:clients` the form
-  // preselects the response to a client's request to broker 1.
+  // `link` is a network link in the form `from:to`. Brokers send only responses to clients, so `1:clients` sets the
+  // form to hold broker 1's response to a client request.
   const [source = 'clients', target = ''] = untrack(() => link).split(':');
   const isToClients = target === 'clients';
   /** The sender: `clients`, a broker id, or `client ` followed by a client id. */
   let from = $state(isToClients || !/^\d+$/.test(source) ? 'clients' : source);
   /**
-   * The id of the receiving broker, or 0 if none is chosen yet. It defaults to the broker that last received a matching
-   * client request.
+   * The id of the receiving broker, or 0 if none is chosen yet. If the sender is a client, it defaults to the broker
+   * that received the sender's last request for the selected API.
    */
   let to = $state(Number(isToClients ? source : target));
   let api = $state('Produce');

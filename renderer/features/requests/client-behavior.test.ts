@@ -38,7 +38,7 @@ test("measures a client's attempts, back-off, stale metadata time and outage dur
   });
 });
 
-test('lists the steps from the first failure to the first success, merging repeated ones', () => {
+test("lists a client's requests from its first failure to its next success, merging repeats", () => {
   const { steps } = behaviorOf(throughElection, span);
   expect(steps.map(({ api, brokerId, outcome, count }) => `${api} ${brokerId} ${outcome} ${count}`)).toEqual([
     'Produce 1 no response 1',

@@ -19,7 +19,8 @@ export type RequestSummaryLine = {
   readonly isFailed: boolean;
   readonly count: number;
   /**
-   * The longest duration among the merged requests. Exception: `summarizeRequests` keeps the first request's duration.
+   * In `ClientBehavior.steps`, the duration of the slowest request on this line. In the result of `summarizeRequests`,
+   * the duration of the first one.
    */
   readonly tookMs: number;
 };
@@ -156,8 +157,8 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
   for (const request of requests.toSorted((a, b) => endOf(a) - endOf(b))) {
     const isWrong = request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
     if (isWrong) sinceMs ??= endOf(request);
-    // The metadata also counts as current again once a produce or fetch (`work`) succeeds, because a client can learn
-    // the new leader without a Metadata request (KIP-951).
+    // A successful Metadata request ends the stale period. So does a successful produce or fetch (`work`), because a
+    // client can learn the new leader without a Metadata request (KIP-951).
     else if (sinceMs !== null && isDone(request) && (request.api === 'Metadata' || request.api === work)) {
       sum = (sum ?? 0) + endOf(request) - sinceMs;
       sinceMs = null;

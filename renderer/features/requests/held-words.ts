@@ -1,16 +1,20 @@
-// Describes what the sender of a held message does while it waits, and which broker timeout applies.
+// Describes what a client or broker does while an injected fault delays its request or response, and which broker
+// timeout applies.
 
 import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
 export type HeldMessageConsequence = {
   readonly says: string;
-  /** The broker config whose timeout is shown as a countdown while the message is held, or null if there is none. */
+  /**
+   * The name of the broker timeout config to count down while the request or response is delayed, or null if none
+   * applies.
+   */
   readonly limit: string | null;
 };
 
 type EffectsByApi = Readonly<Record<string, readonly [says: string, limit?: string]>>;
 
-/** By API, what happens while a `hold` fault delays a request from a metadata quorum node. */
+/** The effect of delaying a request from a metadata quorum node, keyed by API name. */
 const voters: EffectsByApi = {
   Fetch: [
     'It gets neither metadata nor fetch responses from the quorum leader. After the timeout it starts an election.',
@@ -66,7 +70,7 @@ const clients: EffectsByApi = {
 
 const defaultEffect = ['It waits for its request timeout, then closes the connection and retries.'] as const;
 
-/** The APIs that the Hold dialog offers for brokers and for clients. */
+/** The APIs whose messages the user can delay when the sender is a broker, including its metadata quorum requests. */
 export const interceptableBrokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
 export const interceptableClientApis = Object.keys(clients).sort();
 

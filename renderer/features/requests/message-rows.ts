@@ -1,4 +1,5 @@
-// Flattens a decoded message into tree rows, and rebuilds its frame from the captured bytes.
+// Flattens a decoded Kafka request or response into tree rows, and reassembles its partly captured wire bytes for the
+// hex view.
 
 import type { CapturedFrame, MessageField } from '../../../main/contract/request-views.ts';
 import { decodeBase64 } from '../../../main/core/bytes.ts';

@@ -38,7 +38,8 @@ export class RequestFeed {
       if (push.clients !== null) this.#own = { clients: push.clients, clientCount: push.clientCount };
       this.#add(push.requests);
     });
-    // Load the requests from before the subscription. A failure is ignored, because new requests still arrive.
+    // Also load the recent requests, which the subscription above does not deliver. A failure is ignored, because new
+    // requests still arrive.
     this.#bridge.request('requests.recent', {}).then(
       (recent) => this.#add(recent),
       () => undefined,
@@ -46,7 +47,7 @@ export class RequestFeed {
     return end;
   }
 
-  /** Also subscribes to requests between brokers. Returns an unsubscribe function. */
+  /** Subscribes to requests between brokers. Returns an unsubscribe function. */
   followBrokers(): () => void {
     const end = this.#bridge.subscribe('requests.brokers', (push) => {
       if (push.clients !== null) this.#brokers = { clients: push.clients, clientCount: push.clientCount };
@@ -84,8 +85,8 @@ function mergeRequests(
   for (const request of arrived) {
     if (request.id > clearedTo && request.wallMs >= oldest) newer.set(request.id, request);
   }
-  // Index the new requests instead of the known ones. This runs five times per second, and there are far fewer new
-  // requests (hundreds) than known ones (thousands).
+  // Look up updates in a map of the few new requests. Building a map of the thousands of known requests for every
+  // update would be slower.
   const merged = known.map((request) => {
     const now = newer.get(request.id) ?? request;
     newer.delete(request.id);

@@ -13,7 +13,7 @@ const requests = [
 ];
 const found = (filter: Partial<typeof all>) => filterRequests(requests, { ...all, ...filter }).map(({ id }) => id);
 
-test('hides requests sent by brokers or Highwater, unless the filter includes them or selects their sender', () => {
+test('hides requests sent by brokers or Highwater unless the filter asks for them', () => {
   expect(found({})).toEqual([1, 2, 3, 4]);
   expect(found({ withBrokers: true, withHighwater: true })).toEqual([1, 2, 3, 4, 5, 6]);
   expect(found({ client: 'broker-2' })).toEqual([5]);

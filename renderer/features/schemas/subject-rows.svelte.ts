@@ -5,7 +5,7 @@ import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
 
 /** A short delay avoids loading rows that are only scrolled past. */
 const debounceMs = 120;
-/** The maximum number of subjects per request, about one tall screen of rows. */
+/** The maximum number of subjects per request, enough for the rows visible in a tall window. */
 const rowsMax = 100;
 
 export class SubjectRows {
@@ -30,7 +30,7 @@ export class SubjectRows {
   }
 
   /**
-   * Reloads the lazily loaded details, starting with the visible rows, since the settings may have changed. The cached
+   * Marks every subject's details as outdated, so that they are requested again when their rows are visible. The old
    * details are shown until the response arrives.
    */
   forget(): void {
@@ -59,7 +59,7 @@ export class SubjectRows {
       const rows = await this.#request(subjects);
       this.#found = new Map([...this.#found, ...rows.map((row) => [row.subject, row] as const)]);
     } catch {
-      // The details stay unknown. The subject list reports registry errors itself.
+      // Ignore the failure and leave these rows as they are. The request for the subject list reports registry errors.
     }
     this.#timer = null;
     this.setVisible(this.#shown);

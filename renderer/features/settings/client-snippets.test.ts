@@ -87,7 +87,7 @@ it('mentions min.insync.replicas for acks=all, but not for acks=1', () => {
   }
 });
 
-it("the Go snippet disables franz-go's default idempotence for an unsafe preset", () => {
+it("the Go snippet turns off franz-go's idempotence and retries if the producer settings disable them", () => {
   const unsafe = {
     ...subject,
     preset: preset({ ...settings, acks: '1', 'enable.idempotence': 'false', retries: '0' }),

@@ -70,7 +70,10 @@ function topicNote(preset: ProducerPresetView, comment: '#' | '//'): readonly st
   ];
 }
 
-/** Returns a comment line if kafkajs consumers cannot read the preset's compression codec without an extra package. */
+/**
+ * Returns a warning to put in the generated code if `compression.type` is a codec that kafkajs consumers cannot read
+ * without an extra package.
+ */
 function codecNote(preset: ProducerPresetView, comment: '#' | '//'): readonly string[] {
   const codec = valueOf(preset, 'compression.type');
   if (!['lz4', 'snappy', 'zstd'].includes(codec)) return [];
@@ -289,7 +292,10 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
   ].join('\n');
 }
 
-/** Returns a snippet's schema registry code, preceded by a blank line. Returns no lines if there is no registry. */
+/**
+ * Returns the lines of sample client code that connect to the schema registry, preceded by a blank line. Returns no
+ * lines if there is no registry.
+ */
 export function buildSchemaRegistryCode(
   registry: RegistrySnippetOptions | null,
   linesOf: (registry: RegistrySnippetOptions) => readonly string[],

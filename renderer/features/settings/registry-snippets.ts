@@ -17,8 +17,8 @@ export type RegistrySnippetOptions = Pick<RegistrySettings, 'login' | 'user' | '
 type Facts = Pick<ClusterView, 'external' | 'schemaRegistryUrl' | 'securedSchemaRegistryUrl' | 'schemaRegistryLogin'>;
 
 /**
- * Returns the registry's URLs and credentials for a client of the given listener, or null if there is no registry. A
- * local registry uses the listener's credentials.
+ * Returns the registry's URLs and credentials for a client of the given listener, or null if there is no registry. On a
+ * local cluster, the client logs in to the registry with the same credentials as for that listener.
  */
 export function buildRegistrySnippetOptions(
   facts: Facts,
@@ -111,8 +111,8 @@ export function pythonRegistrySnippet(registry: RegistrySnippetOptions): readonl
 }
 
 /**
- * Returns the HTTP headers with the bearer token and the Confluent Cloud ids, for clients that have no settings for
- * them.
+ * Returns the HTTP headers for token authentication: the bearer token, and Confluent Cloud's logical cluster id and
+ * identity pool id. Used for client libraries that lack `bearer.auth.*` settings.
  */
 function headersOf({ login, cloud }: RegistrySnippetOptions): readonly Setting[] {
   if (login !== 'bearer' && login !== 'oauth') return [];
@@ -128,8 +128,8 @@ const tokenNote = ({ login, user, token }: RegistrySnippetOptions): readonly str
   login === 'oauth' ? [`// TOKEN: from ${token?.url ?? ''}, for client ${user}`] : [];
 
 /**
- * Returns the code for `@kafkajs/confluent-schema-registry`, which accepts only one URL. It relies on the
- * `readFileSync` import of the preceding Kafka client code.
+ * Returns the code for `@kafkajs/confluent-schema-registry`, which accepts only one URL. The returned lines must follow
+ * the kafkajs client snippet, which imports `readFileSync` for them.
  */
 export function nodeRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
@@ -158,7 +158,7 @@ export function nodeRegistrySnippet(registry: RegistrySnippetOptions): readonly 
 
 /**
  * Returns a comment with kcat's Avro options. Returns no lines if the registry needs a token or a custom CA, because
- * kcat supports neither.
+ * kcat's `-r` URL can carry neither.
  */
 export function kcatRegistrySnippet({ urls, login, user, authorityFile }: RegistrySnippetOptions): readonly string[] {
   if (login === 'bearer' || login === 'oauth' || authorityFile !== null) return [];

@@ -1,7 +1,4 @@
-<!--
-  Shows how often an external cluster is polled, and which data it does not report. For external clusters, this panel
-  replaces the workload panel.
--->
+<!-- Shows how often an external cluster is polled, and lists the data that the cluster does not report. -->
 <script lang="ts">
   import type { ExternalClusterStatus } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- The current cluster's name, which opens a menu for switching clusters. -->
+<!-- A button that shows the current cluster's name and opens a menu for switching clusters. -->
 <script lang="ts">
   import ChevronsUpDown from '@lucide/svelte/icons/chevrons-up-down';
   import Boxes from '@lucide/svelte/icons/boxes';

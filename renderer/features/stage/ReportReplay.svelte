@@ -1,6 +1,6 @@
 <!--
-  Embeds a drill's replay in an exported HTML report. The report has no router, so the playback position is kept in
-  local state.
+  Replays a finished drill (a scripted failure scenario) inside an exported HTML report. The report has no router, so
+  the playback position is kept in local state.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';

@@ -36,9 +36,8 @@
   let visibility = $state<DocumentVisibilityState>('visible');
   const isSeen = $derived(isInView && visibility === 'visible');
 
-  // The last state that was drawn. While a live cluster's diagram is off screen, it is reused, because reading
-  // `props.stage` would compute a new state. A drill replay is always updated, because screen readers need its current
-  // text.
+  // The last state that was drawn. A live diagram keeps this state while off screen, to avoid recomputing
+  // `props.stage`. A replay updates even off screen, so that its text stays current for screen readers.
   let last: ClusterDiagramState | null = null;
   const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
   const width = $derived(Math.max(widthMin, size?.width ?? 0));

@@ -11,7 +11,8 @@
     links: readonly DiagramNetworkLink[];
     layout: DiagramLayout;
     /**
-     * The playback time of a replay, which determines the dots' positions. If undefined, the dots move in real time.
+     * The playback time of a replay, used to position the dots that animate traffic on each link. If undefined, the
+     * dots move in real time.
      */
     clockMs: number | undefined;
     onopen: ((link: DiagramNetworkLink, anchor: HTMLElement) => void) | undefined;

@@ -1,4 +1,5 @@
-// Computes the state of the animated cluster diagram from journal events and cluster samples, without side effects.
+// Computes the state of the animated cluster diagram from the cluster's event history and periodic snapshots of its
+// state, without side effects.
 
 import { buildDiagramCaption } from './captions.ts';
 import { deriveClusterStateFromEvents } from './journal-facts.ts';

@@ -16,9 +16,12 @@ import {
   type DiagramStatusColor,
 } from './stage-state.ts';
 
-/** How long the caption describes the latest notable event. After that, it describes the current state instead. */
+/**
+ * How long the text above the cluster diagram describes an event, such as a failover, before it returns to describing
+ * the current state.
+ */
 const momentShownMs = 12_000;
-/** A producer's writes count as blocked in the caption once it has had no acknowledgement for this long. */
+/** The minimum time without an acknowledgement before a producer is reported as blocked. */
 const blockedFromMs = 1000;
 
 /**
@@ -31,8 +34,8 @@ export function buildDiagramCaption(input: ClusterDiagramInput, scene: Scene): D
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
-  // While any producer is blocked, ignore the `client.recovered` events of the built-in load generator (the workload).
-  // Otherwise the diagram's caption could say that writes have resumed.
+  // `hasWorkload` lets the caption report that the built-in load generator's writes have resumed. That would be
+  // misleading while any producer is still blocked.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
   const moment = findNotableEventGroups(
     { ...input, groupIds, hasWorkload },
@@ -119,8 +122,8 @@ function describeMoment(moment: NotableEventGroup, input: ClusterDiagramInput, s
     return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
-  // If every topic passed to `DrillCommentaryGenerator` starts with `drill-`, it describes only the consumer groups that also have
-  // that prefix. The extra name '' lacks the prefix, so it turns this filter off.
+  // The generator ignores most consumer groups when all the topic names start with `drill-`. Add an empty topic name so
+  // that no group is ignored.
   const sentence = new DrillCommentaryGenerator([scene.topic, '']).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }

@@ -5,9 +5,8 @@ import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../..
 import type { ClusterDiagramInput } from './stage-state.ts';
 
 /**
- * Recent journal events override the sampled cluster state. Events that precede the sample by more than this do not,
- * because the sample already includes their effect. Reapplying an old event could restore outdated state if its broker
- * was killed before reporting the next change.
+ * An event overrides the sampled cluster state only if it happened at most this long before the sample. Older events
+ * are already reflected in the sample, and applying them again could restore outdated state.
  */
 const reportDelayMsMax = 2000;
 
@@ -83,8 +82,8 @@ export function deriveClusterStateFromEvents({
     }
     const isRecent = monotonicMs > sample.monotonicMs - reportDelayMsMax;
     if (isRecent) applySupervisorEvent(facts, event);
-    // Mark a starting broker as running once it has registered, or once a sample taken after its start shows it as
-    // running.
+    // A broker is no longer starting once it has registered, or once a later snapshot of the cluster's state shows it
+    // as running.
     if (entry.kind === 'broker.registered' && isRecent && facts.processes.get(entry.brokerId) === 'starting')
       facts.processes.set(entry.brokerId, 'running');
     if (entry.kind === 'process.started' && monotonicMs < sample.monotonicMs) {

@@ -7,8 +7,8 @@ import type { DiagramClientEvent, ClusterDiagramInput } from './stage-state.ts';
 /** Consecutive events of the same category share one caption and one replay step if they are at most this far apart. */
 const mergeMs = 80;
 /**
- * A `drill.step` event is skipped if a process or fault event follows within this time, because that event already
- * describes what the step did.
+ * If a broker process changes state or a fault starts or ends within this time after a drill's step, the caption
+ * describes that effect instead of the step.
  */
 const effectMs = 400;
 
@@ -46,8 +46,8 @@ const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
 type MomentsInput = Pick<ClusterDiagramInput, 'events' | 'marks' | 'topic'> & {
   readonly groupIds: readonly string[];
   /**
-   * Whether to include the `client.recovered` events of the built-in load generator. These events name no topic, so the
-   * caller must check that the generator writes to `topic`.
+   * True to report when the built-in load generator's writes resume (`client.recovered`). Set it only if the generator
+   * writes to `topic`, because that event does not name a topic.
    */
   readonly hasWorkload?: boolean;
 };

@@ -34,7 +34,10 @@ export type FindDrillClientsOptions = {
   readonly samples: readonly DrillSample[];
   readonly marks: readonly Pick<ClientTimelineEvent, 'client' | 'kind' | 'atMs'>[];
   readonly atMs: number;
-  /** Returns a producer's acks setting and its number of lost records. Only a finished drill provides this. */
+  /**
+   * Returns a producer's acks setting and its number of lost records. Set only when replaying a finished drill (a
+   * scripted failure scenario).
+   */
   readonly verdictOf?: (name: string) => { acks: ProducerVerdict['acks']; lost: number | null } | undefined;
 };
 
@@ -94,8 +97,7 @@ export function findDrillClients({
   const observed = findClusterClients(cluster, null, topic);
   return {
     producers: hasOwnProducers ? producers : observed.producers,
-    // Also show the groups that read the topic but are missing from the drill's samples, such as the group of a program
-    // under test.
+    // Also show the topic's consumer groups that the drill did not measure, such as the group of a program under test.
     groups: [...groups, ...observed.groups.filter(({ groupId }) => !groups.some((own) => own.groupId === groupId))],
   };
 }
@@ -129,8 +131,8 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
       stalledMs,
       lost: null,
     });
-    // The topic's write rate and the built-in load generator's rate are sampled separately, so they can differ even
-    // with no other producer. Allow a factor of two before showing "Other producers".
+    // Show "Other producers" only if the topic's write rate is more than twice the built-in load generator's. The two
+    // rates are sampled separately, so a smaller gap may be noise.
     const own = Math.max(workload.acknowledgedPerSecond, workload.targetPerSecond);
     if (total !== null && total > 2 * own) producers.push(unnamed('Other producers', total - own));
   } else if (cluster.partitions.has(topic)) producers.push(unnamed('Producers', total));
@@ -164,8 +166,8 @@ function describeGroup(members: number, state: string): string {
 function commitRate(group: GroupView, now: ClusterModel, before: ClusterModel | null, topic: string): number | null {
   const earlier = before === null ? undefined : findGroup(before, group.groupId);
   if (before === null || earlier === undefined) return null;
-  // Report a rate of zero if the group has just lost its last member. Do not assume this for a group that was already
-  // empty, because consumers with manual assignment commit offsets without joining.
+  // If the group has just lost its last member, it has stopped consuming. A group that was already empty may still be
+  // consuming, because consumers with manual assignment commit offsets without joining it.
   if (group.members.length === 0 && earlier.members.length > 0) return 0;
   const offsets = new Map(
     earlier.partitions.filter((each) => each.topic === topic).map((each) => [each.partition, each.committedOffset]),

@@ -22,13 +22,16 @@ export type LinkSvgGeometry = {
 
 export type DiagramLayout = {
   readonly height: number;
-  /** True if space is tight, so that each broker's heading is placed beside its replica logs instead of above them. */
+  /**
+   * True if there is too little height for the normal layout. Each broker's heading is then drawn beside its replicas
+   * instead of above them.
+   */
   readonly isDense: boolean;
   readonly stripSize: ReplicaLogDisplaySize;
   readonly columns: { readonly producers: Box; readonly brokers: Box; readonly groups: Box };
   readonly racks: readonly (Box & { readonly name: string })[];
   readonly brokers: ReadonlyMap<number, Box>;
-  /** The box of each displayed partition's replica log, relative to the broker's box. */
+  /** The rectangle in which each displayed partition's log is drawn, relative to a broker's card. */
   readonly strips: readonly Box[];
   /** The box of each producer, by name. Producers that do not fit are left out. */
   readonly producers: ReadonlyMap<string, Box>;
@@ -180,8 +183,8 @@ export function computeLinkSvgGeometry(
     const ys = [...layout.brokers.values()].map(({ y }) => y);
     const reach = Math.abs(distance) / Math.max(1, Math.max(...ys) - Math.min(...ys));
     const bulge = (layout.columns.groups.x - edge) * (0.12 + 0.78 * reach);
-    // A link between neighboring brokers attaches near their facing corners. A longer link attaches nearer the middle
-    // of each card, so that it passes around the shorter ones.
+    // The farther apart two brokers are, the closer to their vertical centers the curve between them attaches. Long
+    // curves then arc around short ones.
     const inset = Math.sign(distance) * broker.height * (0.46 - 0.32 * reach);
     const [from, to] = [middleOf(other) + inset, middleOf(broker) - inset];
     return {
@@ -196,8 +199,7 @@ export function computeLinkSvgGeometry(
   const toY =
     middleOf(broker) +
     (kind === 'produce' ? Math.max(-0.2, Math.min(0.2, (fromY - middleOf(broker)) / 900)) * broker.height : 0);
-  // Put the bend of a line to a consumer group near the group's card, so that the line avoids the lines between
-  // brokers.
+  // A curve to a consumer group bends close to that group, to stay clear of the curves between brokers.
   const turnX = kind === 'produce' ? (fromX + toX) / 2 : fromX + (toX - fromX) * 0.25;
   return {
     path: `M${fromX} ${fromY}C${turnX} ${fromY} ${turnX} ${toY} ${toX} ${toY}`,

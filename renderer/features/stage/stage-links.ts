@@ -20,8 +20,8 @@ import {
 const fullMeshBrokersMax = 5;
 const replicationWindowMs = 600;
 /**
- * How long the "vote" label is shown on a link that also carries records. It is brief, so that the user does not
- * mistake the moving dots for votes.
+ * How long the line between two brokers is labeled "vote" while it also shows replication traffic. Keep it brief, or
+ * that traffic could be mistaken for votes.
  */
 const voteOnBusyLinkMs = 500;
 

@@ -23,8 +23,8 @@ export function buildDiagramPartition(
   const { inSyncReplicas } = history?.isr && history.isr.leaderEpoch >= leaderEpoch ? history.isr : view;
   const leadership = { leader, leaderEpoch, inSyncReplicas };
   const replicas = view.replicas.map((replica) => buildReplica(replica, leadership, history, facts, nowMs));
-  // Brokers report at different times, so the leader's log end offset may be outdated. It must be at least as high as
-  // what its in-sync followers have fetched.
+  // The leader's last reported log end offset may be outdated, so raise it to the highest offset that its in-sync
+  // followers have fetched.
   const fetched = replicas.flatMap(({ role, divergesAt, logEndOffset }) =>
     role === 'in-sync' && logEndOffset !== null ? [divergesAt ?? logEndOffset] : [],
   );
@@ -79,15 +79,15 @@ function buildReplica(
   if (next !== undefined) {
     const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
     if (isImminent && role !== 'leader') divergesAt = next.to;
-    // A killed broker may not have reported its last writes, so its sampled log end offset can be too low. When
-    // replaying a recorded run, use the log end offset that the broker's next truncation event reports.
+    // Whether the log is assumed not to change before its next truncation (known only in a replay). If so, that
+    // truncation shows the true log end offset, which a killed broker may never have reported.
     const isUnchanged = isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader');
     if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
   }
   const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
   const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
-  // The new leader replicated its log from this former leader. The former leader therefore has every record before
-  // `divergesAt`, even if it last reported fewer.
+  // This replica is the former leader, and the new leader copied the records before `divergesAt` from it. Its log
+  // therefore reaches that offset, even if it last reported a lower one.
   if (isStale && !hasRestarted && logEndOffset !== null && divergesAt < Infinity)
     logEndOffset = Math.max(logEndOffset, divergesAt);
   return {

@@ -20,8 +20,8 @@ export class ReplayDiagramBuilder {
 
   constructor(run: DrillReplayData) {
     this.#run = run;
-    // Replace each event's timestamp with `atMs`, its time since the start of the run, rounded to a millisecond. The
-    // playback position is rounded too, so seeking to an event cannot land just before it.
+    // Time events by `atMs`, the whole milliseconds since the start of the run. Seeking rounds to whole milliseconds,
+    // so a seek to an event at 10.4 ms would otherwise stop at 10 ms, before the event.
     this.#events = run.events
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
@@ -48,8 +48,8 @@ export class ReplayDiagramBuilder {
   at(atMs: number, topic: string, first = 0): ClusterDiagramState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
-    // Whether the run read the logs back and counted lost records. `ledgers` holds those counts. Runs saved by earlier
-    // versions lack that field, and are treated as counted unless they failed.
+    // Whether the number of lost records is known, which requires that the logs were read back. Runs saved by earlier
+    // versions have no `ledgers` field, so assume that it is known unless the run failed.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
       const own = verdict?.producers.find(({ producer }) => producer === name);
@@ -108,8 +108,8 @@ export class ReplayDiagramBuilder {
 }
 
 /**
- * Makes a sample's times relative to the start of the run. Also hides the partitions of a topic that is left over from
- * an earlier run, which is recognized by its outdated topic id.
+ * Makes a cluster snapshot's times relative to the start of the drill. Also removes the partitions of topics left over
+ * from an earlier drill: those whose id differs from the one in `topicIds`.
  */
 function toRunTime(
   cluster: ClusterModel,

@@ -1,5 +1,6 @@
 // The types and small helpers of the stage (the animated cluster diagram). The live view, the replay and the HTML
-// report all compute a `ClusterDiagramState` with `buildStage`, so they show the same picture for the same data.
+// report all compute a `ClusterDiagramState` with `buildClusterDiagramState`, so they show the same picture for the
+// same data.
 
 import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
 import type { BrokerView, JournalEvent } from '../../../main/contract/views.ts';
@@ -17,11 +18,14 @@ export type ClusterDiagramInput = {
   /** The latest sample of the cluster that is not newer than `nowMs`. */
   readonly cluster: ClusterModel;
   /**
-   * Returns the cluster sample from about `ageMs` before `cluster`, or the oldest one available. May return null if
-   * there is no earlier sample.
+   * Returns the cluster's state from about `ageMs` before the current sample was taken, or the oldest state available.
+   * May return null if there is no earlier state.
    */
   earlier(ageMs: number): ClusterModel | null;
-  /** The journal events in time order. In a replay, they include events after `nowMs`. */
+  /**
+   * The cluster's events in time order. When a saved run is replayed, they include the events after `nowMs`, which the
+   * diagram uses to anticipate log truncations.
+   */
   readonly events: readonly JournalEvent[];
   /**
    * The displayed time. A live view uses the machine's monotonic clock, and a replay counts from the start of the run.
@@ -29,7 +33,8 @@ export type ClusterDiagramInput = {
   readonly nowMs: number;
   readonly topic: string;
   /**
-   * The first partition whose replica logs are drawn. Links and broker totals still cover all partitions of the topic.
+   * The index of the first partition to draw. Only a few partitions are drawn at a time, but rates and counts cover the
+   * whole topic.
    */
   readonly first: number;
   readonly producers: readonly DiagramProducer[];
@@ -41,7 +46,10 @@ export type ClusterDiagramInput = {
 
 export type DiagramProducer = {
   readonly name: string;
-  /** Set if the entry represents all unidentified producers. Its name is then a label such as "Other producers". */
+  /**
+   * Set if this is not one producer but all writes to the topic that cannot be attributed to a known producer. `name`
+   * is then a label such as "Other producers".
+   */
   readonly isAggregate?: true;
   /** A short description, such as `acks=all`. */
   readonly detail: string;
@@ -132,8 +140,8 @@ export type DiagramNetworkLink = {
   readonly toBroker: number;
   readonly fromBroker: number;
   /**
-   * `blocked` means that the link is in use, but one of its ends does not respond or its producer is stalled. `slow`
-   * represents any network fault other than a cut.
+   * `blocked` means that the link is in use, but one of its ends does not respond or the producer that sends over it is
+   * stalled. `slow` represents any network fault other than a cut.
    */
   readonly state: 'idle' | 'open' | 'blocked' | 'slow' | 'cut';
   /**

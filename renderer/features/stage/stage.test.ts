@@ -57,7 +57,7 @@ test("a replication link's rate equals the growth rate of the follower's log, an
   });
 });
 
-test('an ISR shrink event overrides the sampled ISR only while the event is recent', () => {
+test('an ISR shrink event overrides the ISR in the cluster snapshot only while the event is recent', () => {
   const shrunk = { topic: 'orders', partition: 0, changed: [3], inSyncReplicas: [1, 2], leaderEpoch: 0 };
   const events = [testEvent(1, 1000, { kind: 'partition.isrShrunk', ...shrunk })];
   expect(stageOf({ events, monotonicMs: 1000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2]);
@@ -104,7 +104,7 @@ test('the cards of 1 to 12 brokers fit a small window without overlapping, with 
   }
 });
 
-test('the diagram of a recorded run hides a leftover topic until the topic is recreated', () => {
+test('a replay hides a topic left over from an earlier run until the topic is recreated', () => {
   const left = { ...testTopic('orders', 1), topicId: 'of the run before' };
   const replay = new ReplayDiagramBuilder({
     topics: ['orders'],

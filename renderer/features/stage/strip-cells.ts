@@ -14,8 +14,8 @@ const halfWidthRecords = 30;
  */
 const sharedWeight = 1.3;
 /**
- * Each offset range of a log gets a share of the drawn width equal to its weight divided by the total weight. The total
- * is raised to at least this value, so that a short log leaves empty space for new records.
+ * The total weight at which a log fills the available width. Each offset range weighs about 0 to 1, depending on its
+ * record count. A log with a lower total is drawn shorter, leaving room for new records.
  */
 const fullWeight = 2.1;
 
@@ -25,7 +25,7 @@ export type DiagramCellRanges = {
   readonly committed: CellRange;
   readonly uncommitted: CellRange;
   readonly diverged: CellRange;
-  /** The cells that the truncated records occupied. */
+  /** The position of the truncated records in the row of cells that depicts the replica's log. */
   readonly truncated: CellRange;
   /**
    * The cell index at which the high watermark is drawn, or null if the replica's log does not reach the high
@@ -35,9 +35,8 @@ export type DiagramCellRanges = {
 };
 
 /**
- * A replica's log is drawn as a row of `cells` boxes. Returns a function that maps an offset to a position in that row.
- * It handles only the high watermark and the replicas' end, divergence and truncation offsets, and returns 0 for any
- * other offset.
+ * Returns a function that maps an offset to a position in a log drawn `cells` cells wide. Only the partition's boundary
+ * offsets, such as the high watermark and each log end offset, are mapped. Any other offset returns 0.
  */
 function createCellScale(partition: DiagramPartition, cells: number): (offset: number) => number {
   const { logStartOffset, highWatermark, replicas } = partition;
@@ -63,7 +62,8 @@ function createCellScale(partition: DiagramPartition, cells: number): (offset: n
   let cell = 0;
   offsets.forEach((offset, index) => {
     sum += weights[index] ?? 0;
-    // Give every offset range at least one cell, and reserve one cell for each range that follows.
+    // Advance by at least one cell, so that even a single record is visible. The next line limits the advance, to leave
+    // room for the remaining offset ranges.
     const wanted = Math.max(cell + 1, Math.round((sum / total) * cells));
     cell = Math.max(cell, Math.min(wanted, cells - (offsets.length - 1 - index)));
     boundaries.set(offset, cell);

@@ -46,8 +46,8 @@
   $effect(() => {
     if (!screen.createTopicOpen) return;
     refusal = null;
-    // If the user has not entered a topic name yet, reset the replication factor to its default, which depends on the
-    // current number of brokers.
+    // An empty topic name means that the form holds no draft to preserve, so recompute the default replication factor
+    // from the current number of brokers.
     untrack(() => {
       if (topic === '') replicationFactor = Math.min(3, brokerCount);
     });

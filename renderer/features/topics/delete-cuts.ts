@@ -20,8 +20,8 @@ export function computeDeletionOffsets(
  * Converts the result of an offset lookup by timestamp into the offsets to delete up to. Partitions missing from
  * `found` are skipped.
  *
- * An offset of −1 in `found` means that all records are older, and is replaced with the high watermark. Pass
- * `partitions` as they were at the time of the lookup, so that records written since then are kept.
+ * An offset of −1 in `found` means that all records are older, and is replaced with the high watermark from
+ * `partitions`. That high watermark must date from the lookup, or records written since then would be deleted too.
  */
 export function deletionOffsetsAtTime(
   partitions: readonly PartitionView[],

@@ -1,4 +1,4 @@
-// Builds a reassignment plan, by hand or automatically, and computes its cost before it is submitted.
+// Edits and generates partition reassignment plans, and estimates how many bytes a plan would copy.
 
 import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
 import { isBrokerUp } from '../../../main/contract/broker-status.ts';

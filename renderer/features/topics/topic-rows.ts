@@ -33,7 +33,8 @@ export type TopicRow = {
 
 export class TopicRowCache {
   /**
-   * The cached rows, keyed by the topic's partition array. The model replaces that array only when a partition changes.
+   * Caches each topic's row under the array of its partitions. `ClusterModel` replaces that array only when one of the
+   * partitions changes, so an unchanged topic keeps its row.
    */
   readonly #known = new WeakMap<readonly PartitionView[], TopicRow>();
 

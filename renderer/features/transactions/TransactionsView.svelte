@@ -59,8 +59,8 @@
   let hangingOpen = $state(false);
 
   /**
-   * One timeline row for each transactional id that was active in the last minute, built from the journal and the open
-   * transactions.
+   * One timeline row for each transactional id that was active in the last minute, built from the cluster's recent
+   * events and the open transactions.
    */
   const lanes = $derived.by((): readonly TimelineLane[] => {
     const beginMs = model.current.facts.wallMs - windowMs;

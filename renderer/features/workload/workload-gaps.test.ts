@@ -12,7 +12,7 @@ test('reads the end and duration of a finished write outage from the journal', (
   ]);
 });
 
-test("reads an ongoing write outage from the workload's status", () => {
+test('reports an ongoing write outage with no end time while `unavailableForMs` is set', () => {
   expect(findWriteOutagesSince([], { ...workload, unavailableForMs: 300 }, 6_000, 0)).toEqual([
     { fromMs: 5_700, untilMs: null },
   ]);

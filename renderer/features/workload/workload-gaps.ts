@@ -1,6 +1,6 @@
-// Finds the write outages, faults and elections to show on the workload's chart. Finished outages come from the
-// journal, so that the chart, the event list and the status banner agree. An ongoing outage comes from the workload's
-// status.
+// Finds the write outages, faults and elections to show on the built-in load generator's chart. Finished outages come
+// from `client.recovered` events, so that the chart agrees with the event list. An ongoing outage comes from the
+// generator's `unavailableForMs`.
 
 import type { JournalEvent, WorkloadView } from '../../../main/contract/views.ts';
 import { LatestFaultTracker, eventTimeMs } from '../../state/bursts.ts';
@@ -26,7 +26,7 @@ export function findWriteOutagesSince(
 
 export type ChartMarker = { readonly atMs: number; readonly tone: 'bad' | 'good' };
 
-/** An election within this time after the last marked one gets no marker of its own. */
+/** The minimum time between two election markers on the chart, so that a burst of elections gets a single marker. */
 const electionGapMs = 200;
 
 /** Faults and elections to mark on the chart. */

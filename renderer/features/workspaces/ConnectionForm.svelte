@@ -70,7 +70,10 @@
     workspaceActions.close();
   }
 
-  /** Scrolls to keep the test's latest step and the form's buttons visible. */
+  /**
+   * Scrolls to the end of the form as the connection test progresses, so that its latest step and the form's buttons
+   * stay visible.
+   */
   function inView(element: HTMLElement): void {
     void [testing.steps, testing.report];
     element.closest('form')?.lastElementChild?.scrollIntoView({ block: 'end' });

@@ -41,8 +41,8 @@
   const baseName = (path: string): string => path.replace(/^.*[\\/]/, '');
 
   /**
-   * Finds the dropped file for a path in the project file. Browsers reveal only a dropped file's name, so this returns
-   * undefined if several paths have the same file name.
+   * Returns the drag-and-dropped file that matches `path`, one of the paths that the project file lists. Browsers
+   * reveal only a file's name, so this returns undefined if several listed paths end in that name.
    */
   function droppedFor(path: string): File | undefined {
     const isUnique = paths.filter((each) => baseName(each) === baseName(path)).length === 1;

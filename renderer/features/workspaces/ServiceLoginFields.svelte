@@ -12,7 +12,10 @@
     service: RegistryDraft;
     /** The name of the service, which most field labels start with. */
     noun: string;
-    /** Used only for opening key stores. */
+    /**
+     * Passed to the certificate fields, which use it to open a JKS or PKCS #12 key store that the user chooses. The
+     * connection's settings are not read.
+     */
     draft: ConnectionDraft;
     /** Whether to show Confluent Cloud's "Logical cluster" and "Identity pool" fields for token logins. */
     hasCloudIds?: boolean;

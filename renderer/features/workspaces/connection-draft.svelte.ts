@@ -30,9 +30,9 @@ export const fileBytesMax = 1024 * 1024;
 export type ConfigImportResult = {
   readonly filled: string;
   readonly left: readonly string[];
-  /** Names of the settings that had no effect. */
+  /** The names of the settings in the imported client configuration that the form did not use. */
   readonly unused: readonly string[];
-  /** The profiles that the configuration defines, for the user to choose from. */
+  /** The alternative connections (profiles) in the imported client configuration, for the user to choose from. */
   readonly profiles: readonly ConfigProfile[];
   readonly profile: string | null;
 };
@@ -50,8 +50,8 @@ export class ConnectionDraft {
   readonly #request: WorkspaceActions['request'];
   #configSource: ConfigSource | null = null;
   /**
-   * The last imported configuration that described a cluster. Its values are cleared when another cluster's
-   * configuration is imported.
+   * The last imported configuration that described a cluster. If set, importing another cluster's configuration first
+   * clears the form's address, login and certificate fields.
    */
   #imported: ClientConfig | null = null;
   #profileImport: Promise<unknown> = Promise.resolve();

@@ -6,10 +6,16 @@ import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
 import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
 
-/** A named registry that other connections use. */
+/**
+ * A schema registry that was given a name so that several cluster connections can share it. `usedBy` lists the names of
+ * those connections.
+ */
 export type SharedRegistry = { readonly settings: RegistrySettings; readonly usedBy: readonly string[] };
 
-/** Returns the named registries and the connections that use each, excluding the connection with the id `except`. */
+/**
+ * Returns the schema registries that were given a name for sharing, each with the cluster connections that use it.
+ * Ignores the connection whose id is `except`.
+ */
 export function listSharedRegistries(
   all: readonly WorkspaceView[],
   except: string | undefined,
@@ -30,8 +36,8 @@ export class RegistryDraft {
 
   name = $state('');
   /**
-   * The shared registry that the user selected from another connection, or null. Its settings cannot be edited until
-   * this connection has been saved.
+   * The schema registry of another cluster connection that the user chose to reuse, or null. Its settings cannot be
+   * edited until the form has been saved.
    */
   joined = $state.raw<SharedRegistry | null>(null);
   url = $state('');
@@ -48,7 +54,7 @@ export class RegistryDraft {
   privateKey = $state('');
   readOnly = $state(false);
 
-  /** The resulting settings, or undefined if no registry is configured. */
+  /** The schema registry settings that the form's fields describe, or undefined if no registry is configured. */
   readonly settings = $derived.by((): RegistrySettings | undefined => {
     if (this.joined !== null) return this.joined.settings;
     if (this.url.trim() === '') return undefined;
@@ -96,8 +102,8 @@ export class RegistryDraft {
   }
 
   /**
-   * Connections that give their registry the same name share its settings. True if the form still has the name under
-   * which this registry was saved.
+   * True if the registry was saved under a name, which lets other connections share it, and the user has not changed
+   * that name.
    */
   get isShared(): boolean {
     return this.name !== '' && this.name === this.#before?.name;

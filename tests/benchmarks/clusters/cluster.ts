@@ -1,5 +1,5 @@
-// The cluster interface that the benchmarks and the client matrix use for both Highwater and Apache Kafka, and helpers
-// shared by the two implementations.
+// A common interface for Highwater and Apache Kafka clusters, used by the benchmarks and the client compatibility
+// tests. This file also has the helpers that both implementations share.
 
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';

@@ -78,7 +78,10 @@ function isWarm(passes: readonly Pass[]): boolean {
   return bestOf(passes.slice(-steadyPassCount)) > (1 - improvementMin) * bestOf(passes.slice(0, -steadyPassCount));
 }
 
-/** Returns the geometric mean of the pass's latencies and CPU costs, so that noise in one of them has little weight. */
+/**
+ * Scores one round of measurements. The score is the geometric mean of the `warmUpKeys` metrics, so that noise in a
+ * single metric has little weight.
+ */
 function overallCost(pass: Pass): number {
   const costs = warmUpKeys.flatMap((key) => pass.get(key) ?? []);
   return costs.reduce((product, cost) => product * cost, 1) ** (1 / costs.length);

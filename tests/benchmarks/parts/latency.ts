@@ -1,6 +1,6 @@
-// Measures end-to-end latency, from a record's scheduled send time until a long-polling consumer receives it. It uses
-// acks=all, three replicas, 12 partitions and 1 KB records at a fixed rate. A stall therefore adds to the latency of
-// every record that was scheduled during it.
+// Measures end-to-end latency with acks=all, three replicas, 12 partitions and 1 KB records at a fixed rate. Latency
+// runs from a record's scheduled send time until a long-polling consumer receives it, so a stall counts against every
+// record that was scheduled during it.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RecordCursor } from '../../../main/wire/records/record.ts';

@@ -46,8 +46,8 @@ type Partition = {
 export const manyPartitionsBenchmark: Benchmark = {
   name: 'partitions',
   report: 'many-partitions',
-  // Use Kafka's default timeouts. With one-second sessions, Apache Kafka's brokers repeatedly lose their sessions on
-  // two cores.
+  // Use Kafka's default timeouts. On a two-core machine, Apache Kafka's brokers would repeatedly be fenced with a
+  // broker session timeout of one second.
   profile: 'kafka',
   figures: [
     ...[create, ready, createCpu, createWait, afterCpu, idle, memory],

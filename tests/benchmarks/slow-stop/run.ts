@@ -1,5 +1,6 @@
-// `npm run slow-stop` stops a cluster of 100 partitions with three replicas each while every sync takes 20 ms, as on a
-// Mac. It fails unless each stop is clean, takes at most 10 s and keeps every record. Requires Linux and a C compiler.
+// `npm run slow-stop` tests cluster shutdown when every fsync takes 20 ms, as on a Mac. The cluster has 100 partitions
+// with three replicas. Each shutdown must be clean, take at most 10 s and keep every record. Requires Linux and a C
+// compiler.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -26,7 +27,10 @@ const data = join(directory, 'data');
 
 type Stop = { readonly seconds: number; readonly syncs: number; readonly isClean: boolean };
 
-/** Starts the cluster, runs `work` on it, and measures the stop. */
+/**
+ * Starts the cluster, runs `work` on it, and then shuts it down. Returns the shutdown's duration, its number of syncs,
+ * and whether it was clean.
+ */
 async function measureStop(work: (kafka: Kafka) => Promise<void>): Promise<Stop> {
   // Set an invalid PATH so that the brokers cannot run Linux's `sync -f`, which syncs many files at once. This mimics a
   // Mac, which has no such command.

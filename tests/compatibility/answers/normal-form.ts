@@ -15,8 +15,8 @@ import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * A number between this date and `clockUntilMs` is assumed to be a reading of the server's clock. The fixed timestamps
- * that scenarios write lie outside that range.
+ * Any numeric response field from `clockSinceMs` up to `clockUntilMs` is treated as a timestamp from the server's
+ * clock. The fixed timestamps that the tests write lie outside that range.
  */
 const clockSinceMs = Date.UTC(2026, 0, 1);
 const clockUntilMs = Date.UTC(2050, 0, 1);

@@ -41,8 +41,8 @@ const reasons: readonly Reason[] = [
   },
   { at: /an empty password \(AlterUserScram/, because: notValidated },
   { at: /an operation nobody knows \(Incremental/, because: kafkaFails },
-  // The patterns from here on are for randomly generated requests. The step name of such a request contains its body as
-  // JSON.
+  // The remaining entries cover randomly generated requests. Their patterns match the request body, which is included
+  // as JSON in the difference's location.
   { at: /"records":null.*\(Produce/, because: kafkaFails },
   { at: /"ownerPrincipalType":null,"ownerPrincipalName":"[^"].*\(CreateDelegationToken/, because: kafkaFails },
   { at: /"shareAcquireMode":(?:-|[2-9]|\d\d).*\(ShareFetch/, because: kafkaFails },

@@ -17,8 +17,7 @@ import { ResponseNormalizer } from './normal-form.ts';
 import { guestCredentials, type ClusterSetup } from './settings.ts';
 
 /**
- * The recorded result of a scenario step: the response, or a description of another outcome, such as a closed
- * connection.
+ * The recorded result of a scenario step, such as a response, a summary of one, or the fact that the connection closed.
  */
 export type RecordedStep = { readonly step: string; readonly answer: unknown };
 
@@ -27,8 +26,8 @@ export type RequestScenario = {
   /** The cluster setup to run on. Defaults to one node. */
   readonly place?: ClusterSetup;
   /**
-   * The user that sends the requests of `ask` and `askEach`. Defaults to the super user. Other methods, such as
-   * `askUntil` and `unrecorded`, ignore this setting.
+   * The default user for requests sent with `ScenarioClient.ask` or `askEach`. If unset, they are sent as the super
+   * user.
    */
   readonly asker?: 'guest';
   run(side: ScenarioClient): Promise<void>;
@@ -127,7 +126,10 @@ export class ScenarioClient {
     return answer;
   }
 
-  /** Sends a request without recording the response, for example for setup. Throws if there is no response. */
+  /**
+   * Sends a request, such as a setup request, whose response is not saved as a test result. Throws if there is no
+   * response.
+   */
   async unrecorded<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>, options: AskOptions = {}): Promise<P> {
     const answer = await this.exchange(api, version, body, options);
     if (typeof answer === 'string') throw new Error(`${api.name} ${version}: ${answer}`);
@@ -143,7 +145,10 @@ export class ScenarioClient {
     connection.write(Buffer.concat(encodeRequest(api, version, header, body).chunks));
   }
 
-  /** Sends raw bytes on a new connection. Records the size and first bytes of the response, or that there was none. */
+  /**
+   * Sends raw bytes on a new connection. Saves the response's size and first 16 bytes as the step's result, or a note
+   * if no response arrives.
+   */
   async send(step: string, bytes: Buffer): Promise<void> {
     const [node] = this.nodes;
     if (node === undefined) throw new Error('no node');

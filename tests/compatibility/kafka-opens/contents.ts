@@ -21,8 +21,8 @@ export const consumerGroupId = 'billing';
 export const logStartOffsetAfterDeletion = 30;
 
 /**
- * The client-side state of an idempotent producer. The test keeps using this state after Kafka has taken over
- * Highwater's data directories, or the reverse.
+ * The client-side state of an idempotent producer. The test keeps using it after switching the brokers between
+ * Highwater and Apache Kafka.
  */
 export type IdempotentProducerState = {
   readonly id: number;

@@ -1,4 +1,5 @@
-// Tabulates each topic's record count before and after Kafka takes over Highwater's data directories, or the reverse.
+// Tabulates each topic's record count before and after one implementation (Highwater or Kafka) takes over the other's
+// data directories.
 
 import type { ClusterState } from './facts.ts';
 
@@ -34,8 +35,8 @@ function formatRecordCount({ topics }: ClusterState, name: string): string {
 }
 
 /**
- * Formats a Markdown table with one row per topic. Each column shows the record counts before and after Kafka opened
- * Highwater's data directories, or the reverse.
+ * Formats a Markdown table with one row per topic and one column per comparison. Each cell shows the record counts as
+ * "before → after".
  */
 export function formatRecordCountTable(handovers: readonly RecordCountComparison[]): string[] {
   const names = [...new Set(handovers.flatMap(({ topics }) => topics.map(({ name }) => name)))].sort();

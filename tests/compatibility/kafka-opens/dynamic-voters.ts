@@ -22,7 +22,7 @@ import {
 import type { InteroperabilityTestContext } from './stage.ts';
 import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
-/** The id of the Highwater node that is replaced by a Kafka node. */
+/** The node id that the Kafka node uses. The Highwater node with the same id is stopped first. */
 const kafkaId = 3;
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 

@@ -43,9 +43,8 @@ export class MixedCluster {
   }
 
   /**
-   * Replaces a Highwater node with Kafka, or the reverse, on the same directory. `to` is the new implementation. The
-   * old node is stopped cleanly, and `meanwhile` runs before the new one starts. Resolves when all replicas are in sync
-   * again.
+   * Switches a node to the implementation `to` (Highwater or Kafka), keeping its log directory. The old node is stopped
+   * cleanly, and `meanwhile` runs before the new one starts. Resolves when all replicas are in sync again.
    */
   async exchange(id: number, to: BrokerImplementation, meanwhile: () => Promise<void>): Promise<void> {
     if (to === 'kafka') await this.#ours.broker('stop', id);

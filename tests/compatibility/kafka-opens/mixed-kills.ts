@@ -26,7 +26,7 @@ import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const topic = 'under-fire';
 const partitions = [0, 1, 2];
-/** A killed node is restarted only after this many batches have been written to each partition without it. */
+/** The number of batches to write to each partition while a killed node is down, before restarting that node. */
 const batchesPerKill = 5;
 
 export async function runMixedClusterFailoverStage({
@@ -98,7 +98,7 @@ class Writer {
   begin(): void {
     this.#isEnding = false;
     this.#writing = this.#write();
-    // Avoid an unhandled rejection. The methods `more` and `end` rethrow a write error.
+    // Avoid an unhandled rejection. A write error is not lost, because `more()` and `end()` also await this promise.
     this.#writing.catch(() => undefined);
   }
 

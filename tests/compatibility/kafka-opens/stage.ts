@@ -7,8 +7,8 @@ export type InteroperabilityTestContext = {
   readonly directory: string;
   say(text: string): void;
   /**
-   * Saves record counts for the report. `before` is the state under the implementation (Highwater or Kafka) that wrote
-   * the data directories, and `after` is the state under the one that opened them next.
+   * Saves record counts for the report. `before` and `after` are the cluster's state before and after switching its
+   * nodes between Highwater and Kafka.
    */
   handedOver(label: string, before: ClusterState, after: ClusterState): void;
 };

@@ -82,8 +82,8 @@ export const interoperabilityStages: readonly InteroperabilityTest[] = [
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 /**
- * On a case-insensitive file system (Windows, macOS), Highwater names the partition directory `stamped-00` if
- * `STAMPED-0` already exists. This function renames `stamped-0` to imitate that layout.
+ * Renames the directory of partition 0 of the topic `stamped` so that it ends in `-00`. Highwater adds such a leading
+ * zero when two topic names differ only in letter case and the file system is case-insensitive (Windows, macOS).
  */
 function renameForCaseClash(cluster: string): void {
   for (const id of nodeIds) renameSync(join(cluster, `node-${id}/stamped-0`), join(cluster, `node-${id}/stamped-00`));

@@ -1,5 +1,5 @@
-// A Kafka protocol client for Highwater and Kafka nodes. Leaders and coordinators move while nodes are swapped, so
-// requests to them are retried until they succeed or time out.
+// A Kafka protocol client for Highwater and Kafka nodes. It retries requests to leaders and coordinators, because those
+// roles move when a test stops or replaces a node.
 
 import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';

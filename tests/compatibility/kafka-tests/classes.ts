@@ -1,8 +1,8 @@
-// The Kafka test classes to run. Only classes that use a cluster through its clients are listed. Most get their cluster
-// from @ClusterTest, while the older ones (package `kafka`) create brokers from configs.
+// The classes of Apache Kafka's own test suite that are run against Highwater. They are integration tests that send
+// requests to a running cluster.
 //
-// Classes that stop most brokers, such as ClientRebootstrapTest, are left out. Every Highwater broker is also a
-// controller, so the cluster would lose its quorum.
+// A test class that shuts down a majority of the brokers, such as ClientRebootstrapTest, is left out. Every Highwater
+// broker is also a controller, so the cluster would lose its quorum.
 
 export const testClassGroups: readonly { readonly title: string; readonly classes: readonly string[] }[] = [
   {

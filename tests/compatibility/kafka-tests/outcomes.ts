@@ -18,10 +18,11 @@ export type KafkaTestOutcome = {
   readonly name: string;
   readonly id: string;
   /**
-   * The status of the test. Besides `passed` and `failed`, it can be:
-   * - `differs`: the test fails for a known reason.
+   * The status of the test. Three of the values need explanation:
+   * - `differs`: the test failed because of a known difference from Kafka.
    * - `inside`: the test was skipped because it needs Kafka's internal classes.
-   * - `repeated`: this run was skipped, because the same test also runs on combined broker-controller nodes.
+   * - `repeated`: the test's variant with separate controllers was skipped, because its variant with combined
+   *   broker-controller nodes runs instead.
    */
   readonly is: 'passed' | 'failed' | 'differs' | 'inside' | 'repeated';
   readonly reason: string;

@@ -1,4 +1,5 @@
-// Generates docs/reports/kafka-tests.md from the outcomes.
+// Generates docs/reports/kafka-tests.md, which reports the results of running Apache Kafka's own tests against
+// Highwater.
 
 import { formatProvenanceLine } from '../../support/reports.ts';
 import { testClassGroups } from './classes.ts';

@@ -6,9 +6,9 @@ import type { ProgramResult } from './program.ts';
 export type OutputDifference = {
   readonly program: string;
   readonly case: string;
-  /** Lines that appear only with Highwater. */
+  /** The lines that the test case outputs on Highwater but not on Apache Kafka. */
   readonly ours: readonly string[];
-  /** Lines that appear only with Kafka. */
+  /** The lines that the test case outputs on Apache Kafka but not on Highwater. */
   readonly kafkas: readonly string[];
   readonly reason: string | null;
 };

@@ -1,4 +1,5 @@
-// Lists the third-party programs, runs one against a cluster, and merges the results of several runs.
+// Runs the compatibility tests that use third-party programs, such as Kafka's command-line tools and Kafka Connect, and
+// merges the results of several runs.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +23,8 @@ export const thirdPartyPrograms: readonly ThirdPartyProgram[] = [
 ];
 
 /**
- * Broker configs that the programs need on both Highwater and Kafka, such as an authorizer and short group timeouts.
+ * Broker configs for the tests that run third-party programs, such as Kafka's command-line tools. They are used for
+ * both Highwater and Kafka, and include an authorizer and short group timeouts.
  */
 export const thirdPartyTestBrokerConfigs: Readonly<Record<string, string>> = {
   'num.partitions': '4',
@@ -53,7 +55,7 @@ export async function runProgram(
   options: {
     readonly cases: RegExp;
     readonly log: (line: string) => void;
-    /** Called after every case with the program's results so far. */
+    /** Called after every test case with all results so far, so that the caller can save them. */
     readonly keep: (result: ProgramResult) => void;
   },
 ): Promise<ProgramResult> {

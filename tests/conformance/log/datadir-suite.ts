@@ -23,7 +23,7 @@ import { createFixedClock, type TestDisk } from './partition-files.ts';
 import { createSimulatedTestDisk } from './suite.ts';
 import { readTarGz } from './tar.ts';
 
-/** A time shortly after the vectors were generated, so that no producer state has expired. */
+/** A time shortly after Kafka wrote the archived data directories, so that no producer state in them has expired. */
 const nowMs = 1_795_360_000_000;
 const config = logConfigFromSettings({ 'segment.index.bytes': '65536' });
 

@@ -47,7 +47,7 @@ export type OpenLogOptions = {
   readonly later?: (() => void)[];
 };
 
-/** Opens the log of partition `t-0`, with the fixed topic id that the test vectors recorded from Kafka use. */
+/** Opens the log of partition `t-0` with a fixed topic id. */
 export function openLog(options: OpenLogOptions): PartitionLog {
   return PartitionLog.open({
     environment: createLogEnvironment(options.disk, options.nowMs, options.later),
@@ -77,7 +77,7 @@ export function writeFiles(disk: Disk, directory: string, files: JsonObject): vo
   }
 }
 
-/** Returns null if the files are equal, and otherwise describes the first few that differ. */
+/** Returns null if both sets of files are identical. Otherwise describes up to five files that differ. */
 export function compareFiles(actual: Readonly<Record<string, string>>, expected: JsonObject): string | null {
   const names = [...new Set([...Object.keys(actual), ...Object.keys(expected)])].sort();
   const differing = names.filter((name) => actual[name] !== expected[name]);

@@ -105,8 +105,9 @@ function segmentStep(log: PartitionLog, step: JsonObject): string | null {
 }
 
 /**
- * Returns the verification guard that a transactional write needs, or null for a marker or a non-transactional batch.
- * Kafka generated these vectors with transaction verification off, so no write may be rejected as unverified.
+ * Returns a verification guard so that Highwater's log accepts a transactional batch, or null for a marker or a
+ * non-transactional batch. The expected results come from a Kafka run with transaction verification off, in which no
+ * write was rejected as unverified.
  */
 function guardFor(log: PartitionLog, step: JsonObject): ReturnType<PartitionLog['startVerification']> {
   if (step['do'] === 'marker') return null;
@@ -184,8 +185,9 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       leaderEpoch: toLeaderEpoch(1),
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
-      // Pass the transaction verification guard only for sequence 0, to match the test vectors. The program that
-      // generated them reused one guard for all batches, and Kafka honors a guard only once.
+      // A verification guard proves that the partition was added to the transaction. In the Kafka run that produced the
+      // expected results, all batches shared one guard, which was valid only for the first batch (sequence 0). Do the
+      // same here.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {

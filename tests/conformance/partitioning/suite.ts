@@ -25,8 +25,7 @@ import {
 } from '../suite.ts';
 
 /**
- * Computes Highwater's results for one entry of partitioning.json. Each field of the result must equal the entry's
- * field of the same name, or be 'refused' for a malformed varint.
+ * Computes Highwater's results for one entry of partitioning.json, for comparison with Kafka's results in that entry.
  */
 type Check = (entry: JsonObject) => JsonObject;
 

@@ -18,7 +18,10 @@ const intentionalDifferences: ReadonlyMap<number, string> = new Map([
   [139, 'a schema found by equivalence is returned like any other, without a timestamp or deletion flag'],
 ]);
 
-/** The recorded cases for HTTP content negotiation. This file bypasses the HTTP server, so it skips them. */
+/**
+ * The cases to skip. They test HTTP content negotiation, but the tests in this file call the routes directly, without
+ * an HTTP server.
+ */
 const httpLayerCases = new Set(['an Accept that is not served', 'a content type that is not served']);
 
 const { registry, routes, log } = createInMemoryRegistry('CLUSTER-ID', 0);
@@ -47,8 +50,7 @@ async function sendRequest({
 }
 
 /**
- * Removes the `messages` field from a response, because Highwater words those explanations differently from Confluent's
- * registry.
+ * Removes the `messages` field from a response, because its text differs between Highwater and Confluent's registry.
  */
 function withoutMessages(response: unknown): unknown {
   if (typeof response !== 'object' || response === null || !('messages' in response)) return response;
@@ -80,9 +82,12 @@ test.each([
   ['/subjects/d-value/versions?deletedAsNegative=true', [-1, 2]],
   ['/subjects/orders-value/versions?deletedOnly=true', []],
   ['/subjects/d-value/versions/1/referencedby', []],
-])('GET %s returns the expected list after the recorded cases', async (path, response) => {
-  expect(await sendRequest({ method: 'GET', path })).toEqual({ status: 200, response });
-});
+])(
+  'GET %s returns the expected list after Confluent’s recorded requests have been replayed',
+  async (path, response) => {
+    expect(await sendRequest({ method: 'GET', path })).toEqual({ status: 200, response });
+  },
+);
 
 test('GET /schemas lists only the default context unless subjectPrefix selects others', async () => {
   const listed = async (prefix: string) => {
@@ -93,7 +98,7 @@ test('GET /schemas lists only the default context unless subjectPrefix selects o
   expect((await listed('')).filter((subject) => subject.startsWith(':'))).toEqual([]);
 });
 
-test('replaying Confluent’s recorded _schemas records yields the same state as handling the recorded requests', () => {
+test('loading the _schemas records written by Confluent’s registry gives the same state as replaying the requests', () => {
   const takenOver = new RegistryState();
   for (const [key, value] of recordedRestCases.flatMap(({ writes }) => writes ?? [])) {
     const record = parseRegistryRecord({

@@ -52,8 +52,8 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
 }
 
 /**
- * Whether a Fetch test vector has a high watermark of exactly 2^53−1. The field's default, 2^63−1, is clamped to that
- * same value when held in a number. Only decoding in wide (bigint) mode can tell the two apart.
+ * Whether a Fetch test vector has a high watermark of Number.MAX_SAFE_INTEGER. The codec uses that number to represent
+ * the field's default, Long.MAX_VALUE, so such a vector round-trips only when large integers are decoded as bigints.
  */
 function holdsEngineDefault(line: JsonObject): boolean {
   return (
@@ -99,8 +99,8 @@ function checkUnknownTags(line: JsonObject, values: Values): string | null {
 }
 
 /**
- * Checks the bytes of a record as Kafka stores it, including its version prefix. Metadata and coordinator records are
- * decoded and encoded again by the broker's own code. Other records must consist of the version and the body.
+ * Checks the stored form of a record, including its version prefix. A metadata or coordinator record must decode and
+ * re-encode to the same bytes. For any other record, the stored bytes must be a 16-bit version followed by the body.
  */
 function checkFrame(line: JsonObject, message: Message<unknown>): string | null {
   const expected = line['frame'] as string;

@@ -156,11 +156,7 @@ for (const [kind, prefix] of [
       });
     }
 
-    test('screens with live data update without restarting their queries or subscriptions', async ({
-      page,
-      journey,
-      watch,
-    }) => {
+    test('live updates do not restart a screen’s queries or subscriptions', async ({ page, journey, watch }) => {
       const screens: Record<string, Locator> = {
         cluster: page.getByRole('region', { name: 'Stage' }).getByText('orders').first(),
         'cluster?view=table': page.getByRole('grid').getByText('orders').first(),

@@ -173,8 +173,8 @@ class CorruptingCluster {
     const reader = new WireReader(frame);
     const header = readRequestHeader(reader);
     const { api } = header;
-    // Usually answer ApiVersions, Metadata and FindCoordinator correctly. Otherwise the client would rarely get far
-    // enough to send other requests.
+    // Corrupt ApiVersions, Metadata and FindCoordinator responses only rarely, because the client needs them before it
+    // can send other requests.
     const isDiscovery = discoveryApis.has(api.key) && random.below(40) > 0;
     const isRight = this.isHealthy || isDiscovery || random.below(4) === 0;
     const version = header.apiVersion;
@@ -286,8 +286,8 @@ async function run(random: Random): Promise<number> {
     readOnly: false,
   } as const;
   const secrets = { password: null, privateKey: null };
-  // Opening the cluster can fail even while `cluster.isHealthy` is true, because most APIs always respond with random
-  // field values.
+  // Opening may fail: no bytes are corrupted yet, but the fake cluster already answers most APIs with random field
+  // values.
   const made = await ask('opening the cluster', () =>
     ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
   );

@@ -19,9 +19,9 @@ const quietMs = 8000;
 const topicCount = 3;
 
 /**
- * Returns false if the corruption raises the high watermark in a Fetch response. No checksum protects that field, so a
- * follower of the metadata log would accept the value. The follower could later exit rather than truncate records that
- * it wrongly considers committed.
+ * Returns false, which vetoes the corruption, if it raises the high watermark in a Fetch response. No checksum protects
+ * that field, so a follower of the metadata log would treat uncommitted records as committed. It would then fail an
+ * assertion if it had to truncate them.
  */
 function keepsHighWatermarkSafe({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;

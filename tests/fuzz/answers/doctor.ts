@@ -1,5 +1,5 @@
-// Fuzzes the connection test of `highwater doctor` and the app, with and without SASL. The broker's responses are
-// corrupted, and the connection test must still produce a report. The network and name lookups are simulated.
+// Fuzzes `testConnection`, the connection check behind `highwater doctor`, with and without SASL. The check must
+// produce a report even though the broker's responses are corrupted. The network and name lookups are simulated.
 
 import { SimulatedCluster } from '../../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { testConnection } from '../../../main/cluster/external/connection-test.ts';

@@ -37,7 +37,10 @@ export class CrashAndStallMonitor {
     if (tookMs > stallMsMax) this.#problems.push(`stalled for ${Math.round(tookMs)} ms`);
   }
 
-  /** Restarts the CPU timer, so that the test's own work does not count as a stall. */
+  /**
+   * Excludes the CPU time used so far from the next `afterEvent` check, so that the test's own work is not reported as
+   * an event-loop stall.
+   */
   begin(): void {
     this.#busyFromMs = readProcessCpuMs();
   }

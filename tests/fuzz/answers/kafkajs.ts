@@ -1,5 +1,6 @@
-// Fuzzes kafkajs, as the demo workload uses it, with corrupted responses from a simulated broker. kafkajs runs in real
-// time. All its connections go to one private Unix socket, whatever address the metadata contains.
+// Fuzzes the demo workload's kafkajs clients with corrupted responses from a simulated broker. kafkajs cannot use the
+// simulation's virtual clock, so this runs in real time. All its connections go to one private Unix socket, whatever
+// address the metadata contains.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';

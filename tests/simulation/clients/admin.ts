@@ -24,7 +24,10 @@ export type TopicAdminOptions = {
   /** The workload topics, whose replicas this client reassigns and moves between log directories. */
   readonly workTopics: readonly string[];
   readonly brokerIds: readonly number[];
-  /** The log directories of each broker. Empty if each has only one. */
+  /**
+   * The log directories that replicas can move between, which are the same on every broker. Empty if each broker has
+   * only one.
+   */
   readonly directories: readonly string[];
 };
 
@@ -54,7 +57,10 @@ export class TopicAdmin {
     }
   }
 
-  /** Returns a message for each confirmed change that is missing from one broker's metadata. */
+  /**
+   * Checks that `broker` reflects every topic change that the cluster acknowledged. Returns a description of each
+   * mismatch.
+   */
   async check(broker: number): Promise<string[]> {
     const wrong: string[] = [];
     for (const [topic, expected] of this.#expected) {

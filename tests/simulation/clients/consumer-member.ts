@@ -188,7 +188,8 @@ export class ConsumerProtocolMember {
   }
 
   #failed(errorCode: number | null): void {
-    // After any failure, the next heartbeat must include the subscription and the rebalance timeout again.
+    // After a failed request to the coordinator, the next heartbeat must include the subscription and the rebalance
+    // timeout again.
     this.#hasSentSubscription = false;
     if (
       errorCode === ErrorCode.FENCED_MEMBER_EPOCH ||

@@ -66,7 +66,10 @@ const retriable: ReadonlySet<number> = new Set([
   ErrorCode.KAFKA_STORAGE_ERROR,
 ]);
 
-/** Thrown when a step fails permanently. The copier then restarts. */
+/**
+ * Thrown when a request hits a non-retriable error or runs out of retries. The client then reinitializes its producer
+ * and resumes from the committed offsets.
+ */
 class FatalStepError extends Error {}
 
 export class TransactionalCopier {
@@ -82,7 +85,8 @@ export class TransactionalCopier {
   #open: Open | null = null;
   #nextNumber = 0;
   /**
-   * Set once the input has stopped growing. The copier then uses larger transactions and does not pause between them.
+   * Set once nothing more is produced to the input topic. To catch up, this client then uses larger transactions and
+   * does not pause between them.
    */
   isDraining = false;
 
@@ -117,7 +121,10 @@ export class TransactionalCopier {
     );
   }
 
-  /** Copies until the client is stopped, finishing the current transaction first. */
+  /**
+   * Copies records from the input topic to the output topic until the client is stopped. A transaction in progress is
+   * finished first.
+   */
   async run(): Promise<void> {
     const { pauseMs } = this.#options;
     while (!this.#client.isStopped) {
@@ -233,7 +240,10 @@ export class TransactionalCopier {
     }
   }
 
-  /** Sometimes pauses between transactions, so that a new instance can start while none is open. */
+  /**
+   * Sometimes pauses between transactions, so that a second instance of this client can start while no transaction is
+   * open.
+   */
   async #maybePauseBetween(): Promise<void> {
     const { random } = this.#client;
     if (random.below(4) === 0) await this.#client.sleep(random.below(400));
@@ -264,8 +274,8 @@ export class TransactionalCopier {
   }
 
   /**
-   * Calls `attempt`, which returns an error code or null for no response, until it succeeds. Throws FatalStepError
-   * after a non-retriable error or `attemptsMax` attempts.
+   * Retries `attempt` until it returns ErrorCode.NONE. A null result means no response and is retried. Throws
+   * FatalStepError after a non-retriable error or `attemptsMax` attempts.
    */
   async #retry(what: string, attempt: () => Promise<number | null>): Promise<void> {
     let code: number | null = null;

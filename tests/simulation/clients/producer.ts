@@ -25,8 +25,8 @@ export type SimulatedProducerOptions = {
   /** The producer creates no more batches once it has reached this many records, which keeps long runs small. */
   readonly recordCountMax: number;
   /**
-   * The number of keys that the records cycle through, for compacted topics. Some records get a unique key instead. If
-   * absent, records have no key.
+   * The number of keys that the records cycle through, for compacted topics. Every tenth record gets a unique key
+   * instead, so that it survives compaction. If absent, records have no key.
    */
   readonly keyCount?: number;
   /** Defaults to no compression. */

@@ -1,5 +1,5 @@
 // An admin client that keeps moving one topic's replicas between the two log directories of their broker (KIP-113). It
-// usually moves the replica on the last known leader, which may be cut off and no longer the real leader.
+// usually sends the request to the last known partition leader, which may be cut off and no longer the real leader.
 
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../../main/wire/protocol/messages/alter-replica-log-dirs.ts';

@@ -19,7 +19,7 @@ export type RequestSender = <Q, P>(api: Api<Q, P>, request: Encodable<Q>) => Pro
 
 export type ClusterSettingKind = {
   readonly name: string;
-  /** True if the setting is cluster-wide, so that it needs no key. */
+  /** True if the cluster has only one setting of this kind, rather than one per user, topic or other named resource. */
   readonly isSingle?: boolean;
   draw(random: Random): string;
   /** Sets the value, or removes it if `value` is null. Returns the error code, or null if there was no response. */
@@ -73,8 +73,8 @@ const anyOperation = 1;
 const allow = 3;
 const anyPermission = 1;
 /**
- * A topic's ACL, treated as a setting that is either present or absent. `draw` always returns the same host, because an
- * ACL with another host would be added instead of replacing the first.
+ * Treats a topic's ACL as a setting whose value is the ACL's host. The host never varies, because CreateAcls with
+ * another host would add a second ACL instead of replacing the first.
  */
 const acl: ClusterSettingKind = {
   name: 'ACL of topic',
@@ -100,8 +100,7 @@ const acl: ClusterSettingKind = {
 };
 
 function config(name: string, resourceType: number, setting: string, least: number): ClusterSettingKind {
-  // A broker config is changed only as the default for all brokers, so there is a single instance of it, with an empty
-  // resource name.
+  // This test changes only the cluster-wide default of a broker config, which has an empty resource name.
   const isSingle = resourceType === brokerResource;
   return {
     name,

@@ -39,7 +39,7 @@ export class SettingsAdmin {
     if (kind === undefined) throw new Error('clusterSettingKinds is empty');
     const count = this.#settings.filter((each) => each.kind === kind).length;
     const setting: Setting = { kind, key: kind.isSingle ? '' : `kept-${count}`, possible: [null] };
-    // A cluster-wide setting exists only once, so reuse it if it is already tracked.
+    // A cluster-wide setting must have only one entry in `#settings`. Two entries would expect different values for it.
     const known = kind.isSingle ? this.#settings.find((each) => each.kind === kind) : undefined;
     if (known === undefined) this.#settings.push(setting);
     return known ?? setting;

@@ -21,8 +21,10 @@ type Quorum = {
 };
 
 /**
- * Whether a node was confirmed to be a voter, and in which quorum epoch. Leaders of later epochs must agree. Null means
- * unknown, because an unconfirmed change may still take effect.
+ * A node's expected voter status. `votes` is whether it should be a voter, and `epoch` is the quorum epoch at which
+ * that was recorded. Every leader of a later epoch must report the same status.
+ *
+ * Null means unknown: a request to add or remove the node has not been confirmed and may still take effect.
  */
 type Expected = { readonly votes: boolean; readonly epoch: number } | null;
 
@@ -34,10 +36,7 @@ const retryMs = 50;
  */
 const describeTimeoutMs = 150;
 const upgradeType = 1;
-/**
- * A voter removal that takes longer than this counts as slow (see `isPatient`). Removals in a healthy cluster are
- * faster.
- */
+/** If a voter removal takes longer than this and the option `isPatient` is set, the client pauses its voter changes. */
 const slowRemovalMs = 300;
 
 export type VoterAdminOptions = {
@@ -48,8 +47,8 @@ export type VoterAdminOptions = {
    */
   readonly onLeaving: (leader: number) => void;
   /**
-   * If true, the client pauses voter changes after a removal takes longer than `slowRemovalMs`. The simulation resumes
-   * them once the cluster has recovered from the injected faults.
+   * If true, the client stops changing voters once a removal has taken longer than `slowRemovalMs`, and resumes after
+   * the cluster has recovered. Otherwise a later change could hide a wrong voter set from the checks.
    */
   readonly isPatient: boolean;
 };
@@ -58,7 +57,7 @@ export class VoterAdmin {
   readonly #client: SimulatedClient;
   readonly #note: (text: string) => void;
   readonly #expected = new Map<number, Expected>();
-  /** The number of confirmed changes. */
+  /** The number of AddRaftVoter and RemoveRaftVoter requests that succeeded. */
   doneCount = 0;
   /** While true, the admin keeps checking the quorum but changes no voters. */
   isPaused = false;
@@ -109,15 +108,16 @@ export class VoterAdmin {
   }
 
   /**
-   * Adds or removes voters. Adding is preferred when there is an observer, which keeps the voter set large. Some bugs
-   * show only with many voters, such as an isolated leader that removes all the others.
+   * Adds or removes voters. If there is an observer, it usually adds one, because some bugs appear only with a large
+   * voter set.
    */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
     const { random, nowMs: askedMs } = this.#client;
     const added = observers[random.below(observers.length)];
     if (added !== undefined && (voters.length < 2 || random.below(3) > 0)) return this.#add(broker, added);
     const one = voters[random.below(voters.length)];
-    // Sometimes request the removal of all voters except the leader at once. The leader must accept only one at a time.
+    // Sometimes send concurrent requests to remove every voter but the leader. The leader must allow only one voter
+    // change at a time.
     const removed = random.below(2) === 0 ? voters.filter(({ id }) => id !== leaderId) : one === undefined ? [] : [one];
     if (broker === leaderId && voters.length > 2) this.#world.onLeaving(leaderId);
     await Promise.all(removed.map((each) => this.#remove(broker, each)));
@@ -141,8 +141,9 @@ export class VoterAdmin {
   }
 
   /**
-   * Marks the node's voter status as unknown before a change, and returns a callback for the response's error code.
-   * Once a change of a node has failed, its status stays unknown until `resetExpectations` is called.
+   * Call before adding or removing voter `id`. Marks its voter status as unknown, and returns a callback for the
+   * response's error code. A failed request may still take effect later, so the status then stays unknown until
+   * `resetExpectations` is called.
    */
   #expect(id: number, votes: boolean): (code: number | undefined, what: string) => void {
     const before = this.#expected.get(id);
@@ -156,8 +157,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Resets the expected voters to the actual voters at the next poll. Call it after the cluster has recovered, when no
-   * earlier voter change can still take effect.
+   * Makes this client take the voter set in its next periodic DescribeQuorum response as the baseline for later checks.
+   * Call it after the cluster has recovered, when no earlier voter change can still take effect.
    */
   resetExpectations(): void {
     this.#isResetDue = true;

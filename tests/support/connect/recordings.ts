@@ -1,5 +1,5 @@
 // Responses recorded from two Kafka Connect 4.3.1 workers. Worker addresses are replaced and help texts are left out.
-// `demo.DemoSource` is a test connector that has a password and fails on request.
+// `demo.DemoSource` is a test connector that has a password and can be made to fail.
 
 import { readFileSync } from 'node:fs';
 

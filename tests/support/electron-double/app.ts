@@ -106,7 +106,7 @@ export class ElectronAppDouble extends EventEmitter {
     try {
       if (!isProcessRunning(Number(readFileSync(lock, 'utf8')))) rmSync(lock);
     } catch {
-      // The lock file usually does not exist, so there is no stale lock to remove.
+      // Reading fails if there is no lock file, which is the usual case. There is then no stale lock to remove.
     }
     try {
       writeFileSync(lock, String(process.pid), { flag: 'wx' });

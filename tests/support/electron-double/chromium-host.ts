@@ -67,7 +67,10 @@ export class ChromiumHost {
     await this.#context?.close();
   }
 
-  /** Opens a blank page for a window. The profile's initial page is left unused, to keep the browser alive. */
+  /**
+   * Opens a blank page for a window. Chromium's startup page is not reused for this, because the browser could exit
+   * when its last page is closed.
+   */
   async openPage(owner: WebContentsCallbacks, origin: string): Promise<Page> {
     const context = this.#context;
     if (context === null) throw new Error('a window can be opened only once the app is ready');
@@ -92,7 +95,8 @@ export class ChromiumHost {
       this.#ownPagesExpected -= 1;
       return;
     }
-    // No window requested this page, so it is a pop-up. Close it, because Electron would not have opened it.
+    // `openPage` did not create this page, so it is a pop-up. Close it: the app denies all pop-ups, so real Electron
+    // would not have opened it.
     page.close().catch(() => undefined);
   }
 

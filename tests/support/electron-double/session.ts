@@ -56,7 +56,7 @@ export class ElectronSessionDouble {
   }
 
   setDevicePermissionHandler(): void {
-    // Ignore the handler, because headless Chromium has no devices to grant access to.
+    // Device permission handlers are ignored, because headless Chromium has no devices to grant access to.
   }
 
   /** As in Electron, a permission is granted unless a handler denies it. */

@@ -1,5 +1,6 @@
-// Guards for the APIs on the controller listener that require a permission on the cluster resource: requests between
-// nodes, and most administrative requests. Topics and configs have separate guards.
+// ACL checks for the controller listener. Each API in this file requires a permission on the cluster resource. They
+// include the requests between nodes and most administrative requests. The checks for topics and configs are in other
+// files.
 
 import { addRaftVoterApi } from '../../../wire/protocol/messages/add-raft-voter.ts';
 import { allocateProducerIdsApi } from '../../../wire/protocol/messages/allocate-producer-ids.ts';
@@ -33,7 +34,7 @@ const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 type Code = { readonly errorCode: number };
 const codeOnly = (_request: unknown, { errorCode }: Code): Code => ({ errorCode });
 
-/** Guards for the APIs that only brokers and controllers send. */
+/** ACL checks for the requests that only brokers and controllers send. */
 const nodeGuards: readonly ApiGuardEntry[] = [
   createClusterPermissionGuard(fetchApi, CLUSTER_ACTION, codeOnly),
   createClusterPermissionGuard(fetchSnapshotApi, CLUSTER_ACTION, codeOnly),

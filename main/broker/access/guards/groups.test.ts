@@ -9,16 +9,19 @@ import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { sendAsAlice, operationBitsOf, groupDenied, transactionalIdDenied, topicDenied } from './guards.test-kit.ts';
 
 describe('group guards', () => {
-  it.each([3, 4])('FindCoordinator v%i returns different errors for groups and transactional ids', async (version) => {
-    const keyOf = (key: string) => (version >= 4 ? { coordinatorKeys: [key] } : { key });
-    const group = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
-    const id = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 1, ...keyOf('tx') });
-    const codeOf = ({ answer: response }: typeof group) => response.coordinators[0]?.errorCode ?? response.errorCode;
-    expect([codeOf(group), codeOf(id)]).toEqual([groupDenied, transactionalIdDenied]);
-    const acls = ['ALLOW User:alice READ on GROUP g'];
-    const allowed = await sendAsAlice({ acls }, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
-    expect(allowed.served).not.toBeNull();
-  });
+  it.each([3, 4])(
+    'an unauthorized FindCoordinator v%i returns the group or transactional id authorization error, depending on the key type',
+    async (version) => {
+      const keyOf = (key: string) => (version >= 4 ? { coordinatorKeys: [key] } : { key });
+      const group = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
+      const id = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 1, ...keyOf('tx') });
+      const codeOf = ({ answer: response }: typeof group) => response.coordinators[0]?.errorCode ?? response.errorCode;
+      expect([codeOf(group), codeOf(id)]).toEqual([groupDenied, transactionalIdDenied]);
+      const acls = ['ALLOW User:alice READ on GROUP g'];
+      const allowed = await sendAsAlice({ acls }, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
+      expect(allowed.served).not.toBeNull();
+    },
+  );
 
   it.each([5, 9])('an unauthorized JoinGroup v%i returns no member id or protocol name', async (version) => {
     const request = { groupId: 'g', memberId: 'm', protocolType: 'consumer', protocols: [] };

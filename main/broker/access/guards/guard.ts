@@ -67,7 +67,10 @@ export function mapResponse<Response>(
   return result === null ? null : change(result);
 }
 
-/** Appends the error entries for the refused items to the list `field` of the handler's response. */
+/**
+ * Appends `failed`, the error entries for items that failed authorization, to an array in the handler's response.
+ * `field` names the array.
+ */
 export function appendToResponse<Response, Field extends keyof Encodable<Response>>(
   result: HandlerResult<Response>,
   field: Field,

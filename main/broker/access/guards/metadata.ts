@@ -175,7 +175,7 @@ export const controllerMetadataGuards: readonly ApiGuardEntry[] = [
   ),
 ];
 
-/** Guards that apply to both the client listener and the controller listener. */
+/** ACL checks for the Describe APIs that both the client listener and the controller listener serve. */
 export const clientAndControllerDescribeGuards: readonly ApiGuardEntry[] = [
   defineGuard(describeConfigsApi, (access, context, request, serve) => {
     const { allowed, failed } = authorizeConfigs(access, context, AclOperation.DESCRIBE_CONFIGS, request.resources);

@@ -1,4 +1,4 @@
-// Guards for committed offsets: OffsetCommit, OffsetFetch, OffsetDelete and TxnOffsetCommit.
+// ACL checks for the committed offset APIs: OffsetCommit, OffsetFetch, OffsetDelete and TxnOffsetCommit.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { offsetCommitApi } from '../../../wire/protocol/messages/offset-commit.ts';

@@ -59,7 +59,7 @@ describe('Produce guard', () => {
     await expect(pending).rejects.toBeInstanceOf(CloseConnectionSignal);
   });
 
-  it('with acks=0, writes the authorized topics and closes the connection', async () => {
+  it('with acks=0 and one denied topic, writes the authorized topic and then closes the connection', async () => {
     let written: readonly string[] = [];
     const topicData = [topic('other', 7), topic('mine', 7)];
     const pending = sendAsAlice(given, produceApi, 7, { acks: 0, topicData }, (request) => {
@@ -70,7 +70,7 @@ describe('Produce guard', () => {
     expect(written).toEqual(['mine']);
   });
 
-  it('with acks=0 and one denied topic, an error from the handler still reaches the caller', async () => {
+  it('with acks=0 and one denied topic, a failed write to the authorized topic rejects the response promise', async () => {
     const access = await createTestAccessControl(given);
     const request = {
       transactionalId: null,

@@ -55,8 +55,8 @@ export const recordApiGuards: readonly ApiGuardEntry[] = [
     if (allowed.length === 0) return respondOrClose(request, failed);
     const result = serve({ ...request, topicData: allowed });
     if (request.acks === 0) {
-      // The append to the authorized topics may be asynchronous and may fail, so wait for its result before closing the
-      // connection.
+      // With acks=0, a denied topic is reported by closing the connection. Wait for the append to the authorized topics
+      // first, because it may be asynchronous and may fail.
       return result instanceof Promise
         ? result.then(() => respondOrClose(request, failed))
         : respondOrClose(request, failed);

@@ -1,5 +1,5 @@
-// Guards for share groups (KIP-932): membership, records, offsets and the share state APIs used between brokers. The
-// ShareFetch and ShareAcknowledge handlers authorize each topic themselves.
+// ACL checks for share groups (KIP-932): membership, records, offsets and the share state APIs used between brokers.
+// The ShareFetch and ShareAcknowledge handlers authorize each topic themselves.
 
 import { alterShareGroupOffsetsApi } from '../../../wire/protocol/messages/alter-share-group-offsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../../wire/protocol/messages/delete-share-group-offsets.ts';

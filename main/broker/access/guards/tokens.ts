@@ -9,7 +9,10 @@ import { describeDelegationTokenApi } from '../../../wire/protocol/messages/desc
 import { AclOperation } from '../acl.ts';
 import { mapResponse, defineGuard, type ApiGuardEntry } from './guard.ts';
 
-/** Guards for the controller listener, to which brokers forward CreateDelegationToken. */
+/**
+ * The ACL check for CreateDelegationToken. It runs on the controller listener, because brokers forward this request
+ * there.
+ */
 export const tokenCreationGuards: readonly ApiGuardEntry[] = [
   defineGuard(createDelegationTokenApi, (access, context, request, serve) => {
     const { ownerPrincipalType, ownerPrincipalName } = request;

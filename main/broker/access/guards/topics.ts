@@ -1,4 +1,4 @@
-// Guards for the topic and config APIs of the active controller: CreateTopics, DeleteTopics, CreatePartitions,
+// ACL checks for the topic and config APIs of the active controller: CreateTopics, DeleteTopics, CreatePartitions,
 // AlterConfigs and IncrementalAlterConfigs. They follow Kafka's ControllerApis.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -33,8 +33,8 @@ const unknownTopicId = {
 };
 
 /**
- * Returns a predicate that is true for names that occur only once. Duplicate names skip authorization, because the
- * handler rejects them for every principal.
+ * Returns a predicate that is true for names that occur only once. Duplicate names skip authorization, so the handler
+ * must reject every name that is a duplicate here.
  */
 function namedOnce(names: readonly (string | null)[]): (name: string | null) => boolean {
   const seen = new Set<string | null>();

@@ -1,5 +1,5 @@
-// Guards for producers and transactions: InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, EndTxn, WriteTxnMarkers,
-// DescribeTransactions and ListTransactions. They follow Kafka's KafkaApis.
+// ACL checks for producers and transactions: InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, EndTxn,
+// WriteTxnMarkers, DescribeTransactions and ListTransactions. They follow Kafka's KafkaApis.
 
 import { isInternalTopic } from '../../../core/internal-topics.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';

@@ -68,9 +68,9 @@ export class ClassicGroupMember {
   }
 
   /**
-   * Whether the member's session is exempt from expiry. A member cannot send heartbeats while it waits for a JoinGroup
-   * or SyncGroup response, so it is exempt during that time. A new member is never exempt, so that its first JoinGroup
-   * can time out.
+   * Whether the member's session is exempt from expiry. An existing member is exempt while it waits for a JoinGroup or
+   * SyncGroup response, because it cannot send heartbeats during that time. A member's first JoinGroup is not exempt,
+   * so that it can time out.
    */
   get isExemptFromExpiry(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);

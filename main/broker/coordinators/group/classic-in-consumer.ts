@@ -74,8 +74,8 @@ export class ClassicMemberAdapter {
       memberEpoch: -1,
       instanceId,
       reported: [],
-      // For a dynamic member, any unknown member id creates a member. A static member is new only if it joins without a
-      // member id, as it does after every start.
+      // A dynamic member may be added whenever its member id is unknown. A static member counts as new only if it sends
+      // an empty member id, which it does when its process starts.
       isNew: instanceId === null || isNew,
       isClassic: true,
     };
@@ -201,8 +201,9 @@ export class ClassicMemberAdapter {
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
     if (member.memberEpoch !== generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     membership.touch(groupId, memberId, classic.sessionTimeoutMs);
-    // Only JoinGroup and ConsumerGroupHeartbeat compute the target assignment. If it needs to be recomputed and all
-    // members use the classic protocol, make this member send a JoinGroup. Kafka does not force this rejoin.
+    // A classic Heartbeat never recomputes the target assignment, but a JoinGroup does. If a new target is due and all
+    // members use the classic protocol, make this member rejoin to trigger the computation. Kafka does not force this
+    // rejoin.
     const needsJoinForTarget =
       group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
     // The member must rejoin to pick up a new assignment, to revoke partitions, or to receive partitions that were

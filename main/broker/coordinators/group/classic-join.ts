@@ -73,7 +73,8 @@ export class ClassicJoinHandler {
     groups.put(group, nextOffset());
     this.#joinGroup(join, group);
     changed(groupId);
-    // Persist the new group immediately. If the write fails, the group is removed and pending joins get an error.
+    // Persist the new group immediately, after the tombstones of an empty consumer group with the same id, if there is
+    // one. If the write fails, the new group is removed and pending joins get an error.
     const tombstones = known === null ? [] : known.tombstones();
     return { records: [...tombstones, emptyGroupRecord(group)], response: null, isReplayed: false };
   }
@@ -162,7 +163,8 @@ export class ClassicJoinHandler {
     const { request, protocols, reply } = join;
     const { memberId, groupInstanceId } = request;
     if (group.isPendingMember(memberId)) {
-      // Only dynamic members receive an id through MEMBER_ID_REQUIRED, so a static member must not join with one.
+      // This member id was issued with MEMBER_ID_REQUIRED, which only dynamic members receive. A request that also has
+      // a group instance id is therefore invalid.
       if (groupInstanceId !== null) return refuse(join, ErrorCode.UNKNOWN_SERVER_ERROR);
       return this.#addMember(join, group, memberId);
     }
@@ -261,8 +263,8 @@ export class ClassicJoinHandler {
         };
       }
       case 'CompletingRebalance':
-        // Rebalance, because the leader may already be computing an assignment for the old member id, which would leave
-        // the new id without partitions.
+        // The static member has just received a new member id. Rebalance, because the group leader may already be
+        // computing an assignment for the old id, which would leave the member without partitions.
         return this.#rebalance.prepare(
           group,
           `Updating metadata for ${memberLabel}; client reason: ${reasonOf(request)}`,
@@ -298,12 +300,13 @@ export class ClassicJoinHandler {
     }
     if (group.state !== 'Stable') return;
     if (client.apiVersion >= skipsAssignmentFrom) {
-      // A static group leader still needs the member list to monitor the subscribed topics. `skipAssignment` instructs
-      // the leader not to compute a new assignment (KIP-814).
+      // If the rejoining static member is the group leader, it gets the member list so that it can monitor the
+      // subscribed topics. `skipAssignment` tells it not to compute a new assignment (KIP-814).
       group.respondToJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
     } else {
-      // Clients before JoinGroup v9 do not support `skipAssignment`. Report the leader id from before the rejoin, so
-      // that a rejoining leader acts as a follower and computes no assignment.
+      // Clients before JoinGroup v9 do not support `skipAssignment`. Report the group leader's member id from before
+      // the rejoin. A rejoining leader now has a different id, so it does not recognize itself as the leader and
+      // computes no assignment.
       group.respondToJoin(member, { ...present, leader: leaderBefore ?? '', members: [] });
     }
   }

@@ -62,7 +62,7 @@ describe('committed offsets', () => {
     expect((await harness.settle(stable)).topics[0]?.partitions[0]?.committedOffset).toBe(7);
   });
 
-  it('fail with COORDINATOR_NOT_AVAILABLE on a replication timeout, but may still take effect later', async () => {
+  it('an OffsetCommit whose replication times out returns COORDINATOR_NOT_AVAILABLE, but may still take effect later', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     const startMs = harness.world.nowMs;

@@ -44,9 +44,8 @@ export type ConsumerGroupMember = {
 };
 
 /**
- * The member epochs with which a heartbeat leaves the group:
- * - -1: the member leaves permanently.
- * - -2: a static member leaves temporarily, and keeps its membership and assignment.
+ * A heartbeat with member epoch -1 leaves the group permanently. A static member can send -2 instead to leave
+ * temporarily, which keeps its membership and assignment.
  */
 export const leaveGroupMemberEpoch = -1;
 export const leaveGroupStaticMemberEpoch = -2;

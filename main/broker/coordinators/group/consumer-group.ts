@@ -57,7 +57,10 @@ export class ConsumerGroup {
   hasSubscriptionMetadata = false;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The id of the latest journal event about this group. It is recorded as the cause of the group's next event. */
+  /**
+   * The id of this group's latest event in the cluster's event history. The group's next event links back to it as its
+   * cause.
+   */
   lastEvent: EventId | null = null;
   /**
    * The group's state at the previous check. Comparing it with `state` detects the end of a rebalance, which is
@@ -284,8 +287,9 @@ export class ConsumerGroup {
   }
 
   setEpoch(epoch: number, metadataHash: bigint): UndoCallback {
-    // Undoing an epoch bump sets `metadataRefreshAtMs` to 0, which makes the next heartbeat check the subscribed
-    // topics. Otherwise a topic change that caused the bump would go unnoticed until the next periodic check.
+    // The undo function restores the epoch and the hash, but resets `metadataRefreshAtMs` to 0. If a topic change
+    // caused the epoch bump that is undone, the next heartbeat then detects that change again, instead of waiting for
+    // the periodic check.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
     Object.assign(this, { epoch, metadataHash });
     return () => void Object.assign(this, before);

@@ -121,8 +121,8 @@ export class ConsumerHeartbeatHandler {
     }
     const { group, records: upgrade } = this.#migration.upgrade(known);
     records.push(...upgrade);
-    // Start the timers of the migrated members now, before the upgrade is written. This is safe if the write fails,
-    // because the timers then find no consumer group and do nothing.
+    // The classic group is being upgraded to a consumer group. Start its members' timers before the upgrade records are
+    // written. If the write fails, the timers find no consumer group and do nothing.
     this.#membership.loaded(group);
     return group;
   }
@@ -187,8 +187,8 @@ export class ConsumerHeartbeatHandler {
         : 'the subscribed topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
-    // Schedule the next check of the subscribed topics. If this request creates the group, `group` is a temporary
-    // object and this value is discarded with it. That is harmless: the next heartbeat just repeats the check.
+    // Schedule the next check of the subscribed topics. A new group is rebuilt from its records, which do not store
+    // this deadline, so its next heartbeat repeats the check. That is harmless.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;

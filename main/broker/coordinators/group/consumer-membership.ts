@@ -52,7 +52,7 @@ export class ConsumerMembership {
     this.#migration = migration;
   }
 
-  // ── admission ──
+  // ── joining ──
 
   refuseIfFull(group: ConsumerGroup, memberId: string): void {
     const { groupConsumerMaxSize } = this.#context.config;
@@ -64,8 +64,8 @@ export class ConsumerMembership {
   }
 
   /**
-   * Looks up or creates the member that sent a heartbeat or JoinGroup. For a restarted static member, it also adds the
-   * records that move the member's state to its new member id.
+   * Looks up or creates the member that sent a heartbeat or JoinGroup. If a static member has restarted, the records
+   * that move its state to its new member id are appended to `records`.
    */
   memberFor(
     group: ConsumerGroup,

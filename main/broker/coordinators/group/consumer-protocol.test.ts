@@ -38,7 +38,7 @@ async function twoMembers(): Promise<GroupHarness> {
   return harness;
 }
 
-it("a heartbeat assigns newly added partitions even if the previous heartbeat's records could not be written", async () => {
+it('a member gets newly added partitions on its next heartbeat after a failed log append', async () => {
   const harness = await withTopic(2);
   await harness.enter('a');
   harness.createTopics({ orders: 5 });
@@ -186,7 +186,7 @@ describe('a departing member', () => {
     expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('is removed by a retry if its session expires while the coordinator cannot write to the log', async () => {
+  it('is removed once the log is writable again, if its session expired while appends were failing', async () => {
     const harness = await withTopic(2);
     await harness.enter('a');
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;

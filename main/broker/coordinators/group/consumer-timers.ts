@@ -31,8 +31,8 @@ export function createMemberTimers(timers: KeyedTimers) {
 }
 
 /**
- * Wraps the removal of a timed-out member, so that `retry` is called if the records cannot be written. Without another
- * attempt, the member would stay in the group forever.
+ * Wraps the removal of a timed-out member, so that `retry` is called if the removal cannot be written to the log.
+ * Without another attempt, the member would stay in the group forever.
  */
 export function withMemberRemovalRetry(
   removal: GroupCoordinatorResult<null>,

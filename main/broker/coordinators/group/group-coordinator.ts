@@ -71,8 +71,8 @@ export type GroupCoordinatorOptions = {
    */
   readonly isLeadershipCertain?: () => boolean;
   /**
-   * Called when a `__consumer_offsets` partition fails to load. Its groups have no coordinator until the partition's
-   * next leader election.
+   * Called when a `__consumer_offsets` partition fails to load for a reason other than lost leadership. Its groups have
+   * no coordinator until the partition's next leader election.
    */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
@@ -163,8 +163,8 @@ export class GroupCoordinator {
   }
 
   /**
-   * Applies a dynamic change of the broker's config. Settings that the constructor passed to the runtime keep their
-   * initial values.
+   * Applies a dynamic change of the broker's config. The compression, maximum batch size, load buffer size and commit
+   * timeout of the offsets topic keep their initial values.
    */
   onConfigChange(config: GroupCoordinatorConfig): void {
     Object.assign(this.#config, config);

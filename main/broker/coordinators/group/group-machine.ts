@@ -197,8 +197,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /**
-   * Adds journal events for the ownership and state changes that a record caused. Does nothing while the partition is
-   * loading.
+   * Logs the changes in partition ownership and group state that a record caused to the broker's event journal. Does
+   * nothing while the `__consumer_offsets` partition is loading.
    */
   #journalRecord(group: ConsumerGroup | ShareGroup | StreamsGroup, record: GroupCoordinatorRecord): void {
     if (!this.groups.isTracking) return;
@@ -311,8 +311,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     for (const group of this.groups.revertFrom(offset)) {
       if (group instanceof ClassicGroup) this.#rebalance.dissolve(group, ErrorCode.COORDINATOR_NOT_AVAILABLE);
       this.#context.changed(group.groupId);
-      // Reverting unwritten records may bring back an earlier group with the same id, for example after a failed
-      // protocol migration. Restart the timers of that group's members.
+      // Rolling back a failed write may restore an earlier group with the same id, for example the classic group after
+      // a failed upgrade. Restart the timers of the restored group's members.
       const restored = this.groups.get(group.groupId);
       if (restored instanceof ClassicGroup) this.#rebalance.restored(restored);
       else if (restored instanceof ConsumerGroup) this.#consumerMembership.loaded(restored);

@@ -55,7 +55,7 @@ export class GroupMigration {
     this.#hashes = hashes;
   }
 
-  // ── classic → consumer ──
+  // ── upgrading a classic group to a consumer group ──
 
   /**
    * Builds the consumer group that replaces a classic group, with the records that delete one and create the other.
@@ -149,7 +149,7 @@ export class GroupMigration {
     }
   }
 
-  // ── consumer → classic ──
+  // ── downgrading a consumer group to a classic group ──
 
   mayDowngrade(group: ConsumerGroup, leaving: readonly ConsumerGroupMember[]): boolean {
     const { groupConsumerMigrationPolicy, groupMaxSize } = this.#context.config;
@@ -196,7 +196,8 @@ export class GroupMigration {
   ): GroupCoordinatorResult<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
-    // Earlier records in this write give the static member a new member id, so its tombstones must use the new id.
+    // Delete the consumer group's records. The records in `before` have moved the replaced static member to a new
+    // member id, so its tombstones must use the new id.
     const tombstones = group
       .tombstones()
       .map((record) =>

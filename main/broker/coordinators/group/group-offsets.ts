@@ -146,8 +146,8 @@ export class GroupOffsetsHandler {
   /**
    * Returns the topic's current id, or the zero UUID if the topic does not exist.
    *
-   * Callers use the id to hide the offsets of an earlier topic with the same name. Such offsets survive if the topic
-   * was deleted while the group had no coordinator. Kafka would return them.
+   * Unlike Kafka, OffsetFetch uses this id to hide offsets that were committed for an earlier topic with the same name.
+   * Such offsets remain if the topic was deleted while the group's `__consumer_offsets` partition was not loaded.
    */
   #idOf(topic: string): string {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;

@@ -31,7 +31,7 @@ export class PartitionOwnershipTracker {
     this.#image = image;
   }
 
-  /** Marks the members of a newly loaded group as known, so that they are not reported as having just joined. */
+  /** Registers the members of a newly loaded group, so that no `group.memberJoined` event is logged for them later. */
   loaded(group: Group): void {
     for (const memberId of group.members.keys()) this.#journaledMembersOf(group.groupId).set(memberId, '');
   }
@@ -55,7 +55,7 @@ export class PartitionOwnershipTracker {
   // ── classic groups ──
 
   /**
-   * Journals the partitions that a member still owns when it sends JoinGroup: none with an eager assignor, and the
+   * Logs an event with the partitions that a rejoining member still owns: none with an eager assignor, and the
    * partitions that it kept with a cooperative assignor.
    */
   rejoined(group: ClassicGroup, member: ClassicGroupMember): void {
@@ -71,7 +71,8 @@ export class PartitionOwnershipTracker {
   // ── consumer, share and streams groups ──
 
   /**
-   * Journals any change of partition ownership caused by `record`. Called after the record was applied to the group.
+   * Logs an event if a `__consumer_offsets` record added a member or changed the partitions that a member owns. Call it
+   * after applying the record to the group.
    */
   applied(group: ServerAssignedGroup, record: GroupCoordinatorRecord): void {
     if (!('memberId' in record.key)) return;

@@ -270,8 +270,8 @@ export class ClassicRebalancer {
   }
 
   /**
-   * Restarts the session timers of a classic group that was restored after a failed write, such as its conversion to a
-   * consumer group.
+   * Restarts the session timers of a classic group that a rollback has restored, for example after a failed upgrade to
+   * a consumer group.
    */
   restored(group: ClassicGroup): void {
     for (const member of group.members.values()) this.touch(group, member);

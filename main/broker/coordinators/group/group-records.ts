@@ -9,10 +9,7 @@ import { noAssignment } from './classic-group-member.ts';
 
 export type GroupCoordinatorResult<Response> = CoordinatorResult<GroupCoordinatorRecord, Response>;
 
-/**
- * The result of an operation that writes no records and returns no response, such as a JoinGroup that responds through
- * a callback.
- */
+/** The result of an operation that has no records to write and no value to return. */
 export const noOpResult: GroupCoordinatorResult<null> = { records: [], response: null };
 
 const groupMetadataVersion = 3;

@@ -12,8 +12,8 @@ export type Group = ClassicGroup | ConsumerGroup | ShareGroup | StreamsGroup;
 type Undo =
   | { readonly offset: number; readonly groupId: string; readonly before: Group | null }
   /**
-   * An entry whose `undo` function reverts a change inside a group. An entry with `before` instead reverts the
-   * creation, replacement or removal of a whole group.
+   * An undo log entry for a change inside a group. The other variant undoes the creation, replacement or removal of a
+   * whole group.
    */
   | { readonly offset: number; readonly groupId: string; readonly undo: () => void };
 

@@ -1,5 +1,5 @@
 // Builds the reports of group state (members, assignments and offsets) that the broker publishes. Only groups that
-// changed since the last report are included. Marking a change costs one Set.add.
+// changed since the last report are included.
 
 import { consumerProtocolAssignment } from '../../../wire/protocol/messages/embedded-messages.ts';
 import { ProtocolError } from '../../../wire/protocol/protocol-error.ts';
@@ -18,7 +18,10 @@ type Machine = { readonly groups: Pick<GroupRegistry, 'get'>; readonly store: Of
 
 export class ChangedGroupTracker {
   readonly #changed = new Set<string>();
-  /** Groups that were reported before, and whose removal must therefore be reported too. */
+  /**
+   * Ids of the groups that an earlier `take` returned as changed. Only these groups are listed in `removed` when they
+   * disappear.
+   */
   readonly #reported = new Set<string>();
 
   changed(groupId: string): void {

@@ -8,10 +8,13 @@ import type { ConsumerGroupMember } from './consumer-group-member.ts';
 import type { ResolvedRegex } from './consumer-group-records.ts';
 import { xxh3 } from './xxh3.ts';
 
-/** A group's topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
+/**
+ * The interval between periodic checks of a group's subscribed topics. As in Kafka, it is about 25 days, so in practice
+ * only a topic or subscription change triggers a check.
+ */
 export const metadataRefreshIntervalMs = 2_147_483_647;
 
-/** A change to one member whose records are not replayed yet. `after` is null if the member leaves. */
+/** A change to one member that has not been applied to the group yet. `after` is null if the member leaves. */
 export type MemberChange = { readonly before: ConsumerGroupMember | null; readonly after: ConsumerGroupMember | null };
 
 export type ConsumerGroupSubscription = {

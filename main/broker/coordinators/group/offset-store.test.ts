@@ -1,4 +1,5 @@
-// Tests that a running coordinator gives transactional offsets the same outcome as a reload of its log would.
+// Tests how the offset store commits and rolls back transactional offsets. The result must be the same as after a
+// reload of the log.
 
 import { expect, it } from 'vitest';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
@@ -49,7 +50,7 @@ it('rolling back a tombstone restores the pending transactional offset that the 
   expect(committedOffsetOf(store)).toBe(5);
 });
 
-it('keeps an offset that was committed between two deletions when the second deletion is reverted', () => {
+it('rolling back an offset deletion restores the offset that was committed after an earlier deletion', () => {
   const store = new OffsetStore();
   store.isTracking = true;
   store.set('billing', 'orders', 0, null, 10);

@@ -7,7 +7,7 @@ import type { OffsetAndMetadata } from './group-records.ts';
 
 type Entry = {
   newest: OffsetAndMetadata | null;
-  /** The log offset of the `__consumer_offsets` record that set `newest`. */
+  /** The position in the `__consumer_offsets` log of the record that last set this entry's consumer offset. */
   newestOffset: number;
   committed: OffsetAndMetadata | null;
   /** The number of unreplicated changes that refer to this entry. The entry must be kept until there are none. */
@@ -24,8 +24,8 @@ type Change = {
   readonly before: OffsetAndMetadata | null;
   readonly beforeOffset: number;
   /**
-   * When this change is a tombstone, the pending transactional offsets that it removed, keyed by producer id. They are
-   * restored if the tombstone is reverted.
+   * The offsets that this deletion removed from open transactions, by producer id, so that a rollback can restore them.
+   * Null if the change is not a deletion.
    */
   readonly removedPending: ReadonlyMap<number, PendingOffset> | null;
 };
@@ -43,8 +43,8 @@ export class OffsetStore {
   /** Offsets in open transactions, by producer id and group. */
   readonly #pending = new Map<number, Map<string, PendingTopics>>();
   /**
-   * Whether a change is queued, and can be reverted, until the high watermark passes its record. False while the log is
-   * loading, when every change takes full effect immediately.
+   * Enables rollback. When true, each change is kept in `#changes` until its record is replicated. False while the log
+   * is loading, when changes are final immediately.
    */
   isTracking = false;
 
@@ -75,11 +75,12 @@ export class OffsetStore {
   }
 
   /**
-   * Sets a consumer offset, or removes it if `value` is null.
+   * Sets a group's committed offset for a partition, or removes it if `value` is null.
    *
-   * `recordOffset` and `offset` are positions in the `__consumer_offsets` log. `recordOffset` locates the record that
-   * holds `value`. The change counts as replicated once the high watermark passes `offset`, which for a transactional
-   * record is the position of the COMMIT marker.
+   * The last two parameters are positions in the `__consumer_offsets` log:
+   * - `recordOffset`: the record that holds `value`.
+   * - `offset`: the record that must be replicated before the change is final. In a transaction, this is the COMMIT
+   *   marker.
    */
   set(
     groupId: string,

@@ -185,6 +185,6 @@ async function play(seed: number): Promise<void> {
   expect(await harness.settle(harness.heartbeat(b, generationId))).toBe(ErrorCode.NONE);
 }
 
-it('acknowledged or returned offsets never regress, and every request gets a response', async () => {
+it('OffsetFetch never returns less than an acknowledged or previously fetched offset, and every request gets a response', async () => {
   for (let seed = 1; seed <= 60; seed++) await play(seed);
 });

@@ -102,8 +102,8 @@ function advance(input: MemberReconciliationInput, memberEpoch: number): Consume
       epochs.set(partition, epoch);
     }
     const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
-    // `isOwned` is also true for a partition that this member itself was revoking. No other member has such a
-    // partition, so this member can take it back immediately.
+    // The member can immediately take back a partition that it was revoking. That partition counts as owned, but only
+    // by this member.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;

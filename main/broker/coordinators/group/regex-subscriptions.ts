@@ -61,8 +61,8 @@ export class RegexSubscriptions {
   }
 
   /**
-   * Handles a change of the member's regex subscription. If the group's regex results are missing or stale, schedules
-   * matching against the topic names. `mayDescribe` limits the results to authorized topics; null allows all. Throws
+   * Handles a change of the member's regex subscription, and schedules a new resolution of the group's regexes if one
+   * is due. The resolution includes only the topics that `mayDescribe` allows, or all topics if it is null. Throws
    * INVALID_REGULAR_EXPRESSION for an invalid regex.
    */
   update(progress: ConsumerMemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexSubscriptionChange {

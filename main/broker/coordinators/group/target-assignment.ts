@@ -1,5 +1,5 @@
-// Computes a consumer group's target assignment with the most requested assignor, and builds the records for the
-// changes.
+// Chooses a consumer group's server-side assignor, computes the target assignment with it, and builds the records that
+// store the result.
 
 import { InvalidSettingsError } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';

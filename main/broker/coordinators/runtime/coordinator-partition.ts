@@ -161,7 +161,7 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
       isWanted: () => this.state === 'loading',
       onLoaded: ({ endOffset, recordCount }) => {
         this.#activate(machine, endOffset);
-        // Add no journal event for loading an empty partition, because most partitions are empty.
+        // Do not log an event for loading an empty partition, because most partitions are empty.
         if (recordCount === 0) return;
         const tookMs = clock.monotonicMs() - startedMs;
         this.#options.journal.record({
@@ -414,7 +414,7 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
   }
 
   #encode(record: R, timestamp: number): NewRecord {
-    // The cast is safe: the writable record type only makes some fields optional.
+    // The cast is safe, because `WritableCoordinatorRecord<R>` only makes some fields of `R` optional.
     const { key, value }: EncodedKeyAndValue = this.#options.family.encode(
       record as unknown as WritableCoordinatorRecord<R>,
     );
@@ -475,8 +475,8 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
    */
   #commitFailed(error: unknown): void {
     if (!(error instanceof ReplicationError)) throw error;
-    // Keep the partition open after NOT_ENOUGH_REPLICAS_AFTER_APPEND, as Kafka does. With this error the records are
-    // committed, although the ISR was smaller than `min.insync.replicas`.
+    // As in Kafka, do not unload the partition after NOT_ENOUGH_REPLICAS_AFTER_APPEND. Despite the error, the high
+    // watermark has passed the records. The error only reports that the ISR was smaller than `min.insync.replicas`.
     if (error.code === ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND) return;
     this.close();
   }

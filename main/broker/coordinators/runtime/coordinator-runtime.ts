@@ -102,7 +102,10 @@ export class CoordinatorRuntime<R extends AnyCoordinatorRecord, M extends StateM
     else known.endTransaction(marker, settle);
   }
 
-  /** Returns the latest state of an active partition, for read-only inspection. It may include uncommitted changes. */
+  /**
+   * Returns the partition's state machine for read-only inspection, or null if the partition is not loaded. Its state
+   * may include uncommitted changes.
+   */
   machine(partition: number): M | null {
     return this.#partitions.get(partition)?.machine ?? null;
   }

@@ -3,7 +3,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { CompletionCallback } from './coordinator-partition.ts';
 import { responseFromCompletionCallback, captureFirstReply } from './responses.ts';
 
-test('returns a plain value when settled synchronously, and a promise otherwise', async () => {
+test('returns the response directly if the completion callback runs synchronously, and a promise otherwise', async () => {
   const failed = (errorCode: number) => `error ${errorCode}`;
   expect(responseFromCompletionCallback<string>((settle) => settle(ErrorCode.NONE, 'done'), failed)).toBe('done');
   expect(responseFromCompletionCallback<string>((settle) => settle(ErrorCode.NOT_COORDINATOR, null), failed)).toBe(

@@ -1,5 +1,5 @@
-// Adapters from the coordinator's callbacks to return values. A synchronous result is returned directly, which avoids
-// allocating a promise.
+// Wraps the coordinator's callback APIs in functions that return the result. A synchronous result is returned directly,
+// which avoids allocating a promise.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { CompletionCallback } from './coordinator-partition.ts';

@@ -147,11 +147,11 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   }
 
   /**
-   * Returns a share partition's state to its new leader and stores that leader's epoch, which fences late writes from
-   * previous leaders.
+   * Returns a share partition's state and stores the caller's leader epoch, which fences late writes from the share
+   * partition's previous leaders.
    *
-   * If `mustVerifyLeadership` is true, a record is written even if the epoch is unchanged. Replicating that record
-   * proves that this broker still leads the `__share_group_state` partition.
+   * If `mustVerifyLeadership` is true, the epoch is written even if it is unchanged. Replicating that write proves that
+   * this broker is still the share coordinator.
    */
   read(
     key: SharePartitionKey,
@@ -197,16 +197,15 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   }
 
   /**
-   * Returns new snapshot records for the share partitions whose last snapshot is older than
-   * `share.coordinator.cold.partition.snapshot.interval.ms`, because an old snapshot keeps the log from being pruned.
-   * Returns none if this method already wrote the latest snapshot of every share partition.
+   * Returns new snapshot records for the cold share partitions, whose last snapshot is older than
+   * `share.coordinator.cold.partition.snapshot.interval.ms`. An old snapshot would keep the log from being pruned.
    */
   coldSnapshots(): ShareCoordinatorRecord[] {
     const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // Stop if this method already wrote the latest snapshot of every share partition, so that idle state is not
-    // rewritten forever. Its snapshots are recognized by a write timestamp that differs from the create timestamp.
+    // Stop if every share partition's latest snapshot is already a copy of an older one, so that idle state is not
+    // copied forever. A copy keeps the create timestamp but has a new write timestamp.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)

@@ -20,8 +20,8 @@ export type ShareState = {
   readonly deliveryCompleteCount: number;
   readonly batches: readonly StateBatch[];
   /**
-   * When the last regular snapshot was written. The periodic snapshots of an idle share partition keep this value and
-   * update only `writeTimestampMs`.
+   * When the latest snapshot was first written. Copying the snapshot of an idle share partition keeps this value and
+   * updates only `writeTimestampMs`.
    */
   readonly createTimestampMs: number;
   readonly writeTimestampMs: number;

@@ -24,8 +24,8 @@ const logs = readTarGz(readFileSync('tests/conformance/vectors/datadir/clean-nod
 );
 
 /**
- * Runs this coordinator's transition from the state `before` to the state named in Kafka's record `next`, and returns
- * the result.
+ * Repeats a state change from Kafka's log with this coordinator's code. `before` and `next` are the states that Kafka
+ * stored before and after the change. Returns the state that this coordinator computes.
  */
 function step(before: TransactionMetadata | null, next: TransactionMetadata): TransactionMetadata {
   const { transactionalId, producerId, timeoutMs, lastUpdateMs: nowMs, clientVersion, nextProducerId } = next;
@@ -60,7 +60,7 @@ it('replays Kafka’s transaction state changes and encodes the same records byt
   expect(count).toBeGreaterThan(10);
 });
 
-it('loads Kafka’s logs and serves their transactional ids', async () => {
+it('loads Kafka’s transaction logs, lists their transactional ids and accepts InitProducerId for one', async () => {
   for (const { bytes } of logs) {
     const harness = new TransactionHarness();
     harness.log.restore(bytes);

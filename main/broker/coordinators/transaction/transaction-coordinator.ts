@@ -246,9 +246,8 @@ export class TransactionCoordinator {
   // ── background operations ──
 
   /**
-   * Starts sending the markers of a prepared transaction. The start is deferred because the caller is the state
-   * machine, which is in the middle of committing records and must not be re-entered. A transaction without partitions
-   * would otherwise complete at once and write another record.
+   * Starts sending the markers of a prepared transaction. The start is deferred to avoid re-entering the calling state
+   * machine: a transaction without partitions completes immediately, which writes another record.
    */
   #startSendingMarkers(partition: number, metadata: TransactionMetadata): void {
     this.#options.clock.soon(() => {
@@ -257,8 +256,8 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Resumes sending the markers of prepared transactions after a partition was loaded. `#read` waits until the loaded
-   * log is replicated, so no marker is sent for a prepare record that could still be truncated.
+   * Resumes sending the markers of prepared transactions after a partition was loaded. It first waits, in `#read`,
+   * until the loaded log is replicated, because a prepare record could be truncated until then.
    */
   #resume(partition: number): void {
     void this.#read(partition, (machine) => machine.prepared()).then(({ errorCode, value }) => {

@@ -24,7 +24,7 @@ it('journals each step of a transaction, from begin to completion', async () => 
   ]);
 });
 
-it('journals the abort and the fencing when a new producer instance takes over', async () => {
+it('emits abort and fencing events when a new producer instance takes over', async () => {
   const harness = await TransactionHarness.create();
   const zombie = await harness.init();
   await harness.add(zombie, 'orders', 0);
@@ -38,7 +38,7 @@ it('journals the abort and the fencing when a new producer instance takes over',
   ]);
 });
 
-it('journals an abort caused by a timeout', async () => {
+it('emits an abort event when a transaction times out', async () => {
   const harness = await TransactionHarness.create();
   const producer = await harness.init(null, 500);
   await harness.add(producer, 'orders', 0);
@@ -48,7 +48,7 @@ it('journals an abort caused by a timeout', async () => {
   );
 });
 
-it('journals only a sample of frequent commits, but every abort', async () => {
+it('emits events for only a sample of frequent commits, but for every abort', async () => {
   const harness = await TransactionHarness.create();
   let producer = await harness.init();
   const run = async (commit: boolean) => {
@@ -65,7 +65,7 @@ it('journals only a sample of frequent commits, but every abort', async () => {
   expect(all.at(-1)).toMatchObject({ kind: 'transaction.completed', decision: 'abort', untold: 6 });
 });
 
-it('always journals the commit of a long-running transaction', async () => {
+it('emits the commit event of a long-running transaction even if it was not sampled', async () => {
   const harness = await TransactionHarness.create();
   let producer = await harness.init();
   for (let number = 0; number < 10; number++) {

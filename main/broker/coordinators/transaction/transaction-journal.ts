@@ -7,13 +7,13 @@ import type { Clock } from '../../../runtime/runtime.ts';
 import type { TransactionMetadata, TransactionPartitions } from './transaction-metadata.ts';
 
 /**
- * How many new transactions per second are sampled in each `__transaction_state` partition. Every step of a sampled
- * transaction is journaled.
+ * Limits how many new transactions per second, in each `__transaction_state` partition, have all their steps recorded
+ * in Highwater's event log.
  */
 const sampledPerSecond = 4;
 /**
- * The end of a transaction that was open at least this long is always journaled, because such a transaction noticeably
- * delays read_committed consumers.
+ * The end of a transaction that was open at least this long always appears in Highwater's event log, because such a
+ * transaction noticeably delays read_committed consumers.
  */
 const longMs = 1000;
 
@@ -25,8 +25,8 @@ export class TransactionJournal {
   readonly #journal: Journal;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   /**
-   * For each transactional id: whether its latest transaction is written to the journal, what ended that transaction,
-   * and how many commits were left out of the journal.
+   * Sampling state per transactional id. Only a sample of the commits appears in Highwater's event log, and the skipped
+   * commits are counted here.
    */
   readonly #ids = new Map<string, SamplingState>();
   #secondMs = -Infinity;
@@ -38,8 +38,8 @@ export class TransactionJournal {
   }
 
   /**
-   * Notes why the coordinator is aborting a transaction: a timeout or a new producer instance. Without this call, the
-   * journal event reports that the client ended the transaction.
+   * Sets the cause to report in the transaction's abort events: a timeout or a new producer instance. The default cause
+   * is the client.
    */
   endedBy(transactionalId: string, by: EndedBy): void {
     this.#samplingStateOf(transactionalId).by = by;
@@ -99,8 +99,8 @@ export class TransactionJournal {
   }
 
   #initialized(before: TransactionMetadata | null, after: TransactionMetadata): void {
-    // `lastProducerEpoch` is −1 if a new producer instance sent the InitProducerId request, which fences the old
-    // instance. The field is set if a producer bumped its own epoch, which fences no other instance.
+    // A new producer instance fences the old one, and its InitProducerId request resets `lastProducerEpoch` to −1. A
+    // producer that only bumps its own epoch leaves the previous epoch in that field.
     const isSuccessor = before !== null && before.producerEpoch >= 0 && after.lastProducerEpoch < 0;
     if (!isSuccessor || before.producerEpoch === after.producerEpoch) return;
     const { transactionalId, producerId, producerEpoch } = after;
@@ -129,7 +129,7 @@ function identityOf({ transactionalId, producerId, producerEpoch }: TransactionM
   return { transactionalId, producerId, producerEpoch };
 }
 
-/** Converts `partitions` to the list format of journal events, omitting the partitions in `before`. */
+/** Converts `partitions` to a list with one entry per topic, omitting the partitions in `before`. */
 function toJournalPartitions(partitions: TransactionPartitions, before: TransactionPartitions | null) {
   return [...partitions]
     .map(([topic, numbers]) => ({

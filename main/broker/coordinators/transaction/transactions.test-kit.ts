@@ -124,7 +124,8 @@ export class TransactionHarness {
   }
 
   /**
-   * Appends a record with the given producer epoch, to simulate a producer that has already run that many transactions.
+   * Appends a copy of the latest transaction state with the given producer epoch, so that a test can start from a high
+   * epoch.
    */
   writeEpoch(producerEpoch: number): void {
     const [newest] = this.states().slice(-1);
@@ -134,7 +135,7 @@ export class TransactionHarness {
     this.log.append(buildBatch({}, [{ key, value, timestamp: this.clock.wallMs() }]));
   }
 
-  /** Returns the state stored in each record of the log. */
+  /** Returns the state stored in each record of the log, skipping tombstones. */
   states(): TransactionMetadata[] {
     const records = this.log.batches.flatMap((buffer) => [...readBatchRecords(new RecordBatch(buffer))]);
     return records.flatMap(({ key, value }) => {

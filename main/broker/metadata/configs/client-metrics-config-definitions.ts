@@ -1,4 +1,4 @@
-// Every client metrics subscription setting of Apache Kafka 4.3.1.
+// The settings of a client metrics subscription (KIP-714) in Apache Kafka 4.3.1.
 
 import type { ConfigDefinition } from './config-definition.ts';
 

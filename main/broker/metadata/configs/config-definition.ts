@@ -10,11 +10,11 @@ export type ConfigDefinition = {
   readonly default?: string | null;
   /** The valid values in Kafka's notation, such as `[0,...]`. */
   readonly validValues?: string;
-  /** The scope in which the setting can be changed dynamically. Absent if a change requires a restart. */
+  /** For a broker setting, the scope in which it can be changed dynamically. Absent if a change requires a restart. */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
   /**
-   * The broker setting that provides the default of this topic or group setting. Some settings omit this field but
-   * still inherit a broker default; see `brokerFallbackSettingName`.
+   * The broker setting that provides the default of this topic or group setting. If absent,
+   * `findInheritedBrokerConfigName` looks for a known synonym or a broker setting of the same name.
    */
   readonly brokerDefaultFrom?: string;
   /** True for Kafka's internal settings, which DescribeConfigs lists only if they are set. */

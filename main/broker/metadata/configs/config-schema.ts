@@ -106,7 +106,10 @@ const topicSynonyms: Readonly<Record<string, string>> = {
   'flush.ms': 'log.flush.interval.ms',
 };
 
-/** The synonyms of a broker setting with their unit factors, in order of precedence. */
+/**
+ * Returns a broker setting and its synonyms in order of precedence, each with the factor that converts its unit, such
+ * as 60,000 for log.retention.minutes.
+ */
 function withFactors(name: string): readonly (readonly [name: string, factor: number])[] {
   if (name === flushSynonyms[0][0]) return flushSynonyms;
   const family = unitSynonyms.find((members) => members.some(([member]) => member === name));

@@ -1,4 +1,4 @@
-// Config validation with Kafka's messages, inheritance of topic settings from broker settings, and the output of
+// Tests config validation and its error messages, how topics inherit broker settings, and the output of
 // DescribeConfigs.
 
 import { describe, expect, it } from 'vitest';
@@ -110,7 +110,7 @@ describe('a topic without overrides', () => {
     expect(effectiveTopicConfig(new Map(), layersOf({})).get('retention.ms')).toBe('604800000');
   });
 
-  it('a per-broker config overrides a cluster-wide config, which overrides a static config', () => {
+  it("inherits the broker's dynamic config first, then the cluster-wide default, then server.properties", () => {
     const settings = new BrokerSettings({ 'node.id': '1', 'log.segment.bytes': '2000000' });
     expect(topicLogConfig(emptyMetadataImage, settings, 'any').segmentBytes).toBe(2_000_000);
     const clusterWide = [4, '', 'log.segment.bytes', '3000000'] as const;

@@ -99,8 +99,8 @@ function describeInherited(
 }
 
 /**
- * Returns the synonym list of a setting that inherits from no broker setting. As in Kafka, the list holds the default
- * value for a group setting, and is empty for other resource types.
+ * Returns the synonyms of a setting that has no broker-level counterpart. As in Kafka, a group setting lists its own
+ * default value, and other settings list nothing.
  */
 function ownDefault(definition: ConfigDefinition, source: number): ConfigSynonym[] {
   const value = definition.default ?? null;

@@ -1,4 +1,4 @@
-// The expected values come from ConfigDef in Kafka 4.3.1 (`parseType`, then `convertToString`).
+// The expected values are modeled on Kafka's ConfigDef (`parseType`, then `convertToString`).
 
 import { expect, it } from 'vitest';
 import { normalizeConfigValue } from './normalized-value.ts';

@@ -28,7 +28,7 @@ it("every description belongs to a defined setting, apart from the authorizer's 
   expect(unknown.sort()).toEqual(['allow.everyone.if.no.acl.found', 'super.users']);
 });
 
-it('a broker setting without its own description uses that of the matching topic, group or non-listener setting', () => {
+it('a broker setting with no description of its own derives one from a related setting', () => {
   expect(settingDescription(settingDescriptions, BROKER, 'log.retention.ms')).toMatch(
     /^Topics use this value unless they set retention.ms\. The minimum time/,
   );

@@ -1,6 +1,6 @@
-// Looks up the description of a setting. A broker setting without its own description is described in terms of the
-// related topic or group setting. The caller passes in the descriptions from core/setting-texts, because they are
-// loaded on demand.
+// Looks up the help text of a setting. A broker setting without its own text can reuse that of the topic or group
+// setting that inherits it: log.retention.ms reuses retention.ms. The caller passes in the texts, because
+// core/setting-texts is loaded on demand.
 
 import { ConfigResourceType } from '../settings-image.ts';
 import { findInheritedBrokerConfigName, groupConfigs, topicConfigs } from './config-schema.ts';

@@ -21,7 +21,7 @@ export class Follower {
   hasFetchedFromLeader = false;
   /** The snapshot being downloaded, and the number of bytes received so far. */
   fetchingSnapshot: { readonly id: OffsetAndEpoch; readonly position: number } | null = null;
-  /** The leader's high watermark from the last fetch response, applied once that response's records are synced. */
+  /** The leader's high watermark, held until the records that arrived with it are synced. Null if none is waiting. */
   pendingHighWatermark: number | null = null;
   /**
    * The earliest time at which this node may next ask the leader to add, remove or update its voter entry (KIP-853).

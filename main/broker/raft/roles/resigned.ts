@@ -12,7 +12,8 @@ export class ResignedRole {
   readonly electionDeadlineMs: number;
   readonly preferredCandidates: readonly number[];
   /**
-   * The voters that have not yet acknowledged EndQuorumEpoch. During a shutdown, unreachable voters are removed too.
+   * The voters whose EndQuorumEpoch response this node is still waiting for. During a shutdown, it stops waiting for a
+   * voter that is unreachable.
    */
   readonly unconfirmed: Set<number>;
 

@@ -11,7 +11,9 @@ export class UnattachedRole {
    */
   readonly leader: number | null;
   readonly votedFor: number | null;
-  /** When this node starts an election, or Infinity if it may not start one, as is the case for an observer. */
+  /**
+   * The time at which this node starts an election. Infinity if it may not start one, e.g. because it is an observer.
+   */
   readonly electionDeadlineMs: number;
 
   constructor(epoch: number, leader: number | null, votedFor: number | null, electionDeadlineMs: number) {

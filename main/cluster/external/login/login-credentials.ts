@@ -77,14 +77,15 @@ function givenLogin(
   if (loginFrom?.from !== 'file') return { user, password: secrets.password ?? '' };
   const text = textFrom(loginFrom.path, sources);
   const config = readLoginFile(text, loginFrom.path, loginFrom.profile);
-  // A file that is not a client configuration contains just the secret, as a Docker or Kubernetes secret does.
+  // If the file is not a client configuration, treat its whole content as the password, as in a Docker or Kubernetes
+  // secret.
   if (config === null) return { user, password: text.trim() };
   return { user: config.user ?? user, password: config.password ?? '' };
 }
 
 /**
- * Parses a client configuration file, or returns null if the text is not one. `profile` is ignored unless the file has
- * several profiles, because the value may be left over from another login method.
+ * Parses a client configuration file, or returns null if the text is not one. `profile` chooses among the file's
+ * profiles, and is ignored unless there are several.
  */
 function readLoginFile(text: string, path: string, profile: string, isSelected = false): ClientConfig | null {
   try {

@@ -163,8 +163,9 @@ export class BrokerFleet {
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcess();
       this.#cordon.forget(brokerId);
-      // A client may have created a topic with an explicit replica assignment that includes the stopped broker.
-      // Reassign any such replicas. They are empty, so no data is lost.
+      // Until the removed broker was unregistered, a client could still name it in an explicit replica assignment. Wait
+      // until the unregistration is visible, then reassign any such replicas. The broker was already stopped, so they
+      // hold no data.
       await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: true });
       await this.#drain(brokerId, move);
     });
@@ -179,11 +180,10 @@ export class BrokerFleet {
   }
 
   /**
-   * Stops the broker and, if it has no replicas, unregisters it and returns true. The broker stays cordoned while it is
-   * down.
+   * Stops the broker, unregisters it and returns true. The broker stays cordoned while it is down.
    *
-   * Returns false if the broker was assigned a replica after it was drained, and restarts the broker if it was running.
-   * The caller must then move that replica away, because it may hold records.
+   * If the broker was assigned a new replica after it was drained, it is not unregistered. Instead, this restores its
+   * previous running state and returns false. The caller must then move that replica away, because it may hold records.
    */
   async #stopAndUnregister(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
@@ -216,9 +216,11 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits until the broker is fenced or, with `includeFencedBrokers`, unregistered. Gives up after `fencedWithinMs`.
-   * Metadata records are applied in order, so a broker that reports this change also knows of every earlier replica
-   * assignment.
+   * Waits up to `fencedWithinMs` until DescribeCluster no longer lists the broker. Without `includeFencedBrokers` that
+   * happens when it is fenced, and otherwise only when it is unregistered.
+   *
+   * Metadata records are applied in order, so the responding broker then also knows of every replica assigned before
+   * that change.
    */
   #waitUntilUnlisted(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {

@@ -11,7 +11,7 @@ const id = 2;
 
 /**
  * Starts a simulated cluster. Each call of the returned `begin` imitates an app restart: it creates a new
- * LeavingBrokerCordon with the same saved state.
+ * `BrokerRemovalCordon` with the same saved state.
  */
 async function started() {
   const cluster = new SimulatedCluster(1, 3, { 'log.dirs': '/data,/data-b' });
@@ -40,14 +40,15 @@ async function started() {
   };
 }
 
-test('lifting a cordon restores the user’s setting, even after an app crash', async () => {
+test('lifting a cordon restores the user’s cordoned.log.dirs value, even after an app crash', async () => {
   const { begin, settle, give, given } = await started();
   await give('/data-b');
   await settle(begin().set(id));
   expect(await given()).toBe('*');
   const next = begin();
   expect(next.brokerIds).toEqual([id]);
-  // Cordon the broker again without lifting the first cordon. The saved original value must not be overwritten.
+  // Cordon the broker again without lifting the first cordon. This must not overwrite the saved copy of the user's
+  // `cordoned.log.dirs`.
   await settle(next.set(id));
   await settle(next.lift(id));
   expect([await given(), next.brokerIds]).toEqual(['/data-b', []]);
@@ -57,7 +58,7 @@ test('lifting a cordon restores the user’s setting, even after an app crash', 
   expect(await given()).toBe('');
 });
 
-test('lifting a cordon keeps a value that the user has changed; clearing inherited configs deletes it', async () => {
+test('lifting a cordon does not overwrite a cordoned.log.dirs value that the user set in the meantime', async () => {
   const { begin, settle, give, given } = await started();
   const cordon = begin();
   await settle(cordon.set(id));

@@ -33,7 +33,7 @@ export class BrokerRemovalCordon {
     this.#store = store;
   }
 
-  /** Brokers whose cordon has not been lifted, for example because they were down or the app was killed. */
+  /** The brokers whose original `cordoned.log.dirs` value has been saved and not yet restored. */
   get brokerIds(): readonly number[] {
     return Object.keys(this.#store.read()).map(Number);
   }

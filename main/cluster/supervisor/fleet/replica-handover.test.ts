@@ -44,21 +44,21 @@ async function started(...placed: number[][]) {
   };
 }
 
-test('emptying a broker redirects an ongoing move to that broker, and keeps the replication factor', async () => {
+test('emptying the destination broker of an ongoing reassignment keeps the original replication factor', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 5]);
   await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
   expect(await replicas()).toEqual([[1, 2]]);
 });
 
-test('a reassignment that adds a replica on the leaving broker is redirected to another broker', async () => {
+test('a replica that is being added to a broker goes to another broker when the first is emptied', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 2, 5]);
   await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
   expect(await replicas()).toEqual([[1, 2, 3]]);
 });
 
-test('emptying a broker leaves a user’s reassignment away from that broker unchanged, and waits for it', async () => {
+test('emptying a broker waits for a user’s reassignment that already moves a replica off it', async () => {
   const { cluster, handover, watch, settle, move, replicas } = await started([1, 4]);
   await move([1, 5]);
   const emptied = handover.empty(4, brokers(1, 2, 3, 5), watch);

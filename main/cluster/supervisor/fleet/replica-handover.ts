@@ -119,9 +119,10 @@ export class BrokerReplicaMover {
   }
 
   /**
-   * Gives new targets to reassignments that are moving a replica onto the leaving broker. Each is cancelled first, or
-   * the controller would keep waiting for that replica. A change of the replication factor is allowed, because the
-   * original reassignment may have requested one.
+   * Replaces ongoing reassignments that add a replica to the broker being emptied. Each is cancelled first, or the
+   * controller would keep waiting for that replica.
+   *
+   * The replacement may change the replication factor, because the cancelled reassignment may have been doing so.
    */
   async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(toCancellation));

@@ -30,8 +30,8 @@ export type ComposeService = {
   readonly script: string;
   readonly fields: YamlMapping;
   /**
-   * Returns a function for reporting that something in this service is not converted. The report cites the line of the
-   * YAML key at `path`.
+   * Returns a callback that records why a setting of this Compose service was left out of the generated highwater.yaml.
+   * The note cites the line of the YAML key at `path`.
    */
   readonly skipAt: (...path: YamlPath) => SkipReporter;
 };
@@ -104,8 +104,8 @@ function roleOf(
     brokerVariable.test(name) && !/^(?:ignored?|unused|none)$/i.test(value ?? '');
   if ([...environment].some(isBrokerVariable)) return 'broker';
   if (/\bredpanda\s+start\b|kafka-server-start/.test(command)) return 'broker';
-  // Broker images are also used to run Kafka's tools. The image alone therefore identifies a broker only if the service
-  // has no command, or its command starts a broker.
+  // A broker image may also be used to run Kafka's tools. Count the service as a broker only if it has no command, or
+  // if its command starts a broker.
   return brokerImage.test(image) && (command === '' || brokerCommand.test(command)) ? 'broker' : 'other';
 }
 

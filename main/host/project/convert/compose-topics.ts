@@ -8,7 +8,10 @@ export function findComposeTopics(service: ComposeService): RawTopicDefinition[]
   return [...topicsOfVariable(service), ...topicsOfScript(service)];
 }
 
-/** Parses `NAME:PARTITIONS:REPLICAS[:CLEANUP_POLICY]`, as in the images of wurstmeister and Debezium. */
+/**
+ * Parses the KAFKA_CREATE_TOPICS or CREATE_TOPICS variable of the wurstmeister and Debezium Docker images. Each entry
+ * has the form `NAME:PARTITIONS:REPLICAS[:CLEANUP_POLICY]`.
+ */
 function topicsOfVariable({ environment }: ComposeService): RawTopicDefinition[] {
   const variable = environment.get('KAFKA_CREATE_TOPICS') ?? environment.get('CREATE_TOPICS');
   if (variable === undefined) return [];
@@ -30,8 +33,8 @@ function topicsOfScript({ script, fields, skipAt }: ComposeService): RawTopicDef
   const text = script.replaceAll(/^\s*#.*$/gm, '').replaceAll(/\\\s/g, ' ');
   const starts = [...text.matchAll(creationCommand)];
   return starts.flatMap(({ index, 0: command }, position) => {
-    // End the arguments at the next topic command at the latest, because a folded YAML string can put several commands
-    // on one line without a separator.
+    // A folded YAML string can put several commands on one line without a separator, so the start of the next topic
+    // command also ends this command's arguments.
     const [line = ''] = text.slice(index + command.length, starts[position + 1]?.index).split(/[\n;&|>]|\s#/);
     const words = line
       .split(/\s+/)

@@ -54,8 +54,8 @@ export function convertCompose(
 }
 
 /**
- * Reports the parts of a Docker Compose service that are not converted: the whole service if it is neither a broker nor
- * a registry, and a broker's external files and scripts.
+ * Reports a Docker Compose service that is neither a broker nor a schema registry as not converted. Also reports the
+ * keys that need other files or scripts, such as a broker's `env_file`, `volumes` and `command`.
  */
 function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
   const reasons = {

@@ -55,8 +55,8 @@ export function parseConfigValues(
 }
 
 /**
- * Converts the topics for a cluster with the given number of brokers. Invalid topics and settings are left out and
- * reported.
+ * Converts topic definitions from a compose or Strimzi file into the `topics` section of highwater.yaml. `brokers` is
+ * the cluster's broker count. Invalid topics and settings are left out and reported.
  */
 export function convertToProjectTopics(
   topics: readonly RawTopicDefinition[],

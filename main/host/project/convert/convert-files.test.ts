@@ -77,7 +77,7 @@ services:
   }
 });
 
-test('converts a Redpanda service and rpk topic commands', () => {
+test('converts a Redpanda compose service and its rpk topic commands to a project file', () => {
   const { cluster, topics } = convert(`services:
   redpanda:
     image: redpandadata/redpanda:latest
@@ -91,7 +91,7 @@ test('converts a Redpanda service and rpk topic commands', () => {
   expect(topics.map(({ name, partitions }) => `${name}:${partitions}`)).toEqual(['a:4', 'b:4']);
 });
 
-test('converts KafkaTopic resources, with enough brokers for their replicas', () => {
+test('converts Strimzi KafkaTopic resources, and raises the broker count to their highest replication factor', () => {
   const { cluster, topics, skipped } = convert(`kind: KafkaTopic
 metadata: { name: orders-v1 }
 spec: { topicName: Orders_v1, partitions: 12, replicas: 4, config: { segment.bytes: 1073741824, unknown: 1 } }

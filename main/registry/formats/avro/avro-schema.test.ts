@@ -65,7 +65,7 @@ test('accepts an invalid default in a previously registered schema', () => {
   expect(parse(text, false).canonical).toBe(text);
 });
 
-test('hyphenated namespaces and non-ASCII names are accepted only in already registered schemas, and hyphenated field names never', () => {
+test('hyphenated namespaces and non-ASCII names are rejected in new schemas, and hyphenated field names are always rejected', () => {
   const text = '{"type":"record","name":"Größe","namespace":"com.my-shop","fields":[{"name":"größe","type":"int"}]}';
   expect(parse(text, false).canonical).toBe(text);
   expect(() => parse(text)).toThrow(InvalidSchema);

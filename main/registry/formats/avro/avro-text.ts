@@ -127,8 +127,8 @@ class Printer {
 }
 
 /**
- * Returns the name without its namespace if that equals the enclosing namespace, `space`. A name such as `record` or
- * `int` is always printed in full, because it would be read as a built-in type.
+ * Prints a name without its namespace when it is in the enclosing namespace, `space`. Names such as `record` or `int`
+ * keep their namespace, because they would otherwise be read as built-in types.
  */
 function shortName(name: AvroName, space: string): string {
   const isBuiltInName = isPrimitiveName(name.name) || complexTypeNames.includes(name.name);

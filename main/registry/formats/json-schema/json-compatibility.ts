@@ -1,6 +1,8 @@
 // Checks whether a reader's JSON Schema is compatible with a writer's schema, keyword by keyword, as Confluent's
-// registry does. Under the default policy, adding a property to an object that allowed additional properties is usually
-// incompatible, because old data may already have that property with any value. Pure.
+// registry does.
+//
+// By default, adding a property is usually incompatible if the object allowed additional properties. Old data may
+// already have that property, with any value. Pure.
 
 import {
   findIncompatiblePatternChange,
@@ -67,9 +69,8 @@ class CompatibilityMemo {
   }
 
   /**
-   * Verifies each (old, new) subschema pair that `fits` optimistically reported as compatible, and repeats until no
-   * result changes. Verifying a pair can add its nested pairs to the list. Returns true if anything changed, in which
-   * case the caller must repeat its comparison.
+   * `fits` assumes that a new pair of subschemas is compatible. This method verifies those assumptions until no result
+   * changes. Returns true if anything changed, in which case the caller must repeat its comparison.
    */
   settle(): boolean {
     let hasChanged = false;
@@ -100,8 +101,8 @@ class Comparison {
   readonly #compared: Pairs = new Map();
   readonly #memo: CompatibilityMemo;
   /**
-   * 'collect' walks the whole schema and collects every incompatibility. 'decide' compares only the top level of one
-   * pair of schemas, and takes the results for nested schemas from the memo.
+   * 'collect' walks the whole schema and lists every incompatibility. 'decide' only determines whether one pair of
+   * schemas is compatible, and looks up their nested schemas in the CompatibilityMemo.
    */
   readonly #task: 'collect' | 'decide';
 
@@ -154,15 +155,18 @@ class Comparison {
       : [createIncompatibility('TYPE_CHANGED', path, `the type changed from ${old.kind} to ${next.kind}`)];
   }
 
-  /** Whether the new `anyOf`, `oneOf` or single-part `allOf` has a part that accepts every value of the old schema. */
+  /**
+   * Whether one alternative of the new `anyOf` or `oneOf` is compatible with the old schema. An `allOf` with a single
+   * subschema is treated the same way.
+   */
   #becameCombined(old: SchemaNode, next: SchemaCombinatorNode): boolean {
     const isChoice = next.criterion !== 'allOf' || next.parts.length === 1;
     return isChoice && next.parts.some((part) => this.#fits(wrapped(old), part));
   }
 
   /**
-   * Whether the new schema accepts every value of some part of the old `allOf`. An `anyOf` or `oneOf` with only one
-   * part is treated like an `allOf`.
+   * Whether the new schema is compatible with at least one subschema of the old `allOf`. An `anyOf` or `oneOf` with a
+   * single subschema is treated the same way.
    */
   #wasCombined(old: SchemaCombinatorNode, next: SchemaNode): boolean {
     const wasConjunction = old.criterion === 'allOf' || old.parts.length === 1;
@@ -331,7 +335,7 @@ class Comparison {
       : this.compare(was, is, path);
   }
 
-  /** Checks one position of a tuple, with the same rules as for an object's properties. */
+  /** Returns the incompatibilities between the old and the new schema for the tuple item at `index`. */
   #item(index: number, old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [old.tuple[index], next.tuple[index]];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);

@@ -69,7 +69,7 @@ function nodeText(node: SchemaNode): string {
   }
 }
 
-/** Describes a nested schema without descending into lists or combinations, which can be recursive. */
+/** Describes a nested schema without descending into arrays, `allOf`, `anyOf` or `oneOf`, which can be recursive. */
 function shortText(node: SchemaNode): string {
   return node.kind === 'combined' ? node.criterion : node.kind === 'array' ? 'lists' : nodeText(node);
 }

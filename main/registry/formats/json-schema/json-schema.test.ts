@@ -70,7 +70,7 @@ test('inside anyOf, changing a property’s schema from true to false is incompa
   expect(breaks(choice(false), choice(true))).not.toEqual([]);
 });
 
-test('applies keywords next to $ref from draft 2019-09 onwards', () => {
+test('the siblings of $ref apply in draft 2020-12 and are ignored in draft 7', () => {
   const withLimit = (minimum: number, $schema: string) =>
     parse({ $schema, $defs: { n: { type: 'integer' } }, $ref: '#/$defs/n', minimum });
   const [modern, old] = ['https://json-schema.org/draft/2020-12/schema', 'http://json-schema.org/draft-07/schema#'];
@@ -99,7 +99,7 @@ test('the lenient policy allows adding a property to an open object', () => {
 
 const since2019 = { $schema: 'https://json-schema.org/draft/2019-09/schema' };
 
-test('accepts regular expressions that only Java supports, and does not validate the keywords of stored schemas', () => {
+test('accepts a Java-only regular expression in a new schema, and a malformed title in an already registered one', () => {
   expect(() => parse({ pattern: '(?i)\\p{Alpha}++\\Q[\\E' })).not.toThrow();
   const kept = { references: [], isNew: false };
   expect(() => parseSchema('JSON', JSON.stringify({ ...since2019, title: 5 }), kept)).not.toThrow();

@@ -1,4 +1,5 @@
-// Detects stricter constraints in keywords that have no subschemas. Pure.
+// Detects where a new JSON Schema is stricter than the old one in simple keywords, such as `maxLength`, `pattern` and
+// `enum`. Pure.
 
 import type { Incompatibility } from '../parsed-schema.ts';
 import type { KeywordLimits, NumberNode } from './schema-node.ts';

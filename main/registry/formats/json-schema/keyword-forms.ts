@@ -74,7 +74,7 @@ const forms: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, KeywordRul
   },
 };
 
-/** Keywords whose subschemas must be valid, although a compatibility check may never visit them. */
+/** Compatibility checks do not visit the subschemas of these keywords, so those subschemas are validated separately. */
 const validatedOnlyKeywords: Readonly<Record<JsonSchemaDraft, readonly string[]>> = {
   4: [],
   7: ['contains', 'propertyNames', 'if', 'then', 'else'],

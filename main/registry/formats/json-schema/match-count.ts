@@ -1,9 +1,9 @@
 // Pairs the subschemas of an old `anyOf`, `oneOf` or `allOf` with compatible subschemas of the new one. Pure.
 
 /**
- * Returns the size of a maximum bipartite matching between the alternatives of two schemas. Most alternatives do not
- * change between versions, so each is first paired with the alternative that has the same text, or else the same
- * position. Only unpaired alternatives are compared with all others.
+ * Returns the size of a maximum bipartite matching between the old and the new subschemas of an `anyOf`, `oneOf` or
+ * `allOf`. Most subschemas are unchanged, so they are first paired by text and then by position. Only the remaining
+ * ones are compared with all candidates.
  */
 export function maximumBipartiteMatchingSize<Item extends { readonly text: string }>(
   was: readonly Item[],
@@ -24,8 +24,8 @@ export function maximumBipartiteMatchingSize<Item extends { readonly text: strin
 }
 
 /**
- * One step of an augmenting path in the bipartite matching. `one` is an item that needs a new partner, because the item
- * of the previous step (`from`) would take its `current` partner. Both are null in the first step.
+ * One step of an augmenting path in the bipartite matching. `one` is the item that needs a new partner, `current` is
+ * the partner it would give up, and `from` is the previous step. `current` and `from` are null in the first step.
  */
 type Step<Item> = { readonly one: Item; readonly current: Item | null; readonly from: Step<Item> | null };
 
@@ -39,9 +39,9 @@ function augment<Item>(
   const steps: Step<Item>[] = [{ one: start, current: null, from: null }];
   const reached = new Set<Item>();
   for (const step of steps) {
-    // Call `fits` for every candidate instead of stopping at the first match. `fits` assumes that an unseen pair is
-    // compatible and verifies it later, after which the whole comparison is repeated. Stopping early would cost one
-    // repetition per incompatible candidate.
+    // Call `fits` for every candidate, even after a match. For a new pair, `fits` only guesses true, and its guesses
+    // are verified in one batch before the schemas are compared again. Stopping at the first match would reject only
+    // one wrong guess per comparison.
     const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
     for (const other of partners) {
       const holder = holders.get(other);

@@ -48,7 +48,7 @@ const modernKeywords: ReadonlySet<string> = new Set([
   'unevaluatedProperties',
   'unevaluatedItems',
 ]);
-/** Keywords that draft 2019-09 replaced with others. */
+/** Keywords that later drafts replaced: `dependencies` in 2019-09, and `additionalItems` in 2020-12. */
 const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additionalItems']);
 const criteria: readonly CombinatorKeyword[] = ['allOf', 'anyOf', 'oneOf'];
 
@@ -116,8 +116,8 @@ export class JsonSchemaLoader {
   #node(location: JsonSchemaLocation): SchemaNode {
     const known = this.#nodes.get(location.json);
     if (known !== undefined) return known;
-    // Only `$ref` is followed while a node is being built. Reaching the same node again therefore means that the
-    // `$ref`s form a cycle.
+    // Subschemas are built lazily, so this method recurses only to follow a `$ref`. If the schema is already being
+    // built, the `$ref`s form a cycle.
     if (this.#building.has(location.json)) throw new InvalidSchema('a "$ref" leads back to itself');
     if (typeof location.json === 'object') this.#building.add(location.json);
     const node = this.#buildNode(location);
@@ -245,7 +245,7 @@ export class JsonSchemaLoader {
     const tuple = prefix ?? (isArray(items) ? items : null);
     if (tuple !== null && !isArray(tuple)) throw new InvalidSchema('"prefixItems" must be a list of schemas');
     const isForAll = items !== undefined && tuple === null;
-    // In 2020-12, `items` applies to the items after `prefixItems`.
+    // In JSON Schema draft 2020-12, `items` applies to the items after `prefixItems`.
     const restKeyword = prefix === undefined ? 'additionalItems' : 'items';
     return {
       kind: 'array',
@@ -310,8 +310,8 @@ function partsOf(node: SchemaNode): readonly Subschema[] {
 }
 
 /**
- * Adapts an already built SchemaNode so that it can be a part of an `allOf` or `anyOf`. Such a part has no JSON of its
- * own, so `text` is a placeholder that is unique among the parts.
+ * Wraps a SchemaNode as a subschema of a generated `allOf` or `anyOf`. Subschemas are deduplicated by their JSON text,
+ * and this one has none, so it gets a unique placeholder.
  */
 function asSubschema(node: SchemaNode, index: number): Subschema {
   return { node: () => node, text: `part ${index}`, hasDefault: false, isConnectBytes: false };

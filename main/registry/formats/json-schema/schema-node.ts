@@ -30,7 +30,7 @@ export type Subschema = {
   readonly isConnectBytes: boolean;
 };
 
-/** Numeric limits by keyword. */
+/** Numeric limits by keyword, such as `maxLength` and `minimum`. */
 export type KeywordLimits = ReadonlyMap<string, number>;
 
 export type StringNode = { readonly kind: 'string'; readonly limits: KeywordLimits; readonly pattern: string | null };

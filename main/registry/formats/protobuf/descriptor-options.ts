@@ -5,9 +5,7 @@ import { standardOptionFields, type WritableDescriptor, type OptionsMessageName 
 import { findFeatureOption } from '../../../serde/schemas/protobuf/proto-features.ts';
 import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
 
-/**
- * Options that are dropped when a descriptor is read, as in Confluent's registry, because they do not affect consumers.
- */
+/** Options that are dropped when a descriptor is read, as in Confluent's registry. */
 const droppedOptions: readonly string[] = ['message_set_wire_format', 'lazy', 'unverified_lazy', 'weak'];
 
 /** The values of enum-typed options. */

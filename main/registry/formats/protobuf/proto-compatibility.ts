@@ -146,8 +146,8 @@ class Comparison {
   }
 
   /**
-   * Compares the message types of two fields if either type is imported. The `types` method compares the messages that
-   * the file itself defines.
+   * Compares the message types of two fields if either is imported from another .proto file. Types that are not
+   * imported are skipped, because the `types` method already compares them.
    */
   #compareImported(reader: ResolvedProtoType, writer: ResolvedProtoType): readonly Incompatibility[] {
     const pair = `${reader.fullName} ${writer.fullName}`;

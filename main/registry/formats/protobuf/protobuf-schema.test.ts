@@ -78,7 +78,7 @@ service Shop {
 }
 `;
 
-test('the canonical text keeps everything except comments, in a fixed order', () => {
+test('the canonical text drops comments and arranges the declarations in a standard order', () => {
   expect(parse(written).canonical).toBe(canonical);
   expect(parse(canonical).canonical).toBe(canonical);
 });
@@ -103,7 +103,7 @@ test('round-trips through a compiled descriptor, with maps as entry messages', (
   expect(parse(written).incompatibilities(compiled, false)).toEqual([]);
 });
 
-test('checks the compatibility of imported messages', () => {
+test('reports an incompatible field type change inside an imported .proto file', () => {
   const using = (units: string) =>
     parseSchema('PROTOBUF', 'syntax = "proto3"; import "m.proto"; message A { M m = 1; }', {
       references: [{ name: 'm.proto', schema: `syntax = "proto3"; message M { ${units} units = 1; }` }],

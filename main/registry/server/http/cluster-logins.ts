@@ -11,7 +11,7 @@ import { RegistryError } from '../../registry-error.ts';
 
 export type BrokerBackedAuthenticatorOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
-  /** Listeners that require SASL authentication. */
+  /** The addresses at which the brokers require SASL authentication. */
   readonly brokers: readonly NodeEndpoint[];
   readonly tls: ClientTlsContext | null;
 };

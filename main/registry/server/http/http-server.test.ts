@@ -44,7 +44,7 @@ test.each([
   ['a body that is not JSON', { 'content-type': 'text/plain' }, 415],
   ['a script of a web page', { origin: 'https://example.org' }, 403],
   ['a foreign Host header (DNS rebinding)', { host: 'evil.example.org:8081' }, 403],
-])('responds with a 4xx error to a request from or with %s', async (_name, headers, status) => {
+])('returns a 4xx error for %s', async (_name, headers, status) => {
   expect(await sendRequest(headers, '{}')).toMatchObject({ status, type: ours, body: { error_code: status } });
 });
 

@@ -72,8 +72,8 @@ export class SchemaRegistrationService {
       options.deleted,
     );
     if (found !== null) return found;
-    // No version matches the schema as submitted, but the stored one may have inherited metadata at registration. If
-    // the request has no metadata, retry with the latest version's.
+    // A schema registered without metadata inherits the previous version's metadata. So if the request has none, search
+    // again with the metadata of the subject's latest version.
     const latest = this.#state.latest(subject);
     if (sent.metadata !== null || latest === null || latest.metadata === null) return null;
     const withMetadata = { ...sent, metadata: mergedMetadata(config, latest.metadata) };
@@ -221,8 +221,8 @@ export class SchemaRegistrationService {
 }
 
 /**
- * Completes a submitted schema. An omitted text or metadata is taken from the subject's latest version, and the
- * metadata from the config is merged in.
+ * Fills in a submitted schema's missing text and metadata from the subject's latest version. Then applies the
+ * `defaultMetadata` and `overrideMetadata` settings.
  */
 function withInheritedFields(
   sent: SubmittedSchema,

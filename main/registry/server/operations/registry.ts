@@ -46,8 +46,8 @@ export class Registry {
    * Returns all versions that have this schema id. Ids are unique only within a context, and `subject` selects the
    * context:
    * - `:.staging:orders` selects `.staging`.
-   * - `orders` selects the first context in which `orders` has this id, or else the default context.
    * - An empty string selects the default context.
+   * - `orders` also selects the default context, unless `orders` has this id only in another context.
    */
   findById(id: number, subject: string): readonly SchemaVersion[] {
     const name = splitSubject(subject);

@@ -44,10 +44,9 @@ function scopesOf(subject: string | null): readonly (string | null)[] {
 }
 
 /**
- * Returns the config that applies to a subject, or to the whole registry if `subject` is null.
- *
- * A subject without a config of its own uses that of its context or the global one. A subject with its own config
- * inherits some unset fields from the global config, but not the compatibility level, which then defaults to BACKWARD.
+ * Returns the config that applies to a subject, or to the whole registry if `subject` is null. The first config found
+ * is used: the subject's, then its context's, then that of `.__GLOBAL`. If that config has no compatibility level, the
+ * level is BACKWARD and is not inherited.
  */
 export function resolveEffectiveConfig(
   state: RegistryState,
@@ -159,8 +158,8 @@ export function updateMode(
   }
   const records: RegistryRecord[] = [];
   if (mode === 'IMPORT' && resolveEffectiveMode(state, subject) !== 'IMPORT' && !force) {
-    // IMPORT mode requires that no schemas exist, because imported ids and versions could collide with theirs. Reject
-    // live schemas, and permanently delete soft-deleted ones.
+    // Imported ids and versions could collide with existing ones. Refuse to enter IMPORT mode if there are live
+    // schemas, and permanently delete the soft-deleted ones.
     const subjects = state.subjectsUnder(subject);
     if (subjects.some((each) => state.latest(each) !== null)) {
       const message = `${subject ?? 'the registry'} has schemas. Delete them first, or add ?force=true to import anyway`;

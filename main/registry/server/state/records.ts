@@ -33,7 +33,10 @@ export type StoredSchema = {
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
   readonly metadata: SchemaMetadata | null;
-  /** The schema's rules. The registry stores them without interpreting them, because serializers execute them. */
+  /**
+   * The schema's rules, or null. Rules that another registry wrote to the topic are preserved but not interpreted. This
+   * registry stores none for the schemas that it registers.
+   */
   readonly ruleSet: Json;
   readonly schema: string;
   readonly deleted: boolean;
@@ -223,7 +226,7 @@ export function readMetadata(value: Json | undefined): SchemaMetadata | null {
   });
 }
 
-/** Drops empty tags, properties and sensitive lists, and returns null if all three are empty. */
+/** Omits each of `tags`, `properties` and `sensitive` if it is empty. Returns null if all three are empty. */
 export function normalizeMetadata({ tags, properties, sensitive }: Required<SchemaMetadata>): SchemaMetadata | null {
   const metadata: SchemaMetadata = {
     ...(tags.size === 0 ? {} : { tags: sorted([...tags]) }),

@@ -55,8 +55,8 @@ export class Kip848Membership implements GroupMembership {
   }
 
   /**
-   * Triggers an immediate heartbeat. Nothing more is needed, because under KIP-848 the coordinator detects new
-   * partitions itself.
+   * Picks up new partitions by triggering an immediate heartbeat. Under KIP-848, the coordinator detects and assigns
+   * them itself.
    */
   refreshTopic(): void {
     this.#options.session.mustRejoin = true;

@@ -1,4 +1,4 @@
-// The configuration of one consumer in a drill, and the callbacks through which it reports to its
+// The configuration of one consumer in a drill or lab, and the callbacks through which it reports to its
 // ConsumerGroupWorkload.
 
 import type { ClientTimelineEvent } from '../../../contract/drill-views.ts';

@@ -42,7 +42,10 @@ export class ConsumerPollLoop {
   readonly #options: ConsumerPollLoopOptions;
   #state: 'reading' | 'finishing' | 'gone' = 'reading';
   #isHanging = false;
-  /** Pending work of the simulated background thread. */
+  /**
+   * Fetched records that still await processing. Used only when `worksInBackground` simulates a consumer with a worker
+   * thread.
+   */
   #background: Promise<void> = Promise.resolve();
 
   constructor(options: ConsumerPollLoopOptions) {
@@ -169,7 +172,8 @@ export class ConsumerPollLoop {
     };
     if (plan.worksInBackground) {
       const offsets = names.map((each) => each.offset);
-      // A poison record fails on the poll thread, like a deserialization error, before the position moves past it.
+      // Check for a poison record before advancing the position. This simulates a deserialization error, which a real
+      // consumer throws from poll().
       if (!(await this.#handlePoisonRecord(partition, offsets, records)) || !isStillAssigned()) return;
       assignment.moveTo(partition, nextOffset);
       history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: names });

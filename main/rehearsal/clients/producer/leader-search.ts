@@ -1,5 +1,5 @@
-// Turns a producer's search for a new partition leader into events for the drill's timeline. A search starts with a
-// failed send, reports the leader after each metadata refresh, and ends with the next acknowledgement.
+// Creates timeline events that show a producer looking for a partition's new leader. After a failed send, there is a
+// `refreshed` event for each metadata refresh, and a `recovered` event for the next acknowledgement.
 
 export type LeaderDiscoveryEvent =
   /** A metadata response arrived. `leader` is −1 if the partition has no leader. */
@@ -18,8 +18,8 @@ export class LeaderDiscoveryTracker {
   readonly #searches = new Map<string, Search>();
 
   /**
-   * Starts tracking a partition after a failed produce attempt. `leader` is the broker that the client believed to be
-   * the leader.
+   * Notes a failed produce attempt, so that metadata refreshes are reported for this partition until a send succeeds.
+   * `leader` is the broker that the client believed to be the leader.
    */
   failed(topic: string, partition: number, leader: number): void {
     const key = `${topic}-${partition}`;

@@ -16,8 +16,8 @@ export class PartitionQueue {
   producerEpoch = -1;
   nextSequence = 0;
   /**
-   * Set when it is unknown which sequence the broker expects next. The producer epoch is then bumped before the
-   * partition's next send, which waits until no batch is in flight.
+   * True if it is unknown which sequence the broker expects next. The partition then waits until none of its batches is
+   * in flight, and continues with a new producer epoch.
    */
   needsNewEpoch = false;
 

@@ -60,8 +60,8 @@ export class ProducerMetadata {
 
   /** Increments the producer epoch locally, without InitProducerId, as idempotent producers do (KIP-360). */
   raiseEpoch(): void {
-    // Kafka's producer would request a new producer id at the maximum epoch. This producer is too short-lived to reach
-    // it.
+    // When the epoch reaches its maximum, Kafka's producer requests a new producer id. This producer is too short-lived
+    // to need that.
     this.#producerEpoch = Math.min(this.#producerEpoch + 1, producerEpochMax);
   }
 
@@ -116,7 +116,7 @@ export class ProducerMetadata {
     this.#unchangedRefreshes += 1;
     try {
       const hasChanged = await client.refresh(topics());
-      // Reset the backoff unless this refresh was looking for a new leader and found no change.
+      // The backoff keeps growing only while refreshes of stale metadata return no change.
       if (hasChanged || !this.#isStale) this.#unchangedRefreshes = 0;
       this.noteFresh();
       isDone = true;

@@ -23,7 +23,7 @@ function firstOf(accumulator: RecordAccumulator) {
   return { queue, batch };
 }
 
-test('append returns a send time only when a batch is created or becomes full', () => {
+test('append schedules the sender only when a batch is created or becomes full', () => {
   const accumulator = accumulatorWith({ batchSize: 350 });
   expect(accumulator.append(topicPartition, record, 120, null, 1000)).toBe(1020);
   expect(accumulator.append(topicPartition, record, 120, null, 1001)).toBeNull();
@@ -39,7 +39,7 @@ test('a rejected batch waits for its backoff, unless the partition has a newer l
   expect(accumulator.dueMs(queue, batch, 4)).toBe(0);
 });
 
-test('room() resolves when a batch is removed', async () => {
+test('a wait for buffer.memory ends when a completed batch frees space', async () => {
   const accumulator = accumulatorWith({ bufferMemory: 100 });
   accumulator.append(topicPartition, record, 120, null, 1000);
   expect(accumulator.hasRoom).toBe(false);

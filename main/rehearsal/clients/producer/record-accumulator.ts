@@ -41,7 +41,7 @@ export class RecordAccumulator {
     return this.#bufferedBytes < this.#settings.bufferMemory;
   }
 
-  /** Whether no batch is waiting or in flight. */
+  /** True when no batch is waiting or in flight. */
   get isIdle(): boolean {
     for (const queue of this.queues()) if (queue.waiting.length > 0 || queue.inFlightCount > 0) return false;
     return true;
@@ -130,7 +130,7 @@ export class RecordAccumulator {
     if (this.#isClosed || this.isIdle) for (const wake of this.#idleWaiters.splice(0)) wake();
   }
 
-  /** Resolves all pending `room` and `flush` calls. */
+  /** Releases all callers that are waiting for buffer space or for a flush. */
   close(): void {
     this.#isClosed = true;
     this.wake();

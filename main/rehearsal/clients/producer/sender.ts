@@ -206,8 +206,8 @@ export class Sender {
         next = Math.min(next, upkeepMs);
         continue;
       }
-      // A batch that is due but unsent is waiting for a response or for a connection. Set a timer only to retry the
-      // connection, because a response wakes the sender anyway.
+      // A batch that is due but unsent is waiting for a response or for a connection. A response wakes the sender by
+      // itself, but a reconnect needs a timer.
       const dueMs = this.#dueMs(queue, first);
       if (dueMs > nowMs) next = Math.min(next, dueMs);
       else if (!this.#nodes.isReady(leader)) next = Math.min(next, Math.max(this.#nodes.retryAtMs(leader), nowMs + 1));

@@ -26,12 +26,15 @@ export class DrillNameValidator {
     return this.#file.cluster.schemaRegistry === true || Object.keys(this.#file.registrars).length > 0;
   }
 
-  /** Registers a broker alias, so that later steps can use it. */
+  /**
+   * Records a name that a drill step gave to a broker with `as: NAME`, so that later steps can refer to the broker by
+   * that name.
+   */
   remember(name: string): void {
     this.#aliases.add(name);
   }
 
-  /** Checks that the client exists and returns its name. */
+  /** Reports a problem if the drill file declares no such client. Returns `name` either way. */
   client(kind: ClientKind, name: string, path: DrillFileYamlPath): string {
     const known = Object.keys(this.#file[`${kind}s`]);
     if (!known.includes(name)) this.#missing(kind, name, known, path);
@@ -109,7 +112,10 @@ export class DrillNameValidator {
     return [producers, groups, copiers, programs, registrars].flatMap((each) => Object.keys(each));
   }
 
-  /** Whether this is the registry's internal topic, which drills do not declare. */
+  /**
+   * Whether `topic` is the Schema Registry's internal topic, which a drill file may use without listing it under
+   * `topics`.
+   */
   #isSchemas(topic: string): boolean {
     return this.hasRegistry && topic === schemasTopic;
   }

@@ -1,4 +1,4 @@
-// Plans the topics and clients of a drill file and fills in the defaults.
+// Validates the topics and clients declared in a drill's YAML file and converts them to plans, with defaults filled in.
 
 import {
   findProducerPreset,
@@ -14,8 +14,8 @@ import { parseDurationMs } from '../drill-values.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning.ts';
 
 /**
- * Producer timeouts for the `laptop` cluster profile. They are shorter than Kafka's defaults, so that a drill does not
- * spend long waiting for a frozen leader.
+ * Producer timeouts used unless the drill file sets `cluster.profile: kafka`. They are shorter than Kafka's defaults,
+ * so that a producer gives up sooner on an unresponsive leader.
  */
 const laptopTimeouts = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000 };
 

@@ -58,11 +58,13 @@ function faultAction(step: DrillFileStep, path: DrillFileYamlPath, planning: Pla
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultStepSchemas);
-  // Not a fault step. This includes `hold: 10s`, the legacy spelling of `wait: 10s`.
+  // A fault step has an object as its value. The check also excludes `hold: 10s`, which is the legacy spelling of
+  // `wait: 10s` and not a fault.
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
   const { on } = faultKindDefinition(fault);
-  // In a `hold` step, `from` may name one of the drill's producers. Its name is then used as the client id to match.
+  // For a fault that intercepts a message, `from` may name a producer declared in the drill file. The fault then
+  // applies only to messages whose client id is that name.
   const producer = on === 'message' ? peers.find((each) => each in file.producers) : undefined;
   const from =
     producer === undefined ? peers.map((each) => planPeer(each, [...path, 'from'], planning)) : ['clients' as const];

@@ -1,4 +1,5 @@
-// The report's table of client outages, with the same phases as on the Drills screen.
+// Renders the table of client outages in a drill's HTML report. Each outage is drawn as a bar divided into phases, from
+// the fault to the next acknowledgement.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration } from '../../timeline/format.ts';

@@ -143,7 +143,8 @@ it('escapes markup in every field of an untrusted run file, including numeric fi
         text = report(tampered);
         written += 1;
       } catch {
-        // Throwing on a malformed run is acceptable.
+        // The renderer may throw on the tampered input. The test only requires that it never outputs the markup
+        // unescaped.
       }
       expect(text).not.toContain('<img');
     }
@@ -264,7 +265,7 @@ it('charts a producer that started after the first sample, with gaps for missing
   expect(/<path d="(M[^"]*)"/.exec(chart)?.[1]).toMatch(/^M[\d. ]+M[\d. ]+$/);
 });
 
-it('the report starts with the verdict sentence and the main chart, and ends with the suggested next drill', () => {
+it('the report starts with the summary and the main chart, and ends by suggesting another drill', () => {
   const report = renderHtmlReport(createRun({ drill: 'leader-crash', samples: [sample(100, 5)] }));
   const order = [
     'class="sentence"',
@@ -279,7 +280,7 @@ it('the report starts with the verdict sentence and the main chart, and ends wit
   expect(report).toContain(`highwater drill run ${nextDrillAfter('leader-crash')?.name}`);
 });
 
-it("renders an incident as HTML sections, without embedding the terminal's text report", () => {
+it('renders the outcome of an incident as HTML tables instead of preformatted text', () => {
   const [page = ''] = renderHtmlReport(createRun({ verdict: { ...verdict, incident } })).split('<details>');
   expect(page).toContain('<b class="status">Found and fixed</b>');
   expect(page).toContain('<td>1.1 s</td><td>Repair</td><td>Restart broker 3</td>');

@@ -36,7 +36,7 @@ ${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${outageRehearsalC
 /** A column header: a string for a right-aligned numeric column, or `{ words }` for a left-aligned text column. */
 type Head = string | { readonly words: string };
 
-/** The maximum number of events in the summary. */
+/** The maximum number of events listed under "Main events". */
 const keyEventsMax = 24;
 
 export function renderHtmlReport(run: DrillRunRecord, player: ReplayPlayerScript | null = null): string {
@@ -67,8 +67,8 @@ ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
 }
 
 /**
- * Renders the drill file, the command that repeats the run, and the suggested next drill. Use it only for runs that
- * came from a drill file.
+ * Renders the drill's YAML source, the command that repeats the run, and a suggestion for which drill to run next. Do
+ * not call it for an outage rehearsal.
  */
 function repeatHtml(run: DrillRunRecord): string {
   return `<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>

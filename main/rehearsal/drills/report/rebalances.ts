@@ -41,7 +41,7 @@ const lanesMax = 40;
 export function rebalancesHtml(run: DrillRunRecord): string {
   const origin = run.events[0];
   if (origin === undefined) return '';
-  // Rebalances use the coordinators' wall clock, while report times are relative to the start of the run.
+  // Rebalances carry wall-clock times, while report times are relative to the start of the run.
   const startMs = origin.wallMs - origin.atMs;
   const groups = (run.verdict?.groups ?? []).map(({ group, groupId = group }) => {
     const protocolType = protocolTypeOf(run, groupId);
@@ -58,7 +58,7 @@ export function rebalancesHtml(run: DrillRunRecord): string {
   return groups.every((each) => each === '') ? '' : `<h2>Rebalances</h2>${groups.join('')}`;
 }
 
-/** Returns the protocol type from the group's last recorded view. */
+/** Returns the group's most recently recorded protocol type, or `consumer` if none was recorded. */
 function protocolTypeOf({ snapshot, deltas }: DrillRunRecord, groupId: string): string {
   const views = [...snapshot.groups, ...deltas.flatMap(({ delta }) => delta.groups ?? [])];
   return views.findLast((group) => group.groupId === groupId)?.protocolType ?? 'consumer';

@@ -1,5 +1,5 @@
-// Embeds a run in an HTML report, together with the script that replays it as an animation of the cluster. That script
-// is the only one in the report.
+// Embeds the recorded data of a drill run in its HTML report, together with the script that replays the run as an
+// animation of the cluster. The report has no other executable script.
 
 import { type DrillRunRecord, isWaitStep, type DrillReplayData } from '../../../contract/drill-views.ts';
 import type { ClusterDelta } from '../../../contract/views.ts';

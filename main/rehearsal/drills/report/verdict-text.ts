@@ -1,4 +1,4 @@
-// Renders a run's verdict and its event log as terminal text.
+// Renders the result of a drill (pass or fail, with its measurements) and its event log as terminal text.
 
 import type { DrillRunRecord, DrillVerdict, ElectionRecord } from '../../../contract/drill-views.ts';
 import { classifyWriteOutage } from '../../timeline/client-gaps.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
 import { findElections, computeIsrMetrics } from './elections.ts';
 
-test("splits an election's duration into phases using journal events and client acknowledgements", () => {
+test("splits an election's duration into phases using recorded cluster events and client acknowledgements", () => {
   const at = (monotonicMs: number, source: JournalEvent['source'], entry: JournalEntry): JournalEvent => {
     return { id: `${source}:${monotonicMs}`, source, sequence: 1, wallMs: 0, monotonicMs, cause: null, entry };
   };

@@ -1,5 +1,6 @@
-// Finds the elections of a run and splits their duration into detection, voting, metadata propagation and client
-// discovery. Uses the journal and the clients' acknowledgements.
+// Finds the elections that happened during a drill and splits each into phases: detecting the failure, voting,
+// propagating the metadata, and clients finding the new leader. The times come from recorded cluster events and from
+// the acknowledgements that clients received.
 
 import type { DrillStepRecord, ElectionRecord } from '../../../contract/drill-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
@@ -68,8 +69,8 @@ export function findElections(input: ElectionEvidence): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
-  // Also treat each broker shutdown and kill as a fault. A rolling restart is a single step, but each broker that it
-  // stops can cause an election.
+  // An election is timed from the latest fault before it. Count every broker shutdown and kill as a fault, because one
+  // drill step, such as a rolling restart, can stop several brokers and cause an election each time.
   for (const { entry, monotonicMs } of input.events) {
     if (entry.kind === 'process.stopping' || entry.kind === 'process.killed') faults.push(monotonicMs - input.originMs);
   }
@@ -141,8 +142,8 @@ function partitionElections(input: ElectionEvidence, faults: readonly number[]):
       const acts = leading.find((each) => isSame(each.entry, entry) && each.entry.leaderEpoch === entry.leaderEpoch);
       const actsAtMs = Math.max(acts?.atMs ?? atMs, atMs);
       const nextAtMs = led.find((each) => isSame(each.entry, entry) && each.atMs > atMs)?.atMs ?? Infinity;
-      // If the client still got NOT_LEADER_OR_FOLLOWER after an acknowledgement, it had not found the new leader yet.
-      // That acknowledgement must have come from the old leader.
+      // Attribute an acknowledgement to the old leader if the same client later received NOT_LEADER_OR_FOLLOWER, before
+      // the next election. That error shows that the client had not yet switched to the new leader.
       const isOfOldLeader = ({ client, atMs: answeredMs }: Acknowledgement): boolean =>
         input.notLeaderErrors.some(
           (each) =>

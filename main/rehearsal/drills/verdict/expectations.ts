@@ -1,4 +1,5 @@
-// Checks a drill's expectations and the user's predictions against the measured metrics.
+// Compares the measured metrics with the bounds that the drill file expects, and with the answers that the user gave
+// before the drill ran.
 
 import type { AnsweredQuestion, ExpectationResult } from '../../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../../contract/incident-views.ts';

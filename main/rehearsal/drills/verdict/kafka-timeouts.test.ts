@@ -37,8 +37,8 @@ test("after a leader is killed, findShortenedTimeouts reports only broker.sessio
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
   const slow = { plan: drill('slow-follower'), profile: 'laptop', events: toEvents(shrunk(3)) } as const;
   expect(findTimeoutsBelowKafkaDefaults(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
-  // The cluster profile sets only broker timeouts. Members of a classic group choose their own session timeout, so both
-  // profiles give the same result.
+  // The `laptop` profile shortens only broker timeouts. Members of a classic group choose their own session timeout, so
+  // the result is the same as with the `kafka` profile.
   for (const profile of ['laptop', 'kafka'] as const) {
     const plan = drill('consumer-crash-eager');
     expect(findTimeoutsBelowKafkaDefaults({ plan, profile, events: [] })).toEqual([
@@ -47,7 +47,7 @@ test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s sess
   }
 });
 
-test('reports the request timeout only if a broker was frozen for longer than that timeout', () => {
+test('lists request.timeout.ms as a shortened timeout only if a broker was paused for longer than its value', () => {
   const frozenFor = (ms: number): JournalEvent[] => {
     const entry = { brokerId: 2, pid: 1 } as const;
     const [paused, resumed] = toEvents({ kind: 'process.paused', ...entry }, { kind: 'process.resumed', ...entry });

@@ -13,7 +13,7 @@ export type TimeoutComparisonInput = {
   readonly events: readonly JournalEvent[];
 };
 
-/** Kafka 4.3's default values for the timeouts that a drill may run with a lower value. */
+/** Kafka 4.3's defaults for these timeouts. A drill may use lower values. */
 const defaultsMs = {
   'broker.session.timeout.ms': 9000,
   'controller.quorum.fetch.timeout.ms': 2000,

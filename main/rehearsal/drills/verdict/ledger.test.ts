@@ -7,7 +7,7 @@ import { planDrill } from '../plan-drill.ts';
 
 const plan = planDrill(generateDeliverySemanticsDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
 
-test.each(deliveryFaults)('generateDeliveryLabDrill produces a drill file that parses for the fault $name', (fault) => {
+test.each(deliveryFaults)('generates a valid delivery semantics drill for the fault $name', (fault) => {
   expect(planDrill(generateDeliverySemanticsDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
 });
 
@@ -86,7 +86,7 @@ test('does not count records lost with acks=0 as acknowledged', () => {
   expect(ledgerOf('acks-0', [sending(0)])).toMatchObject({ sent: 1, lost: 1, lostAcknowledged: 0 });
 });
 
-test("counts a copier's lost and duplicated records from its output", () => {
+test('counts the lost and duplicated records of a read-process-write client from its output', () => {
   const copier = plan.copiers[0];
   if (copier === undefined) throw new Error('no copier');
   const copiesByInput = [[4], [], [5, 9]].map((copies, offset) => ({ partition: 0, offset, copies }));

@@ -1,5 +1,5 @@
-// Builds the "ledger" of each producer and copier: how many of its records are in the log once, more than once or not
-// at all, with some example records. The counts are exact, not sampled.
+// Builds a "ledger" for each producer and each read-process-write client: how many of its records are in the log once,
+// more than once or not at all, with some example records. The counts are exact, not sampled.
 
 import type { Ledger, LedgerOutcome, LedgerRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog, HistoryEvent } from '../../delivery-checks/history.ts';

@@ -18,7 +18,7 @@ test.each([
   ['first', [3, 0]],
   ['last', [0, 3]],
 ])(
-  'total recordsLost is unknown if the %s program has not processed all its input and no loss was seen',
+  'the recordsLost total is unknown, not 0, if the %s program still has unprocessed input',
   (_position, waitingCounts) => {
     const programs = new Map(
       waitingCounts.map((waiting) => [
@@ -33,7 +33,7 @@ test.each([
   },
 );
 
-test("total recordsLost reports one program's known losses even if another program's count is unknown", () => {
+test("known losses count toward the recordsLost total even if another program's count is unknown", () => {
   const program = (lost: readonly string[], waiting: number) => ({
     counts: () => ({ records: 10, lost, twice: [], waiting }),
     standstills: 0,

@@ -1,5 +1,5 @@
-// Computes the metrics of a drill run. measures.ts lists their names: `lost` covers all clients, and `lost.checkout`
-// only the client named checkout.
+// Computes the metrics of a drill run. A plain name such as `lost` covers all clients, while `lost.checkout` covers
+// only the client named checkout. All names are listed in measures.ts.
 
 import type { ElectionRecord, GroupVerdict, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { IncidentReport } from '../../../contract/incident-views.ts';
@@ -39,8 +39,10 @@ export function withoutReadBackMetrics(figures: DrillMetrics): DrillMetrics {
 }
 
 /**
- * Computes the metrics of each client, and the totals over all clients. A total of 0 is omitted if any client's value
- * is unknown, so that a check such as `lost: 0` cannot pass on missing data. `brokenMs` is the time of the first fault.
+ * Computes the metrics of each client, and the totals over all clients. `brokenMs` is the time of the first fault.
+ *
+ * A check such as `lost: 0` must not pass on missing data. A summed total is therefore omitted if it is 0 and any
+ * client's value is unknown.
  */
 export function computeClientMetrics(
   producers: readonly ProducerVerdict[],
@@ -181,8 +183,8 @@ function truncatedRecords(events: DrillVerdictInput['events'], topics: ReadonlyS
 }
 
 /**
- * Returns how long after the fault the clients were first affected, the user noticed, the user diagnosed the cause, and
- * the clients recovered. Null means that the event never happened.
+ * Returns four durations, each measured from the fault: until the clients were affected, until the user noticed, until
+ * the user diagnosed the cause, and until the clients recovered. A duration is null if its event never happened.
  */
 export function computeIncidentMetrics({ brokeAtMs, feltAtMs, wellAtMs, onCall }: IncidentReport): DrillMetrics {
   const since = (atMs: number | null | undefined) =>

@@ -21,7 +21,7 @@ const sending = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] =
   };
 };
 
-test('merges overlapping slow writes into one outage, and counts failed writes of any duration', () => {
+test('merges overlapping slow writes into one outage, and treats even a fast failed write as an outage', () => {
   const sentRecords = [
     sending(1000, 1010),
     sending(1100, 1900),
@@ -36,7 +36,7 @@ test('merges overlapping slow writes into one outage, and counts failed writes o
   ]);
 });
 
-test('merges consecutive writes that fail immediately into one outage', () => {
+test('consecutive failed writes form a single outage, even if each fails immediately', () => {
   const refused = Array.from({ length: 80 }, (_, index) => sending(1000 + index * 1000, 1002 + index * 1000, 'failed'));
   const sentRecords = [sending(900, 905), ...refused, sending(81_000, 81_005), sending(82_000, 82_004, 'failed')];
   const gaps = findWriteOutages('checkout', 'payments', sentRecords, 0);
@@ -53,7 +53,7 @@ test('firstFaultAtMs returns the start time of the first step that injects a fau
   const file = fileURLToPath(new URL('../catalog/consumer-crash-eager.yaml', import.meta.url));
   const { steps } = planDrill(readFileSync(file, 'utf8'), 'a drill');
   const records = steps.map((_, index) => step(index, index === 2 ? 'load' : 'wait', index * 1000));
-  // The third step crashes a member.
+  // The third step, which starts at 2000 ms, crashes a consumer.
   expect(firstFaultAtMs({ steps: records, plan: { steps } })).toBe(2000);
   expect(firstFaultAtMs({ steps: [step(0, 'wait', 5), step(1, 'fault', 700)], plan: { steps: [] } })).toBe(700);
   expect(firstFaultAtMs({ steps: [step(0, 'wait', 5)], plan: { steps: [] } })).toBe(0);

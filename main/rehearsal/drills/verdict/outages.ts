@@ -5,7 +5,7 @@ import type { SentRecord } from '../../clients/paced-producer.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
-/** A record that takes at least this long to be acknowledged counts as write unavailability. */
+/** Writes count as unavailable while a record waits for an acknowledgement that takes at least this long. */
 const unavailableFromMs = 250;
 
 /**

@@ -39,13 +39,13 @@ test('mentions records that consumers skipped or duplicated, even if the logs ar
   );
 });
 
-test('mentions reprocessed records only if the drill file checks the workedAgain metric', () => {
+test('the summary mentions reprocessed records only if the drill has an expectation for their count', () => {
   const measures = { 'workedAgain.billing': 35 };
   expect(summary(measures)).not.toContain('again');
   expect(summary(measures, ['workedAgain.billing', 35])).toContain('; billing: 35 processed again.');
 });
 
-test('describes failed expectations', () => {
+test('the summary gives the actual and the expected value of each failed expectation', () => {
   expect(summary({ skipped: 98 }, ['skipped', 0])).toBe(
     '705 acknowledged, 0 lost, 0 duplicated, 0 reordered; Never processed by the group: 98, expected 0.',
   );

@@ -10,8 +10,8 @@ export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
   /**
-   * The results of the drill's metric checks. The outcome of an on-call exercise is not among them; it is passed in
-   * `incident`.
+   * The results of comparing metrics with their expected values. For an incident, omit the checks of the diagnosis and
+   * the repair, because the summary derives those from `incident`.
    */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,
@@ -19,8 +19,8 @@ export function summarizeVerdict(
 ): string {
   if (failure !== null) return `The run failed: ${failure}.`;
   const expectedMeasures = expectations.map(({ measure }) => measure);
-  // Report consumer failures as well as producer counts, because a record can be safely in the log and still never be
-  // processed.
+  // Report consumer failures in addition to the producers' record counts. Those counts do not reveal a record that was
+  // stored but never processed.
   const counted = [countedText(producers, measures), ...describeConsumerFailures(measures, expectedMeasures)].join(
     '; ',
   );

@@ -1,5 +1,5 @@
-// Computes the result (verdict) of a drill run. A run passes if it completed and all its metric checks passed. By
-// default, the checks include that no Kafka delivery guarantee was violated.
+// Computes the result (verdict) of a drill run. A run passes if it completed and met all its expectations. Unless the
+// drill file says otherwise, one expectation is that no Kafka delivery guarantee is violated.
 
 import type { DrillVerdict, LostRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
@@ -80,7 +80,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
 }
 
 /**
- * Returns the logs without those of dead-letter topics. A record that was copied there would otherwise count as a
+ * Filters out the logs of dead-letter topics. A record that was copied to such a topic would otherwise count as a
  * duplicate.
  */
 function withoutDeadLetters({ logs, plan, prefix }: DrillVerdictInput): readonly FinalLog[] {

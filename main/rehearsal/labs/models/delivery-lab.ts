@@ -1,5 +1,5 @@
-// The delivery-semantics lab runs seven producer and consumer configurations under the same fault. This module
-// generates a drill file for each fault.
+// The delivery-semantics lab compares how seven producer and consumer configurations cope with a fault that the user
+// selects. This module generates the YAML scenario (drill file) that runs the comparison.
 
 export type DeliveryClientConfig = {
   /** The client's name in the drill. */

@@ -78,7 +78,7 @@ test('a composite key spreads a hot key over several partitions, but adding part
   expect(more.flows[0]?.to.size).toBe(1);
 });
 
-test('spreads the load evenly without keys', () => {
+test('spreads records that have no key evenly over the partitions', () => {
   const { skew, partitions } = computeKeyLoad(setup, keys, { ...layout, keying: { kind: 'none' } });
   expect(skew.gini).toBeCloseTo(0, 9);
   expect(skew.hottestOverEven).toBeCloseTo(1, 9);

@@ -11,7 +11,10 @@ export type KeyTrafficByPartition = {
   /** The record key, or null for the entry that combines all remaining keys. */
   readonly key: string | null;
   readonly share: number;
-  /** Maps each partition to the fraction of all records that have this key and go to that partition. */
+  /**
+   * How this key's traffic is split over the partitions. Maps a partition number to a fraction of the topic's total
+   * traffic.
+   */
   readonly to: ReadonlyMap<number, number>;
 };
 
@@ -55,8 +58,8 @@ export function isHotKey(key: { readonly share: number }, setup: KeySkewLabSetup
 }
 
 /**
- * A key as the producer sends it. For a composite key such as `shoes|3`, `of` is the original key `shoes`. Otherwise
- * `of` equals the key.
+ * A key as the producer sends it. A hot key may get a suffix to spread its load, so that `shoes` becomes `shoes|3`. The
+ * `of` field holds the key without the suffix.
  */
 export type HashedKeyWithOriginal = HashedKey & { readonly of: string };
 
@@ -162,8 +165,8 @@ const utilisationMax = 0.8;
 export type RequiredConsumerCount = { readonly members: number; readonly busiest: number };
 
 /**
- * Returns the smallest number of consumers that can keep up with the stream if its keys stay unchanged. Returns null if
- * that would take more consumers than `membersMax` or than there are partitions.
+ * Returns the smallest number of consumers that can keep up when records are partitioned by their original keys,
+ * without suffixes. Returns null if that would take more consumers than `membersMax` or than there are partitions.
  */
 export function findRequiredConsumerCount(
   setup: KeySkewLabSetup,
@@ -229,7 +232,10 @@ export function findMovedKeys(
   };
 }
 
-/** Returns the partitions that a key's records go to, or an empty list if records have no key. */
+/**
+ * Returns the partitions that receive the records for `key`. There can be several if the key is hot and is sent with
+ * varying suffixes. Returns an empty list if `layout` sends records without keys.
+ */
 export function findPartitionsForKey(
   setup: KeySkewLabSetup,
   keys: readonly HashedKey[],

@@ -1,5 +1,5 @@
-// Generates the key distributions ("key streams") of the key-skew lab: the keys and each key's share of the records.
-// The UI's predictions and the lab's producer both use them.
+// Generates the record keys for the key-skew lab (a demonstration of hot partitions), each with its fraction of the
+// traffic. The UI's predictions and the lab's producer both use these keys.
 
 import type { KeyTrafficShare, KeyDistribution } from '../../../contract/lab-views.ts';
 import { murmur2 } from '../../../wire/protocol/partitioning.ts';
@@ -24,7 +24,10 @@ export function hashKey(key: string): number {
   return murmur2(ascii, key.length);
 }
 
-/** Returns the keys, hottest first. Their shares sum to 1 unless there are none. */
+/**
+ * Returns the distribution's keys, hottest first, each with its fraction of the total traffic. Keys with no traffic are
+ * omitted.
+ */
 export function expandKeyDistribution(stream: KeyDistribution): readonly HashedKey[] {
   const weighed = weightsOf(stream).filter(({ weight }) => weight > 0);
   const total = weighed.reduce((sum, { weight }) => sum + weight, 0);

@@ -1,5 +1,5 @@
-// Generates the drill files that compare rebalance protocols. In each drill, a member joins, leaves or dies in three
-// groups that read the same topic with different protocols.
+// Generates the drill files that compare rebalance protocols. Three groups read the same topic, each with a different
+// protocol, and in every group one member joins, leaves or dies.
 
 export type RebalanceGroupConfig = {
   /** The consumer group's name in the YAML that `generateRebalanceComparisonDrill` produces. */
@@ -32,7 +32,9 @@ export const rebalanceEvents: readonly RebalanceEvent[] = [
 const verbs = { joins: 'addMember', leaves: 'stopMember', dies: 'crashMember' } as const;
 const membersAfter = { joins: 4, leaves: 2, dies: 2 } as const;
 
-/** Returns the name of the drill for an event. Saved runs are looked up by this name. */
+/**
+ * Returns the name of the drill in which a group member joins, leaves or dies. Saved runs are looked up by this name.
+ */
 export const rebalanceDrillName = (event: RebalanceEvent['name']): string => `rebalance-member-${event}`;
 
 export function generateRebalanceComparisonDrill({ name, title, story }: RebalanceEvent): string {

@@ -26,7 +26,10 @@ export function readConnectJson(envelope: Json): unknown {
   return jsonToDecodedValue(envelope.get('payload') ?? null, envelope.get('schema'));
 }
 
-/** Converts JSON to a decoded value, with the logical types of a Connect schema if there is one. */
+/**
+ * Converts parsed JSON to Maps, arrays and scalars. If a Kafka Connect schema is given, its decimal, date and time
+ * types are decoded too.
+ */
 export function jsonToDecodedValue(json: Json, schema?: Json): unknown {
   const schemaObject: JsonObject = isObject(schema) ? schema : new Map();
   const typed = typedValue(json, schemaObject);

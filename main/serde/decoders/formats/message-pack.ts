@@ -14,8 +14,8 @@ const options: DecoderOptions = {
 /** Decodes one MessagePack value. Throws SchemaDecodeError if the bytes are invalid. */
 export function readMessagePack(bytes: Uint8Array): unknown {
   if (!isMessagePack(bytes)) throw new SchemaDecodeError('not MessagePack: the bytes are not exactly one value');
-  // The library returns plain objects, which would reorder numeric keys and merge 1 with "1". Each key is therefore
-  // replaced by a unique property name that holds its index in `keys`.
+  // The library returns maps as plain objects, which would reorder numeric keys and merge 1 with "1". Store the real
+  // keys in this array, and give the library the stand-in names `#0`, `#1` and so on.
   const keys: unknown[] = [];
   const mapKeyConverter = (key: unknown): string => `#${keys.push(key) - 1}`;
   return decodeMessagePackOrCbor(

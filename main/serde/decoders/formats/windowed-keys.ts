@@ -15,8 +15,8 @@ const layouts = {
 
 export type WindowKind = keyof typeof layouts;
 /**
- * The window kinds in the order in which they are tried. The longest suffix comes first, because a session window's key
- * would also pass as a time window's key.
+ * The kinds of windowed key, in the order in which they are tried. Session windows come first: their keys end in two
+ * timestamps, so they would also pass as time window keys, which end in one.
  */
 export const windowKinds: readonly WindowKind[] = ['session-window', 'window-store', 'time-window'];
 

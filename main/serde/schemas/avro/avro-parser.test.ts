@@ -14,7 +14,7 @@ test.each([true, false])('accepts a union of two type references written as {"ty
   expect(() => parseUnion([{ type: 'R' }, { type: 'E' }], isNew)).not.toThrow();
 });
 
-test('rejects a union listing a type by both short and full name only when registering the schema', () => {
+test('rejects the union ["R", "shop.R"] as a duplicate in a new schema, but not in an existing one', () => {
   expect(() => parseUnion(['R', 'shop.R'], true)).toThrow('shop.R is in a union twice');
   expect(() => parseUnion(['R', 'shop.R'], false)).not.toThrow();
 });

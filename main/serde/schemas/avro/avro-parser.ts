@@ -74,7 +74,8 @@ export class AvroParser {
   }
 
   /**
-   * Parses one schema. Throws JsonProblem if the text is not JSON, and InvalidSchema if it is not a valid Avro schema.
+   * Parses one schema. Throws JsonParseError if the text is not JSON, and InvalidSchema if it is not a valid Avro
+   * schema.
    */
   parse(text: string): AvroType {
     const type = this.#read(text);
@@ -293,8 +294,8 @@ function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
  * Returns a union branch's name, for detecting duplicates. As in Avro's Java library, a named type uses its full name,
  * and any other type uses its kind, such as "array".
  *
- * References are resolved in the namespace `space`. Pass null to compare them as written, so that an already registered
- * union such as ["R", "shop.R"] is not rejected as a duplicate.
+ * A type reference is resolved in the namespace `space`, so "R" becomes "shop.R". If `space` is null, it is left as
+ * written. This is for already registered schemas, which must still load even if they list both "R" and "shop.R".
  */
 function nameInUnion(branch: AvroType, schema: Json, space: string | null): string {
   if (branch.kind !== 'reference') return 'name' in branch ? fullName(branch.name) : branch.kind;

@@ -38,8 +38,8 @@ export function createAvroReader(type: AvroType, { namesBranches = false } = {})
 }
 
 /**
- * Like `createAvroReader`, but wraps a union value in its branch name if the branch would otherwise be ambiguous.
- * Returns null if the schema has no ambiguous union.
+ * Like `createAvroReader`, but names the union branch, as in {"string": "text"}, where two branches look the same in
+ * JSON. Returns null if the schema has no such union, in which case `createAvroReader` is enough.
  */
 export function createUnionDisambiguatingAvroReader(type: AvroType): ReadBytes | null {
   const compiler = new Compiler('alike');

@@ -142,8 +142,8 @@ class AvroWriter {
     for (const [position, index] of candidates.entries()) {
       const problem = this.#tracker.attempt(() => this.#branch(branches, index, value));
       if (problem instanceof AmbiguousBranch) throw problem;
-      // Do not stop at the first match if the next candidate is a record type, because the value may match that type
-      // too. A field's default value is an exception: it uses the first branch that matches.
+      // If the next candidate is a record type, keep trying after a match: that type may fit better, or make the value
+      // ambiguous. A field's default value just takes the first match.
       const hasNextRecordCandidate = !this.#isDefault && isRecord(branches[candidates[position + 1] ?? -1]);
       if (problem === null && written.size === 0 && !hasNextRecordCandidate) return;
       if (problem === null) written.set(index, this.out.writtenFrom(start));

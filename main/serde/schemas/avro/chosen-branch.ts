@@ -36,8 +36,8 @@ function writableBranches(branches: readonly AvroType[], value: Json): readonly 
 }
 
 /**
- * Picks a union branch for a value that no branch can encode directly. A value such as {"int": 5} gets the branch that
- * it names. Any other value gets the most likely branch.
+ * Picks a union branch for a value that is not valid as written. A wrapper such as {"int": 5} gets the branch that it
+ * names. Any other value gets the branch that best fits its JSON type, if there is one.
  */
 function guessBranch(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [first] = candidateBranches(branches, value);

@@ -32,7 +32,7 @@ const avroTemporalTypes: Readonly<Record<string, LogicalType>> = {
 
 /**
  * The date and time types of Kafka Connect and Debezium, keyed by Avro type and Connect schema name. Debezium's numeric
- * timestamps are local times: it uses them for columns without a time zone, and writes the others as ISO 8601 strings.
+ * timestamps are local times, because they come from database columns without a time zone.
  */
 const connectTemporalTypes: Readonly<Record<string, LogicalType>> = {
   'int org.apache.kafka.connect.data.Date': { kind: 'date', unitNanoseconds: nanosecondsPerDay },

@@ -10,8 +10,8 @@ export type InputFormDescription = { readonly words: string } & (
   | { readonly kind: 'enum'; readonly symbols: readonly Json[] }
   | { readonly kind: 'number' | 'truth' | 'null' | 'any' }
   /**
-   * `isFree` is true for text without a required format, for which the empty string is a valid value. The form can then
-   * offer a button that sets the field to the empty string.
+   * `isFree` is true if the text has no required format and may be empty. The form then offers a button that sets an
+   * omitted field to the empty string.
    */
   | { readonly kind: 'text'; readonly isFree?: boolean }
 );

@@ -15,7 +15,10 @@ const stepsMax = 20;
  */
 const optionsMax = 2000;
 
-/** Counters that are checked against `stepsMax` and `optionsMax` while the form of one subschema is built. */
+/**
+ * Counters that limit the recursion of `formOf`: `steps` is the nesting depth of alternatives such as `oneOf`, and
+ * `options.count` is the number of subschemas visited so far.
+ */
 type WorkDone = { readonly steps: number; readonly options: { count: number } };
 
 export function buildJsonSchemaForm(root: Json): InputFormDescription {

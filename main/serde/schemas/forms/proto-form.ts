@@ -1,4 +1,4 @@
-// Builds the input form description for a Protobuf message. Pure.
+// Describes the input form in which a user enters a Protobuf message. Pure.
 
 import { findTextConverterForMessageType } from '../protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ProtoFieldValueType } from '../protobuf/message-types.ts';

@@ -108,7 +108,7 @@ test('clears the other fields of a oneof when one is set, and finds a field by i
   expect(printJson(withFieldValue(given, fieldsOf(form), field(form, 'cash'), new Map()))).toBe('{"id":1,"cash":{}}');
 });
 
-test('supports JSON Schema references, alternatives and additional properties', () => {
+test('builds form fields from a JSON Schema with $ref, oneOf and additionalProperties', () => {
   const schema: WriterSchema = {
     kind: 'JSON',
     text: JSON.stringify({

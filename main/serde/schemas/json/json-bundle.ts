@@ -45,7 +45,7 @@ export function bundleJsonSchema(document: Json, references: readonly Referenced
 
 class Bundler {
   readonly #documents: JsonSchemaRefResolver;
-  /** The schemas that are referred to, with their names in `$defs`. */
+  /** The `$ref` targets found so far, each with the name that it will have in the bundle's `$defs`. */
   readonly #targets = new Map<Json, { readonly name: string; readonly location: JsonSchemaLocation }>();
 
   constructor(documents: JsonSchemaRefResolver) {
@@ -63,8 +63,8 @@ class Bundler {
   }
 
   /**
-   * Copies a subschema and rewrites its references to point into the bundle. `outer` is the location of its parent.
-   * `start` is the location of the main or referenced schema that is being copied.
+   * Copies the subschema `json` and rewrites its references to point into the bundle. `outer` locates its parent.
+   * `start` locates the schema at which the recursive copy began: the main schema or a `$ref` target.
    */
   #copy(json: Json, outer: JsonSchemaLocation, start: JsonSchemaLocation): Json {
     if (isArray(json)) return json.map((each) => this.#copy(each, outer, start));
@@ -75,8 +75,8 @@ class Bundler {
     const copy = new Map<string, Json>();
     for (const [keyword, value] of json) {
       if (referenceKeywords.has(keyword) && typeof value === 'string') {
-        // If the reference does not resolve against the nearest `$id`, resolve it against `start`. This supports
-        // schemas that give each subschema an `$id` but still use "#" to mean the whole file.
+        // If the reference does not resolve against the nearest `$id`, try the schema at which the copy began
+        // (`start`). Some schemas give each subschema an `$id` but still use "#" to mean the whole file.
         copy.set('$ref', this.#pointer(value, location) ?? this.#pointer(value, start) ?? value);
       } else if (schemaKeywords.has(keyword)) copy.set(keyword, this.#copy(value, location, start));
       else if (mapKeywords.has(keyword) && isObject(value)) copy.set(keyword, copyAll(value));

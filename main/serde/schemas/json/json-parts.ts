@@ -1,4 +1,4 @@
-// Resolves JSON Schema references and merges schemas that apply together. Pure.
+// Resolves `$ref` in a bundled JSON Schema, and merges subschemas, such as the parts of an `allOf`. Pure.
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 

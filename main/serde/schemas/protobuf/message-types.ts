@@ -97,8 +97,8 @@ export class ProtoMessageTypes {
   }
 
   /**
-   * The full names of the main file's message types. Only these types can be identified by the message indexes in
-   * Confluent's framing.
+   * The full names of the main file's message types, without generated map entry types. The message indexes in
+   * Confluent's framing cannot identify a type in another file.
    */
   get mainFileNames(): readonly string[] {
     return declaredNames(this.#roots.flatMap(withNested));
@@ -147,8 +147,8 @@ export class ProtoMessageTypes {
   }
 
   /**
-   * Whether this is an entry type that protoc generated for a map field. `names` omits these types, but a record's
-   * message indexes can still select one.
+   * Whether this is an entry type that protoc generated for a map field. Such types are not offered to the user, but
+   * Confluent's message indexes can refer to one.
    */
   #isEntryType(fullName: string): boolean {
     const type = this.#names.find(`.${fullName}`, '')?.type;
@@ -260,8 +260,8 @@ export class ProtoMessageTypes {
   }
 
   /**
-   * Picks the main file, to which Confluent's message indexes refer. It is the last file that no other file depends on
-   * for a message type.
+   * Picks the main file, to which Confluent's message indexes refer. This is the file whose message types no other file
+   * uses. If several qualify, the last one in the schema text wins.
    */
   #mainFile(): ProtoFile | null {
     const files = this.#files.filter((file) => rootsOf(file).length > 0);
@@ -278,7 +278,9 @@ export class ProtoMessageTypes {
   }
 }
 
-/** A field with the context of its declaration. Type names are resolved from `scope`. */
+/**
+ * A field and where it was declared. `scope` is the enclosing message or package, from which type names are resolved.
+ */
 type DeclaredField = {
   readonly field: FieldDeclaration;
   readonly scope: string;

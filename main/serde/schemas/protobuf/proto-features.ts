@@ -19,8 +19,8 @@ export function resolveFileFeatures({ syntax, options }: ProtoFile): ProtoEditio
 }
 
 /**
- * Overrides the inherited features with the feature options of a file or field. This is done even in files without an
- * edition, because a schema that a registry prints from a compiled descriptor can have feature options but no edition.
+ * Overrides the inherited features with the feature options of a file or field. This also applies to files that declare
+ * no edition, because a registry can return such files with feature options.
  */
 export function applyFeatureOptions(
   inherited: ProtoEditionFeatures,

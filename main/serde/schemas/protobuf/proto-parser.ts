@@ -76,8 +76,8 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // The schema registry rejects editions, as Confluent's does. It parses through `parseProto`, where
-          // `isOneOfMany` is false. The message encoder and decoder use `parseProtoFiles`, which accepts editions.
+          // Only the schema registry parses a single file, and like Confluent's registry it rejects editions. The
+          // message encoder and decoder always set `isOneOfMany`, so they accept editions.
           if (!isOneOfMany) tokens.fail('editions can’t be registered as text. Use syntax = "proto3" or "proto2"');
           tokens.expect('=');
           syntax = tokens.text();

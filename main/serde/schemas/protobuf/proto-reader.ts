@@ -56,8 +56,8 @@ export class ProtoReader {
    * Decodes a message's fields up to the end of the input. For a proto2 group, pass its field number as `group`, and
    * decoding stops at the group's end tag.
    *
-   * If a singular message field occurs twice, Protobuf merges the occurrences, so `earlier` holds the value decoded so
-   * far. Values that were already converted to another form, such as a Timestamp, are replaced instead of merged.
+   * If a singular message field occurs twice, `earlier` is its first value, and the new fields are merged into it as
+   * Protobuf requires. Types with a special JSON form, such as Timestamp, are replaced instead.
    */
   #message(reader: ByteReader, type: MessageType, group: number | null = null, earlier?: unknown): unknown {
     if (reader.path.length > depthMax) reader.fail('the message is nested too deeply');
@@ -96,8 +96,8 @@ export class ProtoReader {
   }
 
   /**
-   * Decodes one value of a field. Group encoding is accepted for any message field, because a registered schema may
-   * declare a proto2 group as an ordinary message.
+   * Decodes one value of a field. Any message field may be encoded as a proto2 group (between start and end tags),
+   * because a registered schema may declare such a group as an ordinary message.
    */
   #single(reader: ByteReader, { number, type }: MessageField, wire: number, earlier?: unknown): unknown {
     if (type.kind === 'message' && wire === groupWireTypes.start) return this.#message(reader, type, number, earlier);

@@ -12,8 +12,8 @@ export type PlainMechanismOptions = {
 };
 
 /**
- * A valid PLAIN message has three NUL-separated parts. As in Kafka, the error for a message with more parts always
- * reports "got 4".
+ * One more than the three NUL-separated parts of a valid PLAIN message, which is enough to detect extra parts. As in
+ * Kafka, the error then always reports "got 4".
  */
 const partsMax = 4;
 

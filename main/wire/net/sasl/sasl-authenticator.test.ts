@@ -110,8 +110,8 @@ describe('SaslAuthenticator states', () => {
     expect(response).toMatchObject({ errorCode: ErrorCode.NONE, errorMessage: '', sessionLifetimeMs: 0 });
     expect(client.source.principal).toBe('User:alice');
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
-    // This session never expires, so a further SaslHandshake does not start a re-authentication. It goes to the request
-    // handler, which returns ILLEGAL_SASL_STATE.
+    // Only a session that expires can be re-authenticated. On this one, a second SaslHandshake is served as an ordinary
+    // request, and its handler returns ILLEGAL_SASL_STATE.
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
   });
 
@@ -202,7 +202,7 @@ describe('SCRAM', () => {
     expect(client.source.principal).toBe('User:user');
   });
 
-  it("authenticates a delegation token's holder as its owner, and ends the session when the token expires", () => {
+  it("a delegation token logs in as the token's owner, and the session ends when the token expires", () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256');
     const bare = 'n=token,r=rOprNGfwEbeRWgbNEkqO,tokenauth=true';
@@ -277,7 +277,7 @@ describe('re-authentication (KIP-368)', () => {
     expect(client.source.principal).toBe('User:alice');
   });
 
-  it('rejects re-authentication with a different mechanism when the first token arrives, as Kafka does', async () => {
+  it('re-authentication with a different mechanism passes SaslHandshake but fails at SaslAuthenticate, as in Kafka', async () => {
     const client = await loggedIn();
     expect(client.handshake('SCRAM-SHA-256').response?.errorCode).toBe(ErrorCode.NONE);
     expect(client.token(rfc.clientFirst).step).toMatchObject({

@@ -91,8 +91,8 @@ export class SaslAuthenticator implements Authenticator {
   #begin(frame: Buffer, allowsApiVersions: boolean): AuthenticatorDecision {
     const { header, reader } = open(frame);
     if (header.api.key === ApiKey.ApiVersions && allowsApiVersions) {
-      // Stay in the initial state if the ApiVersions version is unsupported, so that the client can retry with an older
-      // one.
+      // Allow only one ApiVersions request. A request of an unsupported version does not count, so that the client can
+      // retry with an older version.
       if (includesVersion(apiVersionsApi.versions, header.apiVersion)) this.#state = { kind: 'versions-sent' };
       return { kind: 'serve' };
     }

@@ -27,8 +27,8 @@ export type BearerToken = {
   readonly value: string;
   readonly extensions: Readonly<Record<string, string>>;
   /**
-   * Removes this token from the cache. Called when a login with it fails for a reason other than rate limiting. Returns
-   * true if a retry with a new token may succeed.
+   * Removes this token from the cache. Called when the broker rejects a login with the token, unless the reason is rate
+   * limiting. Returns true if a retry with a new token may succeed.
    */
   readonly discard?: () => boolean;
 };
@@ -66,8 +66,8 @@ export class LoginError extends Error {
 }
 
 /**
- * The most SCRAM iterations that the client accepts, so that a server cannot make it compute indefinitely. Kafka allows
- * at most 16,384.
+ * The most SCRAM iterations that the client accepts, so that a server cannot make it compute indefinitely. The limit is
+ * well above Kafka's own maximum of 16,384.
  */
 const iterationsMax = 100_000;
 const nonceBytes = 18;

@@ -1,4 +1,4 @@
-// Checks that tokens are accepted and rejected as Kafka's brokers would.
+// Checks that OAUTHBEARER tokens are validated by the same rules as in Kafka's brokers.
 
 import { createSign, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
 import { describe, expect, it } from 'vitest';

@@ -1,8 +1,8 @@
 import type { CompressionType } from '../compression-type.ts';
 
 /**
- * Thrown if zstd is used before its WebAssembly build has loaded, which only Node versions without built-in zstd need.
- * Retry after `await prepareCompression(error.codec)`.
+ * Thrown if zstd is used before its WebAssembly build has loaded. This happens only on Node versions without built-in
+ * zstd. Retry after `await prepareCompression(error.codec)`.
  */
 export class CodecNotLoadedError extends Error {
   override readonly name = 'CodecNotLoadedError';

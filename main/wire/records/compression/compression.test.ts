@@ -138,8 +138,8 @@ test("the native and WebAssembly LZ4 codecs read each other's blocks", () => {
     expect(portable.uncompressSync(native.compressSync(plain)).equals(plain)).toBe(true);
     expect(native.uncompressSync(portable.compressSync(plain)).equals(plain)).toBe(true);
   }
-  // An LZ4 frame gives only an upper bound for a block's uncompressed size. The decoder must therefore accept a length
-  // prefix that is larger than the real output.
+  // A block passed to this codec starts with its uncompressed length in four bytes. An LZ4 frame gives only an upper
+  // bound for that length, so the decoder must accept a value that is too large.
   const packed = native.compressSync(text);
   packed.writeUInt32LE(text.length + 100_000);
   expect(portable.uncompressSync(packed).equals(text)).toBe(true);

@@ -1,5 +1,5 @@
-// The LZ4 frame format. Frames are parsed here and only blocks go to the library. This bounds the output, allows
-// skipping the incorrect header checksum of message format 0, and is twice as fast as the library's frame API.
+// The LZ4 frame format. Frames are parsed here and only blocks go to the library. This makes it possible to limit the
+// output size and to skip the incorrect header checksum of message format 0.
 
 import { getLz4BlockCodec } from './lz4-blocks.ts';
 import { OutputTooLargeError } from './output-too-large.ts';

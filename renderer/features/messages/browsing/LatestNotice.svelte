@@ -1,5 +1,6 @@
 <!--
-  The status line of the "Per key" view, which shows the latest value of each key. It warns when keys are missing.
+  The status line of the "Per key" view, which shows the latest value of each key. It warns when the list may not
+  include every key.
 -->
 <script lang="ts">
   import { formatCount, plural } from '../../../text/format.ts';

@@ -7,7 +7,10 @@ import type { RouteQuery } from '../../../state/route.ts';
 import { withRecentQuery } from './query-history.ts';
 
 const visitsMax = 30;
-/** Queries longer than this (as JSON) are not remembered. A link can carry a query of any length. */
+/**
+ * A query whose JSON is longer than this is not recorded as a visit. Queries can come from links, so their length is
+ * otherwise unbounded.
+ */
 const queryLengthMax = 8_192;
 const visitsEntry = 'messages.visits';
 const columnsPrefix = 'messages.columns:';
@@ -42,8 +45,8 @@ export class BrowsingPreferences {
   }
 
   /**
-   * Remembers the topic's current query, which runs automatically on the next visit. The caller must therefore not pass
-   * a filter expression from a link until the user has clicked "Apply filter".
+   * Remembers the topic's current query, which runs automatically on the next visit. A filter expression from a link is
+   * untrusted and must not run without confirmation, so do not pass one until the user has clicked "Apply filter".
    */
   recordVisit(topic: string, query: RouteQuery): void {
     if (JSON.stringify(query).length > queryLengthMax) return;

@@ -1,5 +1,5 @@
-// Finds, names and reads the message fields that can be table columns. Paths are written as in filter expressions, for
-// example `value.items[0].sku` or `headers["trace-id"]`. Pure.
+// Parses, suggests and evaluates the paths of message fields that can be shown as table columns. Paths are written as
+// in filter expressions, for example `value.items[0].sku` or `headers["trace-id"]`. Pure.
 
 import type { DecodedKeyOrValue, MessageView } from '../../../../main/contract/endpoints/messages.ts';
 import { isJson } from '../../../../main/serde/json/exact-json.ts';

@@ -56,8 +56,7 @@ export class FileImport {
   /** The produce result of each record in the preview table, by the record's index in the file. */
   outcomes = $state.raw<ReadonlyMap<number, RecordProduceResult>>(new Map());
   /**
-   * Records that failed to write and are not among the dialog's preview rows, up to `refusedShownMax`. The dialog lists
-   * them after the preview rows so that the user sees their errors.
+   * Extra table rows that show the errors of failed records outside the preview. At most `refusedShownMax` are kept.
    */
   refusedRecords = $state.raw<readonly PreviewRecord[]>([]);
 

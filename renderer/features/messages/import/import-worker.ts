@@ -31,9 +31,12 @@ export type ImportWorkerRequest =
 
 export type ImportWorkerResponse =
   | { readonly kind: 'found'; readonly job: number; readonly found: ImportScanResult }
-  /** A progress update. It replaces the record counts of the last `found` message and keeps its preview. */
+  /**
+   * Reports the scan's progress. It carries only the updated record counts, so the page keeps the preview that it
+   * already has.
+   */
   | { readonly kind: 'counted'; readonly job: number; readonly counts: ImportScanStatistics }
-  /** The next batch to write. `portion` is null at the end of the file. */
+  /** `portion` is the next batch to write, or null at the end of the file. */
   | { readonly kind: 'portion'; readonly job: number; readonly portion: ImportBatch | null }
   | { readonly kind: 'failed'; readonly job: number; readonly message: string };
 

@@ -1,4 +1,4 @@
-// Sizes and writes the batches of an import, and describes failures.
+// Helpers for writing the batches of an import: size limits, the write request and error messages.
 
 import type { EngineTransport, OutputOf } from '../../../../main/contract/contract.ts';
 import { unknownOutcomeCodes } from '../../../../main/contract/endpoints/messages.ts';
@@ -44,7 +44,8 @@ export async function writeBatch(
     return await bridge.request('messages.import', { topic, records, firstTold });
   } catch (error) {
     const { code, message, advice } = toDisplayableError(error);
-    // Append the error's advice, because it warns the user when the records may have been written.
+    // Include the error's hint (`advice`). After a timeout or a lost connection, it warns that the write may have
+    // succeeded.
     const words = advice === null ? message : `${message} ${advice}`;
     return { written: 0, refused: lines.length, unconfirmed: 0, told: [], refusal: { code, message: words } };
   }

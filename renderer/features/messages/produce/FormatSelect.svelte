@@ -1,4 +1,7 @@
-<!-- Selects how a key or value is encoded: as text, a number, raw bytes, or with a registry or saved schema. -->
+<!--
+  Selects how a key or value is encoded: as text, a number or raw bytes, or with a schema. The schema can come from the
+  registry or be saved in the app.
+-->
 <script lang="ts">
   import { type SavedSchema, savedSchemaKindLabels } from '../../../../main/serde/decoders/schema-decoders.ts';
   import { encoderChoices, type KeyOrValueDraft } from '../record-draft.ts';
@@ -25,7 +28,10 @@
   const ownPrefix = 'own:';
   const another = 'another';
   const offered = $derived([...(subjects.topicSubject === null ? [] : [subjects.topicSubject]), ...subjects.others]);
-  /** The selected schema. It may be missing from `offered` when an existing message is produced again. */
+  /**
+   * The selected schema. It may not be among the `offered` subjects, for example when the form was filled from an
+   * existing message that uses another topic's schema.
+   */
   const current = $derived(part.schema?.schema ?? null);
   const chosen = $derived(
     current === null ? part.encoder : `${isOwn(current.subject) ? ownPrefix : schemaPrefix}${current.subject}`,
@@ -34,8 +40,8 @@
     current === null || isOwn(current.subject) || offered.some(({ subject }) => subject === current.subject),
   );
   /**
-   * Whether `name` refers to a schema saved in the app. The selected schema's version is checked too, because a
-   * registry subject may have the same name. Saved schemas have version 0.
+   * Whether the selected schema, called `name`, is one saved in the app. A registry subject may have the same name, so
+   * the version is checked too: saved schemas have version 0.
    */
   function isOwn(name: string): boolean {
     return current?.version === 0 && own.some((schema) => schema.name === name);

@@ -16,9 +16,10 @@ import { SchemaCodec } from './schema-writer.ts';
 type FindSchema = (part: 'key' | 'value', reference: SchemaIdOrGuid) => Promise<SchemaForReading | null>;
 
 /**
- * Decodes a record's key and value to JSON that can be edited in the produce form. `own` holds the locally saved
- * schemas that the user chose as decoders. A schema named in a record header is always used. Otherwise `own` is tried
- * first, then the schema id in the payload.
+ * Decodes a record's key and value to JSON that can be edited in the produce form.
+ *
+ * If a record header identifies the schema, only that schema is tried. Otherwise the saved schema that the user chose
+ * as the decoder (`own`) is tried first, then the registry schema whose id is in the payload.
  */
 export async function decodeRecordToDraft(
   draft: RecordDraft,
@@ -58,8 +59,8 @@ async function readPart(
     return read === part ? unread : { part: read, header };
   }
   const id = schemaIdOf(part.given.bytes);
-  // Try the user's saved schema first, both with and without a schema id prefix. A plain payload can start with bytes
-  // that look like such a prefix.
+  // The user's saved schema takes precedence over the registry. Decode with the schema id prefix stripped first, then
+  // decode the whole payload, because its first bytes may only look like a prefix.
   for (const load of own === null ? [] : [id, null].map((one) => () => SchemaCodec.loadSaved(own, one))) {
     const writer = await loadWriterOrNull(load);
     const read = writer === null ? part : decodeDraftWithSchema(part, writer);
@@ -70,7 +71,7 @@ async function readPart(
   return writer === null ? unread : { part: decodeDraftWithSchema(part, writer), header: null };
 }
 
-/** Returns null for a schema that the writer does not support. */
+/** Returns null if the schema is invalid or unsupported. */
 async function loadWriterOrNull(load: () => Promise<SchemaCodec>): Promise<SchemaCodec | null> {
   try {
     return await load();

@@ -88,7 +88,7 @@ const sent = (draft: RecordDraft): readonly string[] => {
   ];
 };
 
-test('a value whose schema id is in a header is encoded again only after an edit', async () => {
+test('resends a value with a schema id header unchanged, and re-encodes it only after an edit', async () => {
   // The value includes a field that is not in the schema. That field must be preserved too.
   const shown = await besideHeader('0a01787a0179', `${named}0202`);
   expect(shown.value).toMatchObject({ message: 's.B', naming: 'header' });
@@ -119,7 +119,7 @@ test('decodes a Protobuf payload without message indexes (written by kafkajs) as
   expect(encodeKeyOrValueBytes(part)).toBe(bytes);
 });
 
-test('encoding with a locally saved schema writes a schema id only if the original message had one', async () => {
+test('a record resent with a saved schema gets a schema id only if it already had one', async () => {
   const saved = { name: 'mine', kind: 'protobuf', text: proto.text, message: 's.B' } as const;
   const typed = {
     ...emptyKeyOrValueDraft(false),
@@ -144,7 +144,7 @@ test('encoding with a locally saved schema writes a schema id only if the origin
   expect((await again('ff')).value.schema).toBeNull();
 });
 
-test('locates validation errors in the text', async () => {
+test('reports the character range of a validation error in the JSON input', async () => {
   const schema = await SchemaCodec.load(avro);
   expect(schema.validate('{"b": "x", "a": "y"}', null)).toEqual({
     from: 16,

@@ -56,7 +56,7 @@ export class SchemaCodec {
     this.#writer = modules.writing.createMessageWriter(schema);
   }
 
-  /** Creates a writer for a schema. Throws InvalidSchema if the schema cannot be used. */
+  /** Creates a codec for a schema. Throws InvalidSchema if the schema cannot be used. */
   static async load(schema: Schema): Promise<SchemaCodec> {
     const [writing, framing, generating, forms] = await Promise.all([
       import('../../../../main/serde/schemas/message-writer.ts'),
@@ -99,8 +99,8 @@ export class SchemaCodec {
   }
 
   /**
-   * Adds the schema id, if the schema has one, as a payload prefix or as a header, as Confluent's serializers do. A
-   * header needs the schema's GUID, so the prefix is used if the registry provides none.
+   * Adds the schema id as a header or a payload prefix, as Confluent's serializers do. A header requires the schema's
+   * GUID, so a schema without a GUID uses the prefix. A schema without an id leaves the payload unchanged.
    */
   named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedKeyOrValue {
     const { messageIndexes } = this.#writer.writing(message);

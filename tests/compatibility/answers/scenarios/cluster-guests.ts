@@ -1,5 +1,5 @@
-// Scenarios for an unprivileged user, the guest. The guest sends cluster operations and inter-broker requests without
-// authorization, and manages its own delegation tokens.
+// Scenarios for an unprivileged user, the guest. They record the responses when the guest attempts cluster operations
+// and inter-broker requests that it is not authorized for, and when it manages its own delegation tokens.
 
 import { addRaftVoterApi } from '../../../../main/wire/protocol/messages/add-raft-voter.ts';
 import { alterClientQuotasApi } from '../../../../main/wire/protocol/messages/alter-client-quotas.ts';

@@ -54,8 +54,8 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
       await initializeCoordinators(side, topicId);
       for (let index = 0; index < count; index++) {
         const { api, versions } = pickRandom(random, asked);
-        // Start Metadata at version 4. Earlier versions auto-create topics, and the two clusters would finish creating
-        // them at different times.
+        // Do not send Metadata versions below 4. They always allow topic auto-creation, which Highwater and Kafka would
+        // finish at different times.
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
         const version = least + random.below(versions.max - least + 1);
         // Realistic field values for the request generator, such as the name and id of an existing topic.

@@ -78,8 +78,8 @@ async function allow(side: ScenarioClient, entries: readonly Entry[]): Promise<v
 type Topic = { readonly name: string; readonly topicId: string };
 
 /**
- * Creates two topics, and returns them together with two nonexistent ones. The scenario later grants Describe on one
- * topic of each pair.
+ * Creates two topics, and returns them together with two nonexistent ones. The guest user is later granted Describe on
+ * `shown` and `missing` only.
  */
 async function topicsOf(side: ScenarioClient): Promise<readonly Topic[]> {
   const topics = [

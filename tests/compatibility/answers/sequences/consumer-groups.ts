@@ -28,8 +28,8 @@ type Member = {
 const initialPartitionCount = 12;
 
 /**
- * Builds a member id that starts with "member" in base64. The response normalizer leaves ids with this prefix
- * unchanged.
+ * Builds a member id with the prefix "bWVtYmVy" (base64 for "member"). The prefix marks the id as chosen by the test,
+ * so it is not replaced with a placeholder when responses are compared.
  */
 const idOf = (index: number): string => `bWVtYmVyLSR7aW5kZXg${String(index).padStart(3, '0')}`;
 

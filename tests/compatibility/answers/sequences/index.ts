@@ -1,4 +1,5 @@
-// All tests that send a seeded, random sequence of requests. Each entry builds one test scenario per seed.
+// All tests that send a sequence of requests, usually chosen at random from a seed. Each entry builds one test scenario
+// per seed.
 
 import { classicGroupSequence } from './classic-groups.ts';
 import { consumerGroupSequence } from './consumer-groups.ts';

@@ -43,8 +43,8 @@ const settings: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Whether a new value for this config can make the broker reject most writes. The sequence resets such a config after
- * one write.
+ * Whether a new value for this config can make the broker reject most writes. `Log.set` resets such a config after one
+ * write.
  */
 const canRejectWrites = (name: string): boolean => /^(max|min|message\.timestamp\.before)/.test(name);
 
@@ -227,8 +227,9 @@ class Log {
       'message.timestamp.before.max.ms': '9223372036854775807',
     });
     const { side } = this.#walk;
-    // Timestamp the last records in the future so that each one rolls a new segment. Past timestamps would not roll a
-    // segment that starts with a transaction marker, because the broker stamps markers with the current time.
+    // Give the final records future timestamps so that each one rolls a new segment. Rolling compares a record's
+    // timestamp with the segment's first timestamp, which is the current time if the segment starts with a transaction
+    // marker.
     let timestamp = Date.now();
     const last = async (key: string): Promise<void> => {
       timestamp += hourMs / 5;
@@ -268,7 +269,7 @@ async function untilConfigsApplied(
 export const partitionRequestSequence = defineSequence('Logs', async (walk) => {
   const { side } = walk;
   await prepareCompression('zstd');
-  // Prevent compaction until the end of the sequence.
+  // Prevent compaction until `log.compact()` is called at the end of the test.
   const topicId = await side.createTopic(walk.mark, 1, { 'min.compaction.lag.ms': String(2n ** 63n - 1n) });
   const transactional = await initProducer(side, walk.mark);
   const idempotent = await side.until('an id', async () => {

@@ -1,5 +1,5 @@
-// Reads a partition's batches and producer state, and saves a summary as a scenario step for comparison between the
-// clusters.
+// Reads a partition's batches and producer state and saves a summary, so that a test can compare Highwater with Apache
+// Kafka.
 
 import { describeProducersApi } from '../../../../main/wire/protocol/messages/describe-producers.ts';
 import { fetchApi } from '../../../../main/wire/protocol/messages/fetch.ts';

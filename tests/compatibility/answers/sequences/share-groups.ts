@@ -94,7 +94,7 @@ class Group {
       minBytes: 1,
       maxRecords,
       batchSize: 100,
-      // Acquire mode 0 takes whole batches, and mode 1 takes at most `maxRecords`. `mark` ends with the random seed, so
+      // Acquire mode 0 takes whole batches, and mode 1 takes at most `maxRecords`. `mark` is `<test name>-<seed>`, so
       // seeds that end in 1 test mode 1.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:

@@ -14,8 +14,8 @@ type Token = { readonly name: string; readonly tokenId: string; readonly hmac: B
 
 const briefMs = 2000;
 /**
- * Converts a time to minutes from now, rounded up to an even number so that machine speed does not affect the result.
- * Returns 'over' for a time that has passed or is less than 10 seconds away.
+ * Converts a time to minutes from now. It rounds up to a multiple of two minutes so that test delays do not change the
+ * result. Returns 'over' (expired) for a time that has passed or is less than 10 seconds away.
  */
 const fromNow = (timeMs: number): number | string =>
   timeMs < Date.now() + 10_000 ? 'over' : Math.ceil((timeMs - Date.now()) / 120_000) * 2;

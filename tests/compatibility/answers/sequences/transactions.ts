@@ -24,7 +24,7 @@ type Producer = {
   readonly transactionalId: string;
   producerId: number;
   producerEpoch: number;
-  /** Whether the producer uses the KIP-890 protocol, as clients do from 4.0 on. */
+  /** Whether the producer uses the KIP-890 transaction protocol, as the Java client does from 4.0 on. */
   readonly isNew: boolean;
   readonly sequences: Map<number, number>;
 };

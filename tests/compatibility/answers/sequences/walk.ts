@@ -1,5 +1,5 @@
 // Support for random sequences of client actions. Every choice depends only on the seed and on earlier responses, so
-// two clusters that behave alike receive the same requests.
+// two clusters that behave alike are tested with the same actions.
 
 import { pickRandom } from '../../../fuzz/fuzz-target.ts';
 import type { Random } from '../../../../main/runtime/runtime.ts';

@@ -1,5 +1,5 @@
-// Tests with Kafka's Java clients: the Admin API, share consumers, a killed Streams application, group protocol
-// migration, and exactly-once copying while brokers are killed.
+// Test cases for Kafka's Java clients. They call the Admin API, use share consumers, kill a Streams application,
+// migrate a group between protocols, and copy records exactly once while brokers are killed.
 
 import { compileJavaClients, ensureKafkaJars, requireJava } from '../jvm.ts';
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';

@@ -64,7 +64,10 @@ function increase(loads: Int32Array, index: number, by: number): void {
   loads[index] = (loads[index] ?? 0) + by;
 }
 
-/** Sorts topics by most partitions per subscriber, then by fewest subscribers. */
+/**
+ * Puts the topics with the most partitions per subscriber first. On a tie, the topic with fewer subscribers comes
+ * first.
+ */
 function byPartitionsPerSubscriber(a: Topic, b: Topic): number {
   const pressure = b.owners.length / b.subscribers.length - a.owners.length / a.subscribers.length;
   if (pressure !== 0) return pressure;

@@ -1,6 +1,6 @@
 // The uniform assignor. If all members have the same subscription, their partition counts differ by at most one, and
-// existing assignments are kept as far as that allows. Groups with different subscriptions are handled in
-// uniform-mixed.ts.
+// each member keeps as many of its partitions as fit in its new share. Groups with different subscriptions are handled
+// in uniform-mixed.ts.
 
 import type { PartitionsByTopicId } from '../consumer-group-member.ts';
 import { addPartition, type AssignmentSpec, type MutableTopicPartitions } from './assignor.ts';

@@ -6,7 +6,7 @@ import { emptyMetadataImage } from '../../../metadata/metadata-image.ts';
 import { ConfigResourceType } from '../../../metadata/settings-image.ts';
 import { readShareGroupConfig, resolveShareGroupSettings } from './share-group-config.ts';
 
-it('ignores surrounding whitespace and the case of booleans in share group configs', () => {
+it('share group configs may have surrounding whitespace, and booleans may be uppercase', () => {
   const records = Object.entries({
     'share.renew.acknowledge.enable': ' FALSE',
     'share.isolation.level': 'read_committed ',

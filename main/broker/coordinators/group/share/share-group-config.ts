@@ -1,5 +1,5 @@
-// The broker settings for share groups (KIP-932), named after Kafka's configs in camel case, and the per-group
-// overrides within the broker's limits.
+// The broker settings for share groups (KIP-932), and the overrides of individual groups. Field names follow Kafka's
+// config names.
 
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';

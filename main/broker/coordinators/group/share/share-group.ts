@@ -40,7 +40,7 @@ export class ShareGroup {
   topics: ShareStatePartitionMetadata = emptyShareStateMetadata;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The id of the latest journal event about this group. It is recorded as the cause of the group's next event. */
+  /** The id of the latest event logged for this group. The group's next event names that event as its cause. */
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, ShareGroupMember>();
   readonly #targets = new Map<string, PartitionsByTopicId>();
@@ -152,8 +152,8 @@ export class ShareGroup {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
-    // The undo function also resets `metadataRefreshAtMs`, so that the next heartbeat detects any rolled-back topic
-    // change again.
+    // A rollback may discard the epoch bump for a topic change. Reset `metadataRefreshAtMs`, so that the next heartbeat
+    // checks the topics again and repeats the bump.
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 

@@ -47,7 +47,7 @@ export type PartitionEndOffsetResult =
 export type ShareGroupsOptions = {
   readonly runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupStateMachine>;
   readonly state: ShareStateStore;
-  /** Fetches the readable end offsets from the partition leaders. The results are in the order of the input. */
+  /** Fetches the partitions' high watermarks from their leaders. The results are in the order of the input. */
   readonly endOffsets: (
     partitions: readonly { readonly topic: string; readonly partition: number }[],
   ) => Promise<readonly PartitionEndOffsetResult[]>;
@@ -296,8 +296,8 @@ export class ShareGroupService {
     operation: (machine: GroupStateMachine) => GroupCoordinatorResult<T>,
   ): Promise<OperationResult<T>> {
     const { runtime, partitionFor } = this.#options;
-    // Remember a CoordinatorError from the operation. The response needs its message, but the runtime passes on only
-    // the error code.
+    // Keep the CoordinatorError that `operation` throws. The client needs the error message, but `runtime.write`
+    // reports only the error code.
     let refusal: CoordinatorError | null = null;
     return new Promise((resolve) =>
       runtime.write(

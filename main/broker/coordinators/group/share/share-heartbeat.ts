@@ -59,8 +59,8 @@ import {
 export type ShareHeartbeatOutcome = {
   readonly response: Encodable<ShareGroupHeartbeatResponse>;
   /**
-   * The partitions that the caller must initialize at the share coordinator after the records are committed.
-   * `stateEpoch` is the group epoch.
+   * The partitions that the caller must initialize at the share coordinator once this heartbeat's changes are
+   * committed, or null if there are none. The group epoch is used as their `stateEpoch`.
    */
   readonly initialize: { readonly stateEpoch: number; readonly partitions: PartitionIndexesByTopic } | null;
 };
@@ -187,8 +187,8 @@ export class ShareHeartbeatHandler {
   }
 
   /**
-   * Whether the target assignment of a subscribed topic differs from the topic's initialized partitions. Returns false
-   * if a new assignment is already due.
+   * Whether the target assignment is out of date, usually because the share state of more partitions has been
+   * initialized. Returns false if a new assignment is already due, because another epoch bump is then unnecessary.
    */
   #isInitializedUnassigned(group: ShareGroup): boolean {
     if (group.assignmentEpoch < group.epoch || group.isEmpty) return false;

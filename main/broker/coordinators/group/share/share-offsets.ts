@@ -1,5 +1,5 @@
-// Tracks, in `__consumer_offsets`, which of a share group's partitions have share state (KIP-932). share-groups.ts runs
-// these operations before and after it calls the share coordinators.
+// Tracks, in `__consumer_offsets`, which of a share group's partitions have share state (KIP-932). share-groups.ts
+// updates this list before and after it calls the share coordinators.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';

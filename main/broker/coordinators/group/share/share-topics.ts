@@ -8,7 +8,10 @@ import type { ShareGroupStatePartitionMetadataValue } from '../../../../wire/pro
 export type ShareTopicPartitions = {
   readonly name: string;
   readonly partitions: ReadonlySet<number>;
-  /** Monotonic time at which the entry was created or its record replayed. Not persisted. */
+  /**
+   * Monotonic time at which this topic's entry was last built or replayed from the log. Used to retry an initialization
+   * that takes too long. Not persisted.
+   */
   readonly sinceMs: number;
 };
 

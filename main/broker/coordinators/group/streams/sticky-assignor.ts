@@ -126,8 +126,8 @@ class Quota {
   }
 
   /**
-   * Records that a member now has `count` tasks. If that is the per-member target, recomputes the target for the
-   * remaining members.
+   * Call this with a member's new task count. If the member has reached the per-member target, the target is recomputed
+   * for the remaining members.
    */
   taken(count: number): void {
     if (count !== this.#perMember) return;

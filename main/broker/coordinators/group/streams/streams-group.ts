@@ -180,8 +180,8 @@ export class StreamsGroup {
   }
 
   /**
-   * Throws STALE_MEMBER_EPOCH if the epoch of an offset commit is invalid. An older epoch is accepted if, for every
-   * partition in the request, the member has owned the active task since that epoch.
+   * Throws STALE_MEMBER_EPOCH unless the offset commit has a valid member epoch. An older epoch is valid if the member
+   * has owned the active tasks of all the committed partitions since that epoch.
    */
   validateCommitEpoch(member: StreamsGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
@@ -212,7 +212,7 @@ export class StreamsGroup {
     return streamsGroupTombstones(this.groupId, [...this.#members.keys()]);
   }
 
-  // ── mutations ──
+  // ── applying records ──
 
   /**
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
@@ -268,8 +268,8 @@ export class StreamsGroup {
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
     Object.assign(this, values);
-    // The undo function also resets `metadataRefreshAtMs`, so that the next heartbeat detects any rolled-back topic
-    // change again.
+    // A rollback may discard the epoch bump for a topic change. Reset `metadataRefreshAtMs`, so that the next heartbeat
+    // checks the topics again and repeats the bump.
     return () =>
       void Object.assign(this, {
         ...epochs,

@@ -242,8 +242,8 @@ export class StreamsHeartbeatHandler {
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs: this.#targets.settingsOf(groupId).heartbeatIntervalMs,
       ...(includesTasks ? toStoredTasksByRole(member.assigned) : {}),
-      // Send 0 if this request creates the group. `group` is then only a temporary object. The real group is created
-      // when the records are replayed, and starts with endpoint epoch 0.
+      // A new group starts with endpoint epoch 0. If this request creates the group, `group` is only a temporary
+      // object, so its endpoint epoch must not be sent.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
       partitionsByUserEndpoint: includesEndpoints
         ? listPartitionsByUserEndpoint([...others, member], configured, this.#context.image())

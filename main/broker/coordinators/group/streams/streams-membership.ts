@@ -41,7 +41,7 @@ export class StreamsMembership {
     };
   }
 
-  /** Returns the next group epoch, and journals the rebalance with `reason`. */
+  /** Returns the next group epoch, and logs a `group.rebalancing` event with `reason`. */
   nextEpoch(group: StreamsGroup, reason: string): number {
     const { groupId } = group;
     const generation = group.epoch + 1;

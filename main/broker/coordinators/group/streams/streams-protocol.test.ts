@@ -227,7 +227,7 @@ it('a restarted application sees partitions that were added while it was stopped
   expect(a.tasks).toEqual([0, 1, 2, 3]);
 });
 
-it('newly added partitions still get tasks after the first attempt to assign them fails to be written', async () => {
+it('a member gets the tasks of newly added partitions on its next heartbeat after a failed log append', async () => {
   const harness = await withWords(2);
   const a = new Member(harness, 'a');
   await a.join();

@@ -63,8 +63,8 @@ export class StreamsTargetAssignmentManager {
   }
 
   /**
-   * Returns the member's target assignment, after computing a new one for the group if it is due. If the initial delay
-   * or the assignment interval postpones that, it adds ASSIGNMENT_DELAYED to the response status.
+   * Returns the member's target assignment, first recomputing the group's assignment if needed. Adds ASSIGNMENT_DELAYED
+   * to `status` while the initial rebalance delay or the assignment interval postpones the computation.
    */
   ofMember(
     { group, after, records, status }: StreamsMemberUpdate,

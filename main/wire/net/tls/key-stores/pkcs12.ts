@@ -14,8 +14,8 @@ const encryptedKeyBag = '1.2.840.113549.1.12.10.1.2';
 const certificateBag = '1.2.840.113549.1.12.10.1.3';
 const localKeyId = '1.2.840.113549.1.9.21';
 /**
- * The attribute that marks a certificate as trusted. Java ignores trust store certificates without it. OpenSSL does not
- * set it by default, so its trust stores appear empty.
+ * Java trusts a certificate in a PKCS #12 store only if it has this attribute. OpenSSL does not set the attribute by
+ * default, so a trust store made with OpenSSL looks empty to Java and to this parser.
  */
 const trustedKeyUsage = '2.16.840.1.113894.746875.1.1';
 

@@ -20,8 +20,8 @@
   const chosen = $derived(value === undefined ? null : type.chosen(value));
   const index = $derived(chosen?.index ?? -1);
   /**
-   * The index of the union's first non-null type, or -1 if that type is neither text nor a number. Its input is shown
-   * while the value is null or unset, so that the user can type without choosing a type first.
+   * The index of the union's first non-null type, or -1 if that type is neither text nor a number. While the value is
+   * null or unset, the form shows a text box for this type, so that the user can type without choosing a type first.
    */
   const first = $derived.by(() => {
     const place = options.findIndex(({ kind }) => kind !== 'null');
@@ -31,8 +31,8 @@
   const shown = $derived(options[index]?.kind === 'null' || index < 0 ? first : index);
   const option = $derived(options[shown]);
   /**
-   * The error path inside the chosen type. If the value is wrapped, as in `{"string": "x"}`, the path starts with the
-   * type name, which is removed here.
+   * The location of the validation error within the chosen type's value, or null. For a wrapped value such as
+   * `{"string": "x"}`, the leading type name is removed from the path.
    */
   const innerProblem = $derived.by(() => {
     if (problem === null || problem.length === 0 || chosen === null || chosen.value === value) return problem;

@@ -36,8 +36,8 @@
   }
 
   /**
-   * Returns the user's input unparsed, so that validation sees it exactly as entered. The text need not be a number: it
-   * is wrapped in `JsonNumber` only because that class is printed verbatim.
+   * Wraps the typed text so that it is copied into the JSON document verbatim, even if it is invalid JSON. `JsonNumber`
+   * is used as the wrapper only because `printJson` prints its text unchanged.
    */
   function jsonOrText(text: string): Json | undefined {
     return text.trim() === '' ? undefined : new JsonNumber(text);

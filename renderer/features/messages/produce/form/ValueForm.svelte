@@ -23,8 +23,8 @@
   let { text = $bindable(), type, label, height, validate }: Props = $props();
 
   /**
-   * The form's value while one of its free-form JSON fields has a syntax error. `text` cannot be parsed then, so the
-   * form renders this value instead.
+   * The form's value and the invalid JSON generated from it, while a free-form JSON field has a syntax error. The form
+   * renders this value, because it cannot parse that JSON back.
    */
   let unfinished = $state.raw<{ readonly text: string; readonly value: Json } | null>(null);
   const shown = $derived.by((): { readonly value: Json } | { readonly why: string } => {
