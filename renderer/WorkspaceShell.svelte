@@ -32,10 +32,10 @@
   import { ClusterState } from './state/cluster-state.svelte.ts';
   import { type AppState, type ClusterPageState, setModel, setPage } from './state/context.ts';
   import { DrillProgressTracker } from './state/drill-feed.svelte.ts';
-  import { MessageGeneratorRuns } from './state/generation.svelte.ts';
+  import { MessageGeneratorManager } from './state/generation.svelte.ts';
   import { PreferenceStore } from './state/preference-store.svelte.ts';
   import { ProbeProgressTracker } from './state/probe-feed.svelte.ts';
-  import { ProductionGuard } from './state/production-guard.svelte.ts';
+  import { ProductionClusterGuard } from './state/production-guard.svelte.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
   import AddBrokerDialog from './features/brokers/AddBrokerDialog.svelte';
   import ErrorFaultDialog from './features/faults/ErrorFaultDialog.svelte';
@@ -62,10 +62,10 @@
   });
   const page: ClusterPageState = untrack(() => {
     const { workspaces: all } = owners;
-    const production = new ProductionGuard(() => {
+    const production = new ProductionClusterGuard(() => {
       const shown = all.find(workspace);
       if (shown?.settings.kind !== 'external') return null;
-      // If this returns the cluster's name, `ProductionGuard` asks the user to confirm destructive requests. A
+      // If this returns the cluster's name, `ProductionClusterGuard` asks the user to confirm destructive requests. A
       // read-only connection needs no confirmation, because it rejects those requests anyway.
       return shown.settings.environment === 'production' && !shown.settings.readOnly ? shown.name : null;
     });
@@ -74,7 +74,7 @@
     const ownActions = new ClusterActions(ownCluster.bridge, notices, () => owners.router.route.screen === 'cluster');
     const drills = new DrillProgressTracker(link, owners.kept);
     const probes = new ProbeProgressTracker(link);
-    const generations = new MessageGeneratorRuns(ownCluster.bridge);
+    const generations = new MessageGeneratorManager(ownCluster.bridge);
     const own = { cluster: ownCluster, drills, probes, generations, screen: new ClusterUiState(), actions: ownActions };
     const clusterPreferences = new PreferenceStore({
       link: owners.link,

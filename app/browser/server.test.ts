@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { clientMessageBytesMax } from '../../main/contract/contract.ts';
+import { messageToEngineBytesMax } from '../../main/contract/contract.ts';
 import type { AppApi } from '../../main/contract/host.ts';
 import { startUiServer, type UiServer } from './server.ts';
 
@@ -227,7 +227,7 @@ test('survives malformed, malicious and oversized WebSocket messages', async () 
   const giant = await session();
   giant.on('error', () => undefined);
   const gone = closed(giant);
-  giant.send(Buffer.alloc(clientMessageBytesMax + 1));
+  giant.send(Buffer.alloc(messageToEngineBytesMax + 1));
   expect(await gone).toBe(1009);
   expect((await get('/')).status).toBe(200);
 });

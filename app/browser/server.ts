@@ -8,10 +8,10 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
-import { clientMessageBytesMax } from '../../main/contract/contract.ts';
+import { messageToEngineBytesMax } from '../../main/contract/contract.ts';
 import { openSession, type AppApi } from '../../main/contract/host.ts';
 import { localWebSocketOrigins } from '../../main/contract/page-policy.ts';
-import { requirePortFreeOnOtherAddresses } from '../../main/runtime/node/shared-ports.ts';
+import { requireNoPortConflict } from '../../main/runtime/node/shared-ports.ts';
 import { buildSecurityHeaders, readRendererFile } from '../renderer-files.ts';
 import { OneTimeCodes } from './entry-codes.ts';
 import { limitUnauthenticatedConnections } from './waiting-connections.ts';
@@ -35,9 +35,13 @@ const headers = buildSecurityHeaders(localWebSocketOrigins);
 
 /** Serves the files in `rendererDir` and the app's API on 127.0.0.1. Port 0 picks a free port. */
 export async function startUiServer(app: AppApi, options: { port: number; rendererDir: string }): Promise<UiServer> {
-  await requirePortFreeOnOtherAddresses('127.0.0.1', options.port);
+  await requireNoPortConflict('127.0.0.1', options.port);
   const token = randomBytes(24).toString('base64url');
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: clientMessageBytesMax, perMessageDeflate: false });
+  const sockets = new WebSocketServer({
+    noServer: true,
+    maxPayload: messageToEngineBytesMax,
+    perMessageDeflate: false,
+  });
   const codes = new OneTimeCodes();
   let port = options.port;
   const server = createServer((request, response) => {

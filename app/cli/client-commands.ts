@@ -3,7 +3,7 @@
 import { topicsOption } from './clone-command.ts';
 import { defineCommandWithSubcommands, type CommandDefinition } from './command-definition.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { confirmationOptions, jsonOption, registryOption, targetOptions } from './shared-options.ts';
+import { confirmationOptions, jsonOption, registryOption, clusterSelectionOptions } from './shared-options.ts';
 
 const confirmOptionNames = Object.keys(confirmationOptions);
 const positionForms =
@@ -42,7 +42,7 @@ const topic = defineCommandWithSubcommands({
     'allow-internal': flagOption('required for an internal topic, such as _schemas'),
     ...confirmationOptions,
     json: jsonOption,
-    ...targetOptions,
+    ...clusterSelectionOptions,
   },
 });
 
@@ -66,7 +66,7 @@ const group = defineCommandWithSubcommands({
     partition: repeatableOption('N', 'a partition of that topic (default: all)'),
     ...confirmationOptions,
     json: jsonOption,
-    ...targetOptions,
+    ...clusterSelectionOptions,
   },
   appendix: positionForms,
 });
@@ -95,7 +95,7 @@ const schema = defineCommandWithSubcommands({
     reference: repeatableOption('NAME=SUBJECT:VERSION', 'a referenced schema'),
     registry: registryOption,
     json: jsonOption,
-    ...targetOptions,
+    ...clusterSelectionOptions,
   },
 });
 
@@ -124,11 +124,11 @@ const acl = defineCommandWithSubcommands({
     host: valueOption('ADDRESS', "the client's address (add: default *)"),
     ...confirmationOptions,
     json: jsonOption,
-    ...targetOptions,
+    ...clusterSelectionOptions,
   },
 });
 
-const { key: certificateKey, ...targetOptionsWithoutKey } = targetOptions;
+const { key: certificateKey, ...targetOptionsWithoutKey } = clusterSelectionOptions;
 
 export const clientCommands = {
   topic,
@@ -186,7 +186,7 @@ export const clientCommands = {
       raw: flagOption('prints the bytes of each value without decoding them'),
       json: flagOption('prints whole records as JSON lines, which produce reads without loss'),
       registry: registryOption,
-      ...targetOptions,
+      ...clusterSelectionOptions,
     },
     appendix: positionForms,
   },
@@ -203,14 +203,14 @@ export const clientCommands = {
           'Lists the differences in topics, explicit settings and schemas. CLUSTER is a saved name, HOST:PORT, a data ' +
           'directory or a client configuration file. With one CLUSTER, the options select the first cluster. Exit ' +
           'code 1 if the clusters differ, or if something could not be read.',
-        options: ['topics', 'registry', 'second-registry', ...Object.keys(targetOptions)],
+        options: ['topics', 'registry', 'second-registry', ...Object.keys(clusterSelectionOptions)],
       },
     },
     options: {
       topics: topicsOption,
       registry: valueOption('URL', "address of the first cluster's schema registry"),
       'second-registry': valueOption('URL', "address of the second cluster's schema registry"),
-      ...targetOptions,
+      ...clusterSelectionOptions,
       json: jsonOption,
     },
   }),

@@ -2,14 +2,14 @@
 
 import type { CommandDefinition } from './command-definition.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { confirmationOptions, jsonOption, registryOption, targetOptions } from './shared-options.ts';
+import { confirmationOptions, jsonOption, registryOption, clusterSelectionOptions } from './shared-options.ts';
 
 export const topicsOption = valueOption(
   'PATTERN',
   "only these topics: names with wildcards, like 'orders,payments-*', or a regular expression",
 );
 
-export const cloneCommand = {
+export const cloneCommandDefinition = {
   task: 'run',
   summary: 'clone a cluster locally',
   forms: [
@@ -41,7 +41,7 @@ export const cloneCommand = {
     port: valueOption('PORT', "client port of the clone's first broker (default: a free one from 19092)"),
     ...confirmationOptions,
     registry: registryOption,
-    ...targetOptions,
+    ...clusterSelectionOptions,
     json: jsonOption,
   },
 } as const satisfies CommandDefinition;

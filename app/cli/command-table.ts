@@ -2,12 +2,12 @@
 // parser accepts exactly the options that the help lists.
 
 import { clientCommands } from './client-commands.ts';
-import { cloneCommand } from './clone-command.ts';
+import { cloneCommandDefinition } from './clone-command.ts';
 import type { CommandDefinition } from './command-definition.ts';
 import { connectorCommand } from './connector-command.ts';
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { dataDirOption, jsonOption, registryOption, targetOptions } from './shared-options.ts';
+import { dataDirOption, jsonOption, registryOption, clusterSelectionOptions } from './shared-options.ts';
 
 const brokerPort = valueOption('PORT', 'client port of the first broker (default 19092); 0 picks free ports');
 
@@ -89,7 +89,7 @@ export const commands = {
       json: jsonOption,
     },
   },
-  clone: cloneCommand,
+  clone: cloneCommandDefinition,
   ...clientCommands,
   broker: {
     task: 'break',
@@ -136,7 +136,7 @@ export const commands = {
     task: 'inspect',
     summary: 'show brokers, partitions',
     forms: [['', 'Shows brokers, quorum and partitions of a running cluster.']],
-    options: { ...targetOptions, json: jsonOption },
+    options: { ...clusterSelectionOptions, json: jsonOption },
   },
   quorum: {
     task: 'run',
@@ -199,7 +199,7 @@ export const commands = {
       'with-fix': flagOption('rehearses again, on a clone that has the suggested fix'),
       report: valueOption('FILE.html', 'saves a report, replacing an existing file'),
       json: jsonOption,
-      ...targetOptions,
+      ...clusterSelectionOptions,
     },
   },
   doctor: {
@@ -213,7 +213,7 @@ export const commands = {
       ],
     ],
     options: {
-      ...targetOptions,
+      ...clusterSelectionOptions,
       registry: registryOption,
       timeout: valueOption('MS', 'time limit of each step (default 4000)'),
       json: jsonOption,
@@ -250,7 +250,7 @@ export const commands = {
       ),
       seed: valueOption('TEXT', 'the same seed generates the same messages (default 1)'),
       'allow-internal': flagOption('required to write to an internal topic, such as _schemas'),
-      ...targetOptions,
+      ...clusterSelectionOptions,
       json: jsonOption,
     },
   },
@@ -335,7 +335,7 @@ export const commands = {
       'all-clusters': flagOption('lets the assistant use every cluster and connection that is saved in the app'),
       'allow-programs': flagOption('lets the assistant start programs in order to probe them'),
       registry: registryOption,
-      ...targetOptions,
+      ...clusterSelectionOptions,
     },
   },
   completion: {

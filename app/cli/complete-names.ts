@@ -5,7 +5,7 @@ import { homedir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CommandDefinition } from './command-definition.ts';
 import { commands, isCommandName } from './command-table.ts';
-import { createProcessConsole } from './console.ts';
+import { createStdioConsole } from './console.ts';
 import { withCluster } from './open-cluster.ts';
 import { parseArguments, type ParsedArguments } from './parse-options.ts';
 import { listSubjects } from '../../main/contract/schema-id-check.ts';
@@ -18,7 +18,7 @@ import { selectTarget } from './target/select-target.ts';
  */
 const timeoutMs = 3000;
 
-export async function run(words: string[], io = createProcessConsole()): Promise<number> {
+export async function run(words: string[], io = createStdioConsole()): Promise<number> {
   const names = await Promise.race([namesAfter(rejoin(words).map(unquote)), pause(timeoutMs, [], { ref: false })]);
   if (names.length > 0) io.print(names.toSorted().join('\n'));
   return 0;

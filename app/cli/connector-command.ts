@@ -2,7 +2,7 @@
 
 import { defineCommandWithSubcommands } from './command-definition.ts';
 import { flagOption, valueOption } from './parse-options.ts';
-import { confirmationOptions, jsonOption, loginOptions, targetOptions } from './shared-options.ts';
+import { confirmationOptions, jsonOption, loginOptions, clusterSelectionOptions } from './shared-options.ts';
 
 const confirmed = Object.keys(confirmationOptions);
 
@@ -47,8 +47,8 @@ export const connectorCommand = defineCommandWithSubcommands({
     'with-offsets': flagOption('also removes its offsets, which a new connector of that name would use'),
     ...confirmationOptions,
     json: jsonOption,
-    cluster: targetOptions.cluster,
-    data: targetOptions.data,
+    cluster: clusterSelectionOptions.cluster,
+    data: clusterSelectionOptions.data,
     connect: valueOption('URL[,…]', 'addresses of the workers, instead of those saved for a cluster'),
     user: loginOptions.user,
     'password-file': loginOptions['password-file'],

@@ -28,7 +28,7 @@ export type CommandConsole = {
 const progressIntervalMs = 500;
 const eraseLine = '\r\u001b[K';
 
-export function createProcessConsole(): CommandConsole {
+export function createStdioConsole(): CommandConsole {
   const { stdout, stderr } = process;
   let shownMs = performance.now();
   let isProgressShown = false;

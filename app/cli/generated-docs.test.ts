@@ -7,7 +7,7 @@ import * as prettier from 'prettier';
 import { expect, test } from 'vitest';
 import { faultKindNames, faultKindDefinition } from '../../main/core/fault-kinds.ts';
 import { projectSchema } from '../../main/host/project/project-file.ts';
-import { drillSchema } from '../../main/rehearsal/drills/drill-file.ts';
+import { drillFileSchema } from '../../main/rehearsal/drills/drill-file.ts';
 import { formatFaultStepSettings, faultStepName } from '../../main/rehearsal/drills/fault-steps.ts';
 import { faultKindSynopsis } from './fault-options.ts';
 
@@ -18,7 +18,7 @@ async function formatted(text: string, path: string): Promise<string> {
 }
 
 test.each([
-  ['drill.schema.json', drillSchema],
+  ['drill.schema.json', drillFileSchema],
   ['highwater.schema.json', projectSchema],
 ])('docs/%s is up to date with the validation schema in the code', async (name, source) => {
   const path = pathOf(name);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { OnCallSession } from '../../main/rehearsal/incidents/on-call.ts';
-import { IncidentPrompt } from './on-call-prompt.ts';
+import { InteractiveIncidentPrompt } from './on-call-prompt.ts';
 
 function desk() {
   const printed: string[] = [];
@@ -16,7 +16,7 @@ function desk() {
       return Promise.resolve();
     },
   });
-  const terminal = new IncidentPrompt((line) => printed.push(line));
+  const terminal = new InteractiveIncidentPrompt((line) => printed.push(line));
   terminal.serve(onCall);
   return { terminal, onCall, printed, done };
 }

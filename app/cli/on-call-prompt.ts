@@ -27,7 +27,7 @@ const help = `  clients                rate, latency, lag and errors of the appl
   repair KIND WHERE      requests a repair
   close                  ends the incident and shows its cause and your times`;
 
-export class IncidentPrompt {
+export class InteractiveIncidentPrompt {
   readonly #print: (line: string) => void;
   #onCall: OnCallSession | null = null;
   #lines: Interface | null = null;

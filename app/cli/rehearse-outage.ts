@@ -9,7 +9,7 @@ import { planOutageRehearsal, type OutageRehearsalPlan } from '../../main/host/r
 import { runOutageRehearsal } from '../../main/host/rehearse/run-rehearsal.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
 import { renderOutageRehearsalText } from '../../main/rehearsal/drills/report/rehearsal-report.ts';
-import { loadReplayPlayerScript } from '../../main/rehearsal/drills/report/replay.ts';
+import { loadReportAnimationScript } from '../../main/rehearsal/drills/report/replay.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { CommandConsole } from './console.ts';
 import { listenForShutdownSignals } from './end-signal.ts';
@@ -48,7 +48,7 @@ export function planOutageRehearsals(
  * Returns whether every outage had the predicted effect, and the fields for the command's JSON output. On Ctrl-C,
  * removes the clone and throws ClusterError.
  */
-export async function runRehearsals({ original, fixed }: RehearsalPlans, options: RehearsalRunOptions) {
+export async function runOutageRehearsals({ original, fixed }: RehearsalPlans, options: RehearsalRunOptions) {
   const { reportPath } = options;
   const controller = new AbortController();
   const end = listenForShutdownSignals();
@@ -56,7 +56,7 @@ export async function runRehearsals({ original, fixed }: RehearsalPlans, options
   const run = async (plan: OutageRehearsalPlan, path: string | undefined) => {
     const record = await runPlan(plan, controller.signal, options);
     if (path !== undefined)
-      writeFile(path, renderHtmlReport(record, loadReplayPlayerScript(nodeRuntime().disk, drillDirectory)));
+      writeFile(path, renderHtmlReport(record, loadReportAnimationScript(nodeRuntime().disk, drillDirectory)));
     const { verdict } = record;
     return { passed: verdict?.passed === true, failure: verdict?.failure ?? null, ...verdict?.rehearsal };
   };

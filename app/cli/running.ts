@@ -2,7 +2,7 @@
 
 import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
-import { connectToControlServer, type ControlConnection } from '../../main/cluster/supervisor/control-client.ts';
+import { connectToControlServer, type SupervisorConnection } from '../../main/cluster/supervisor/control-client.ts';
 import type { ClusterEndpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
@@ -12,7 +12,7 @@ import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
  * Opens a connection for any number of requests and subscriptions. The caller must close it. Throws ClusterError on
  * failure.
  */
-export async function connectToRunningCluster(dataDir: string): Promise<ControlConnection> {
+export async function connectToRunningCluster(dataDir: string): Promise<SupervisorConnection> {
   const runtime = nodeRuntime();
   const running = new ClusterDirectory(dataDir, runtime.disk).readLiveSupervisor(nodeProcesses());
   if (running === null) {

@@ -24,7 +24,7 @@ export const loginOptions = {
 };
 
 /** The options that select a cluster. `selectTarget` reads them. */
-export const targetOptions = {
+export const clusterSelectionOptions = {
   cluster: valueOption('NAME', 'a cluster or connection saved in the app (default: $HIGHWATER_CLUSTER)'),
   data: dataDirOption,
   bootstrap: valueOption('HOST:PORT[,…]', 'address of a Kafka cluster'),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isDrillFile } from '../../main/contract/drill-source.ts';
 import { parseRouteHash } from '../../renderer/state/route.ts';
-import { findDeepLink, drillFileRoute, parseDeepLink, buildProjectFileRoute } from './deep-links.ts';
+import { findDeepLink, buildRouteForDrillFile, parseDeepLink, buildRouteForProjectFile } from './deep-links.ts';
 
 test.each([
   ['highwater://cluster', null, '#/cluster'],
@@ -39,13 +39,13 @@ test('finds a link among other command-line arguments', () => {
 
 test("drillFileRoute encodes the file's name and text, and isDrillFile accepts only YAML files", () => {
   const text = 'name: mine\ntitle: "Half & half"\n';
-  const hash = drillFileRoute('my drill.yaml', text);
+  const hash = buildRouteForDrillFile('my drill.yaml', text);
   expect(parseRouteHash(hash)).toMatchObject({ screen: 'drills', query: { file: 'my drill.yaml', source: text } });
   expect(['/tmp/a.yaml', 'B.YML', '/tmp/page.html'].map(isDrillFile)).toEqual([true, true, false]);
 });
 
 test('parseDeepLink rejects a link that embeds a project file', () => {
-  const hash = buildProjectFileRoute('highwater.yaml', 'topics:\n');
+  const hash = buildRouteForProjectFile('highwater.yaml', 'topics:\n');
   expect(parseRouteHash(hash)).toMatchObject({ screen: 'workspaces', query: { source: 'topics:\n' } });
   expect(parseDeepLink(`highwater://cluster${hash.slice(1)}`)).toBeNull();
 });

@@ -50,12 +50,12 @@ export function findDeepLink(args: readonly string[]): DeepLink | null {
 }
 
 /** Returns the route that opens a drill file. The route includes the file's text because the page cannot read files. */
-export function drillFileRoute(name: string, source: string): string {
+export function buildRouteForDrillFile(name: string, source: string): string {
   return `#/drills?${new URLSearchParams({ file: name, source }).toString()}`;
 }
 
 /** Returns the route of the screen on which the user can create a cluster from the given project file. */
-export function buildProjectFileRoute(name: string, source: string): string {
+export function buildRouteForProjectFile(name: string, source: string): string {
   return `#/workspaces?${new URLSearchParams({ projectFile: name, source }).toString()}`;
 }
 

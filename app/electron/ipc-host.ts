@@ -2,14 +2,14 @@
 // window. Only the main frame of the app's own page gets responses.
 
 import { ipcMain, type IpcMainEvent, type WebContents } from 'electron';
-import { openSession, type AppApi, type HostSession } from '../../main/contract/host.ts';
+import { openSession, type AppApi, type EngineSession } from '../../main/contract/host.ts';
 
 /** The only IPC channel, used in both directions. */
 const ipcChannel = 'highwater';
 
 /** Starts serving `app`. Messages from a page whose URL fails `isAppUrl` are ignored. */
 export function serveApiOverIpc(app: AppApi, isAppUrl: (url: string) => boolean): void {
-  const sessions = new Map<number, HostSession>();
+  const sessions = new Map<number, EngineSession>();
   ipcMain.on(ipcChannel, (event: IpcMainEvent, message: unknown) => {
     const { sender, senderFrame } = event;
     // Ignore destroyed frames, subframes and foreign pages. Even an error response would reveal information.
@@ -18,7 +18,7 @@ export function serveApiOverIpc(app: AppApi, isAppUrl: (url: string) => boolean)
     session.receive(message);
   });
 
-  function open(sender: WebContents): HostSession {
+  function open(sender: WebContents): EngineSession {
     const session = openSession(app, (response) => {
       if (!sender.isDestroyed()) sender.send(ipcChannel, response);
     });

@@ -7,7 +7,7 @@ import { isAppUrl } from './app-protocol.ts';
 /** The copy buttons need to write to the clipboard. Reading the clipboard remains forbidden. */
 const grantedPermissions: readonly string[] = ['clipboard-sanitized-write'];
 
-export type LockdownOptions = {
+export type WebContentsRestrictionOptions = {
   /**
    * Called with the URL of a file that was dropped on the page. The navigation that the drop would cause is blocked.
    */
@@ -18,7 +18,7 @@ export type LockdownOptions = {
  * Prevents every page from navigating away, opening windows, loading remote content or accessing devices. Call it after
  * Electron's app is ready and before the first window opens.
  */
-export function restrictWebContents(options: LockdownOptions): void {
+export function restrictWebContents(options: WebContentsRestrictionOptions): void {
   lockDownSession(session.defaultSession);
   app.on('web-contents-created', (_event, contents) => lockDownContents(contents, options));
 }
@@ -39,7 +39,7 @@ function lockDownSession(appSession: Session): void {
   );
 }
 
-function lockDownContents(contents: WebContents, { onFileDropped }: LockdownOptions): void {
+function lockDownContents(contents: WebContents, { onFileDropped }: WebContentsRestrictionOptions): void {
   // Open links in the user's browser, and only if they are HTTPS URLs without credentials.
   contents.setWindowOpenHandler(({ url }) => {
     if (isPlainWebAddress(url)) void shell.openExternal(url);

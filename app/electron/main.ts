@@ -13,8 +13,8 @@ import { isAppUrl, registerAppScheme, serveRendererFiles } from './app-protocol.
 import { findDeepLink, deepLinkScheme } from './deep-links.ts';
 import { serveApiOverIpc } from './ipc-host.ts';
 import { prepareLocalDataDir } from './local-data-dir.ts';
-import { prepareAppWithPortPrompt } from './port-prompt.ts';
-import { DesktopShell } from './shell.ts';
+import { prepareAppOfferingFreePorts } from './port-prompt.ts';
+import { DesktopIntegration } from './shell.ts';
 import { parseStartOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
 
@@ -41,9 +41,9 @@ async function start(): Promise<void> {
     return app.quit();
   }
   // Null until the app is ready. On macOS, a link or file that launches the app arrives before that, so it is queued.
-  let shell: DesktopShell | null = null;
-  const pendingOpens: ((ready: DesktopShell) => void)[] = [];
-  const openWith = (event: { preventDefault(): void }, open: (ready: DesktopShell) => void): void => {
+  let shell: DesktopIntegration | null = null;
+  const pendingOpens: ((ready: DesktopIntegration) => void)[] = [];
+  const openWith = (event: { preventDefault(): void }, open: (ready: DesktopIntegration) => void): void => {
     event.preventDefault();
     if (shell === null) pendingOpens.push(open);
     else open(shell);
@@ -61,7 +61,7 @@ async function start(): Promise<void> {
   const root = isRootEphemeral
     ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`)
     : resolveWorkspacesDir(join(localData, 'clusters'));
-  const prepared = await prepareAppWithPortPrompt({
+  const prepared = await prepareAppOfferingFreePorts({
     engine: { ...options.engine, brokerScript },
     root,
     isRootEphemeral,
@@ -74,7 +74,7 @@ async function start(): Promise<void> {
   // timing.
   const api = withUserEnvironment(workspaces, loadUserEnvironment());
   serveApiOverIpc(api, isAppUrl);
-  shell = new DesktopShell({ engine, workspaces, distDir });
+  shell = new DesktopIntegration({ engine, workspaces, distDir });
   for (const open of pendingOpens) open(shell);
   // Make sure that a window opens, even if the file that launched the app could not be opened.
   if (BrowserWindow.getAllWindows().length === 0) shell.openArguments(args, process.cwd());

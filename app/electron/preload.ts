@@ -2,7 +2,7 @@
 
 import { contextBridge, ipcRenderer } from 'electron';
 import { EngineApiClient } from '../../main/contract/client.ts';
-import type { HostMessage } from '../../main/contract/contract.ts';
+import type { MessageFromEngine } from '../../main/contract/contract.ts';
 
 const ipcChannel = 'highwater';
 
@@ -12,6 +12,6 @@ const client = new EngineApiClient(
   // bridge drops an Error's custom properties.
   (refusal) => refusal,
 );
-ipcRenderer.on(ipcChannel, (_event, message: HostMessage) => client.receive(message));
+ipcRenderer.on(ipcChannel, (_event, message: MessageFromEngine) => client.receive(message));
 
 contextBridge.exposeInMainWorld('highwater', { request: client.request, subscribe: client.subscribe });

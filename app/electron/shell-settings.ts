@@ -4,7 +4,7 @@
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { parsePlacement, type WindowPlacement } from './window-bounds.ts';
+import { parseWindowPlacement, type WindowPlacement } from './window-bounds.ts';
 
 type StoredSettings = {
   window?: unknown;
@@ -87,7 +87,7 @@ export class DesktopSettings {
   }
 
   #remember(workspaceId: string, stored: unknown): void {
-    const placement = parsePlacement(stored);
+    const placement = parseWindowPlacement(stored);
     if (placement !== null) this.#placements.set(workspaceId, placement);
   }
 

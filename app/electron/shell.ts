@@ -9,14 +9,14 @@ import * as v from 'valibot';
 import type { Engine } from '../../main/host/engine.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { decodeTextFile } from '../../main/serde/file-text.ts';
-import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
+import { drillFileCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import { isProjectFile } from '../../main/contract/project-source.ts';
 import type { WorkspaceManager } from '../../main/host/workspaces/workspaces.ts';
 import { lastRoutePreferenceName, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
 import { countRunningBrokers, ClusterStatusTracker, formatClusterStatus } from './cluster-watch.ts';
-import { findDeepLink, drillFileRoute, buildProjectFileRoute, type DeepLink } from './deep-links.ts';
+import { findDeepLink, buildRouteForDrillFile, buildRouteForProjectFile, type DeepLink } from './deep-links.ts';
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
@@ -27,7 +27,7 @@ import { type WorkspaceAlert, WorkspaceAlerts } from './workspace-alerts.ts';
 
 const kafkaDocumentation = 'https://kafka.apache.org/documentation/';
 
-export class DesktopShell {
+export class DesktopIntegration {
   readonly #workspaces: WorkspaceManager;
   readonly #settings: DesktopSettings;
   readonly #windows: AppWindows;
@@ -204,10 +204,10 @@ export class DesktopShell {
       return dialog.showErrorBox('Not a drill or project file', `${path} does not end in .yaml or .yml`);
     try {
       const { size } = statSync(path);
-      if (size > drillCharactersMax)
-        throw new Error(`the file has ${size} bytes, and the limit is ${drillCharactersMax}`);
+      if (size > drillFileCharactersMax)
+        throw new Error(`the file has ${size} bytes, and the limit is ${drillFileCharactersMax}`);
       const [name, text] = [basename(path), decodeTextFile(readFileSync(path))];
-      const routeOf = isProjectFile(name, text) ? buildProjectFileRoute : drillFileRoute;
+      const routeOf = isProjectFile(name, text) ? buildRouteForProjectFile : buildRouteForDrillFile;
       this.#windows.showCurrent(routeOf(name, text));
     } catch (error) {
       dialog.showErrorBox('The file can’t be opened', `${path}: ${(error as Error).message}`);

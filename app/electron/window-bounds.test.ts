@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parsePlacement, restoreWindowBounds } from './window-bounds.ts';
+import { parseWindowPlacement, restoreWindowBounds } from './window-bounds.ts';
 
 const laptop = { x: 0, y: 0, width: 1440, height: 900 };
 const external = { x: 1440, y: -200, width: 2560, height: 1440 };
@@ -37,10 +37,10 @@ test('enforces the minimum window size', () => {
 });
 
 test('rejects malformed stored bounds', () => {
-  expect(parsePlacement({ bounds: { x: 1, y: 2, width: 3, height: 4 }, maximized: true })).toEqual({
+  expect(parseWindowPlacement({ bounds: { x: 1, y: 2, width: 3, height: 4 }, maximized: true })).toEqual({
     bounds: { x: 1, y: 2, width: 3, height: 4 },
     maximized: true,
   });
   for (const wrong of [null, 1, {}, { bounds: null }, { bounds: { x: 'a', y: 0, width: 1, height: 1 } }])
-    expect(parsePlacement(wrong)).toBeNull();
+    expect(parseWindowPlacement(wrong)).toBeNull();
 });

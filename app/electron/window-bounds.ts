@@ -69,7 +69,7 @@ export function windowPlacementToSave(
 }
 
 /** Parses stored window bounds. Returns null if they are malformed. */
-export function parsePlacement(stored: unknown): WindowPlacement | null {
+export function parseWindowPlacement(stored: unknown): WindowPlacement | null {
   if (typeof stored !== 'object' || stored === null || !('bounds' in stored)) return null;
   const { bounds } = stored;
   if (typeof bounds !== 'object' || bounds === null) return null;

@@ -1,7 +1,7 @@
 // Raises desktop alerts for all of the app's clusters, for example when a broker dies, a drill ends or a consumer group
 // stalls. Subscribes and unsubscribes as clusters are created and deleted.
 
-import type { PushChannel, PushPayloads } from '../../main/contract/contract.ts';
+import type { PushChannel, PushChannelPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { type DesktopAlert, alertsForEvent, alertForFinishedDrill } from './cluster-watch.ts';
 
@@ -12,7 +12,7 @@ type Source = {
   subscribe<Name extends PushChannel>(
     channel: Name,
     workspace: string | null,
-    receive: (payload: PushPayloads[Name]) => void,
+    receive: (payload: PushChannelPayloads[Name]) => void,
   ): () => void;
 };
 

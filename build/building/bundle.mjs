@@ -6,7 +6,7 @@ import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } fro
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { generateEsmWrapper } from './embed-module.mjs';
-import { bundleReportAnimationScript } from './report-player.mjs';
+import { bundleAnimationScriptForReports } from './report-player.mjs';
 import { root } from '../root.mjs';
 
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -93,7 +93,7 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   rmSync(join(root, 'dist/drills'), { recursive: true, force: true });
   cpSync(join(root, 'main/rehearsal/drills/catalog'), join(root, 'dist/drills'), { recursive: true });
   chmodSync(join(root, 'dist/cli/main.js'), 0o755);
-  const inPlayer = await bundleReportAnimationScript(join(root, 'dist/drills'));
+  const inPlayer = await bundleAnimationScriptForReports(join(root, 'dist/drills'));
   return [...results.flatMap(({ metafile }) => Object.keys(metafile.inputs)), ...inPlayer];
 }
 

@@ -37,7 +37,7 @@ function playerStyles() {
  * Bundles the script that animates the cluster diagram in HTML reports, and writes it into `directory`. Resolves with
  * the paths of the bundled modules.
  */
-export async function bundleReportAnimationScript(/** @type {string} */ directory) {
+export async function bundleAnimationScriptForReports(/** @type {string} */ directory) {
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints: ['renderer/report-player.ts'],

@@ -1,6 +1,6 @@
 // The project's own lint rules, as an oxlint plugin. lint-svelte.mjs applies the same rules to Svelte files.
 
-export const noSpreadLiteralLintMessage =
+export const spreadLiteralLintMessage =
   'Write the properties directly: a spread object literal hides misspelled properties from the compiler.';
 
 export const isSpreadLiteral = (node) => node.type === 'SpreadElement' && node.argument.type === 'ObjectExpression';
@@ -11,7 +11,7 @@ export default {
     'no-spread-literal': {
       create: (context) => ({
         SpreadElement(node) {
-          if (isSpreadLiteral(node)) context.report({ node, message: noSpreadLiteralLintMessage });
+          if (isSpreadLiteral(node)) context.report({ node, message: spreadLiteralLintMessage });
         },
       }),
     },

@@ -4,13 +4,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'svelte/compiler';
-import { isSpreadLiteral, noSpreadLiteralLintMessage } from './lint-rules.mjs';
+import { isSpreadLiteral, spreadLiteralLintMessage } from './lint-rules.mjs';
 import { root } from '../root.mjs';
 
 /** Returns the rule that a syntax node violates, or null. */
 function violatedRule(node) {
   const { type, operator } = node;
-  if (isSpreadLiteral(node)) return noSpreadLiteralLintMessage;
+  if (isSpreadLiteral(node)) return spreadLiteralLintMessage;
   if (type === 'TSAnyKeyword') return 'no `any`';
   if (type === 'TSNonNullExpression') return 'no `!` after a value that may be missing';
   if (type === 'BinaryExpression' && (operator === '==' || operator === '!='))

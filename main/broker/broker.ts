@@ -19,13 +19,13 @@ import type { HttpServer } from '../wire/net/http-server.ts';
 import type { AdvertisedVersions, Route } from '../wire/net/route.ts';
 import type { ConnectionProblem } from '../wire/net/server-connection.ts';
 import { randomUuid } from '../wire/protocol/uuid.ts';
-import { prepareCompression } from '../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../wire/records/compression/compression.ts';
 import type { DiskError, Runtime } from '../runtime/runtime.ts';
 import { setUpAccessControl } from './listeners/access-startup.ts';
 import { readRaftConfig, parseBrokerSettings } from './broker-config.ts';
 import { BrokerLoggers } from './reporting/broker-loggers.ts';
 import { adviceForFailure } from './failure-advice.ts';
-import { BrokerJournal } from './reporting/broker-journal.ts';
+import { BrokerEventJournal } from './reporting/broker-journal.ts';
 import type { BrokerPhase, BrokerProcessConfig, ControlChannel } from './contract.ts';
 import { createControllerRegistrationPublisher } from './registration/controller-registration.ts';
 import type { InjectedErrorRegistry } from './error-faults/error-faults.ts';
@@ -35,7 +35,7 @@ import { BrokerLifecycle, type BrokerLifecyclePhase } from './registration/lifec
 import { resolveListeners, type ResolvedListeners, type NodeListener } from './listeners/listener-config.ts';
 import { openLogDirectories } from './log-directory-startup.ts';
 import { type MaintenanceLoop, startMaintenance } from './maintenance.ts';
-import { startMetricsServer, type MetricsPageSources } from './metrics/metrics-page.ts';
+import { startMetricsServer, type BrokerMetricSources } from './metrics/metrics-page.ts';
 import { NodeSecurity } from './listeners/node-security.ts';
 import { ListenerRpcServers } from './listeners/node-servers.ts';
 import { QuorumMember } from './quorum-member.ts';
@@ -99,7 +99,7 @@ class BrokerNode implements RunningBroker {
   readonly #security: NodeSecurity;
   readonly #authFailures: AuthFailureReporter;
   readonly #nodeId: BrokerId;
-  readonly #journal: BrokerJournal;
+  readonly #journal: BrokerEventJournal;
   readonly #logs: LogDirectories;
   readonly #loader = new MetadataLoader();
   readonly #quorum: QuorumMember;
@@ -134,7 +134,7 @@ class BrokerNode implements RunningBroker {
     // Recording an event triggers a telemetry report, but log recovery records events before the TelemetryReporter
     // exists. `reporting.telemetry` is null until then.
     const reporting: { telemetry: TelemetryReporter | null } = { telemetry: null };
-    this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {
+    this.#journal = new BrokerEventJournal(this.#nodeId, clock, (entry) => {
       this.#loggers.note(entry);
       reporting.telemetry?.reportSoon();
     });
@@ -232,7 +232,7 @@ class BrokerNode implements RunningBroker {
     // credentials, so valid logins would fail before then.
     await this.#servers.openForClients((protocol) => protocol !== 'PLAINTEXT');
     // Coordinators compress their records synchronously, so the codec must be loaded before they start.
-    if (readGroupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await prepareCompression();
+    if (readGroupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await loadCompressionCodec();
     // Publish metadata to the replicas only after this broker has read its own new registration. Older metadata may
     // still list the broker as a partition leader from before it crashed. If the broker lost the tail of a log (for
     // example in a power loss), leading even briefly would make its followers truncate their logs.
@@ -338,7 +338,7 @@ class BrokerNode implements RunningBroker {
     return apiVersionsRoute(listener, advertised, () => this.#loader.image, kraftVersion);
   }
 
-  #metricsSources(): MetricsPageSources {
+  #metricsSources(): BrokerMetricSources {
     return {
       services: (readings) => this.#services.readMetrics(readings),
       metadata: () => ({

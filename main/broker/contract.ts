@@ -234,7 +234,7 @@ export type RequestOutcome = {
   readonly answer: CapturedBytes | null;
 };
 
-export type ObservedRequestReport = {
+export type RequestReport = {
   /**
    * The request's sequence number within the broker process. A slow request is reported twice under the same number:
    * once while it is in progress, and again with its outcome.
@@ -297,7 +297,7 @@ export type BrokerReport =
   | {
       readonly type: 'requests';
       readonly connections: readonly ConnectionReport[];
-      readonly requests: readonly ObservedRequestReport[];
+      readonly requests: readonly RequestReport[];
     }
   /**
    * The broker's final report when a power loss is simulated. It gives the amount of unsynced data that was discarded.

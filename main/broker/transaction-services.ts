@@ -15,7 +15,7 @@ import type { NodeConnections } from '../wire/net/node-connections.ts';
 import { addPartitionsToTxnApi } from '../wire/protocol/messages/add-partitions-to-txn.ts';
 import { writeTxnMarkersApi } from '../wire/protocol/messages/write-txn-markers.ts';
 import type { ClusterMetadata } from './replication/contract.ts';
-import { TransactionVerification } from './transaction-verification.ts';
+import { TransactionVerifier } from './transaction-verification.ts';
 
 export type TransactionServicesOptions = Omit<TransactionCoordinatorOptions, 'config' | 'leaderOf' | 'send'> & {
   readonly settings: BrokerSettings;
@@ -30,7 +30,7 @@ export type TransactionServicesOptions = Omit<TransactionCoordinatorOptions, 'co
 
 export class TransactionServices {
   readonly coordinator: TransactionCoordinator;
-  readonly verification: TransactionVerification;
+  readonly verification: TransactionVerifier;
   readonly #options: TransactionServicesOptions;
   /** The brokers that were live at the last metadata update. */
   #reachable: ReadonlySet<number> = new Set();
@@ -44,7 +44,7 @@ export class TransactionServices {
       leaderOf: (topic, partition) => this.#leaderOf(topic, partition),
       send: (brokerId, request) => markerConnections.send(brokerId, writeTxnMarkersApi, request),
     });
-    this.verification = new TransactionVerification({
+    this.verification = new TransactionVerifier({
       clock,
       coordinatorOf: (transactionalId) => {
         const partition = this.coordinator.partitionFor(transactionalId);

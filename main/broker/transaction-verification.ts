@@ -37,7 +37,7 @@ export type PartitionVerificationResult =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly guard: VerificationGuard | null }
   | { readonly errorCode: number; readonly guard: null };
 
-export type TransactionVerificationOptions = {
+export type TransactionVerifierOptions = {
   readonly clock: Clock;
   /** Returns the broker that coordinates the transactional id, or null if none does at the moment. */
   readonly coordinatorOf: (transactionalId: string) => number | null;
@@ -67,11 +67,11 @@ type Coordinator = { pending: PendingVerification[]; isBusy: boolean };
 /** The limit on queued verifications per coordinator. Further ones fail with a retriable error. */
 const pendingVerificationsMax = 10_000;
 
-export class TransactionVerification {
-  readonly #options: TransactionVerificationOptions;
+export class TransactionVerifier {
+  readonly #options: TransactionVerifierOptions;
   readonly #coordinators = new Map<number, Coordinator>();
 
-  constructor(options: TransactionVerificationOptions) {
+  constructor(options: TransactionVerifierOptions) {
     this.#options = options;
   }
 

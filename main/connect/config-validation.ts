@@ -21,7 +21,7 @@ const passThroughKeyPrefixes =
  * Builds the form fields and their errors from a validation response, with secrets redacted. `wasMasked` identifies the
  * keys that the editor showed masked. Their values are redacted even if the plugin does not define them as passwords.
  */
-export function buildFormFromValidation(
+export function buildConnectorConfigForm(
   config: ConnectorConfig,
   { groups, configs }: ValidationResponse,
   wasMasked: SecretKeyPredicate,

@@ -8,10 +8,10 @@ import {
   resolveRegistryEndpoint,
   type HttpAuthorization,
   type RegistryEndpoint,
-  type HttpServiceErrorLabels,
+  type ServiceNameInErrors,
 } from '../registry/client/registry-endpoint.ts';
 import type { HttpRequest, HttpResponse, HttpTlsCertificates } from '../runtime/node/node-http.ts';
-import { PacedHttpClient } from '../runtime/node/paced-http-client.ts';
+import { RateLimitedHttpClient } from '../runtime/node/paced-http-client.ts';
 import { pause } from '../runtime/pause.ts';
 import { NetworkError, type Clock } from '../runtime/runtime.ts';
 import { LoginError } from '../wire/net/sasl/sasl-client.ts';
@@ -23,15 +23,15 @@ import {
 } from './connect-errors.ts';
 import { parseResponse } from './responses.ts';
 
-export const connectServiceName: HttpServiceErrorLabels = { noun: 'Connect worker', code: 'CONNECT' };
+export const kafkaConnectErrorLabels: ServiceNameInErrors = { noun: 'Connect worker', code: 'CONNECT' };
 
-export type ConnectOptions = ConnectSettingsWithSecrets & {
+export type ConnectClientOptions = ConnectSettingsWithSecrets & {
   /** The TLS settings of the Kafka connection, which apply unless Connect has its own. */
   readonly clusterTls: HttpTlsCertificates | null;
   readonly clock: Clock;
 };
 
-export type ConnectRequest = {
+export type ConnectRestRequest = {
   readonly method: HttpRequest['method'];
   readonly path: string;
   readonly body?: string;
@@ -61,16 +61,16 @@ const responseBytesMax = 64 * 1024 * 1024;
 export class ConnectClient {
   readonly clock: Clock;
   readonly endpoint: RegistryEndpoint;
-  readonly #reads: PacedHttpClient;
+  readonly #reads: RateLimitedHttpClient;
   /**
    * The HTTP client for requests that modify the Connect cluster. It never reuses a connection (`Connection: close`),
    * because `sendHttp` repeats a request if a reused connection is reset, which could apply a change twice.
    */
-  readonly #changes: PacedHttpClient;
+  readonly #changes: RateLimitedHttpClient;
   #preferred: URL | null = null;
 
   /** Creates the client without sending a request. Throws ClusterError if the settings are invalid. */
-  constructor({ settings, secrets, clusterTls, clock }: ConnectOptions) {
+  constructor({ settings, secrets, clusterTls, clock }: ConnectClientOptions) {
     this.clock = clock;
     this.endpoint = resolveRegistryEndpoint({
       settings,
@@ -82,10 +82,10 @@ export class ConnectClient {
       },
       clusterTls,
       clock,
-      service: connectServiceName,
+      service: kafkaConnectErrorLabels,
     });
-    this.#reads = new PacedHttpClient(clock, this.endpoint.tls);
-    this.#changes = new PacedHttpClient(clock, this.endpoint.tls);
+    this.#reads = new RateLimitedHttpClient(clock, this.endpoint.tls);
+    this.#changes = new RateLimitedHttpClient(clock, this.endpoint.tls);
   }
 
   /** Returns the deadline of an operation that starts now. */
@@ -110,7 +110,7 @@ export class ConnectClient {
    * Returns the body of a successful response, or throws ClusterError if the request fails. The error message may quote
    * the request body, including any secrets in it.
    */
-  async request(request: ConnectRequest): Promise<string> {
+  async request(request: ConnectRestRequest): Promise<string> {
     for (let delayMs = retryDelayMs.first; ; delayMs = Math.min(2 * delayMs, retryDelayMs.max)) {
       const result = await this.#tryWorkers(request);
       if (typeof result === 'string') return result;
@@ -125,7 +125,7 @@ export class ConnectClient {
     return deadlineMs - this.clock.monotonicMs() >= attemptMsMin;
   }
 
-  async #tryWorkers(request: ConnectRequest): Promise<string | ConnectRequestFailure> {
+  async #tryWorkers(request: ConnectRestRequest): Promise<string | ConnectRequestFailure> {
     const urls = this.endpoint.urls.toSorted((a, b) => Number(b === this.#preferred) - Number(a === this.#preferred));
     const late = new ClusterError('CONNECT_TIMEOUT', 'Kafka Connect is responding too slowly', 'try again');
     let failure: ConnectRequestFailure = { kind: 'unavailable', error: late };
@@ -151,7 +151,7 @@ export class ConnectClient {
   }
 
   /** Sends one request to one worker. Throws NetworkError if there is no response. */
-  async send(url: URL, request: Omit<ConnectRequest, 'deadlineMs'>, timeoutMs: number): Promise<HttpResponse> {
+  async send(url: URL, request: Omit<ConnectRestRequest, 'deadlineMs'>, timeoutMs: number): Promise<HttpResponse> {
     for (let isRepeated = false; ; isRepeated = true) {
       const authorization = await this.#authorization();
       const response = await this.#sendWith(authorization?.header ?? null, url, request, timeoutMs);
@@ -160,7 +160,12 @@ export class ConnectClient {
     }
   }
 
-  #sendWith(authorization: string | null, url: URL, request: Omit<ConnectRequest, 'deadlineMs'>, timeoutMs: number) {
+  #sendWith(
+    authorization: string | null,
+    url: URL,
+    request: Omit<ConnectRestRequest, 'deadlineMs'>,
+    timeoutMs: number,
+  ) {
     const { method, path, body, isChange } = request;
     return (isChange ? this.#changes : this.#reads).send({
       url: new URL(workerAddress(url) + path),

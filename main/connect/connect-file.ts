@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import type { ConnectSettingsWithSecrets, ConnectSecrets, ConnectSettings } from '../contract/connect-views.ts';
 import { usesTls, type ConnectionSecrets, type ExternalSettings } from '../contract/connection-views.ts';
-import { connectAccessSchema } from '../contract/endpoints/workspaces.ts';
+import { connectSettingsWithSecretsSchema } from '../contract/endpoints/workspaces.ts';
 import { canReuseRegistrySecrets } from '../contract/registry-settings.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { normalizeClientTls } from '../cluster/external/connection-settings.ts';
@@ -21,7 +21,7 @@ export function readConnectSettingsFile(disk: Disk, directory: string): ConnectS
   const path = connectFilePath(directory);
   if (!disk.exists(path)) return null;
   try {
-    return v.parse(connectAccessSchema, JSON.parse(new TextDecoder().decode(disk.readFile(path))));
+    return v.parse(connectSettingsWithSecretsSchema, JSON.parse(new TextDecoder().decode(disk.readFile(path))));
   } catch (error) {
     // Do not include the parser's message, because it could quote the secrets.
     if (!(error instanceof SyntaxError || error instanceof v.ValiError)) throw error;

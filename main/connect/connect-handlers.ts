@@ -1,16 +1,16 @@
 // Serves the `connect.*` endpoints of a cluster. The settings are read for every request, so that a change applies
 // while the cluster runs. The client is loaded only for clusters that have a Connect address.
 
-import { classifyRequestImpact } from '../contract/changes.ts';
+import { classifyImpactOnCluster } from '../contract/changes.ts';
 import type { ConnectSettingsWithSecrets } from '../contract/connect-views.ts';
 import type { InputOf, OutputOf } from '../contract/contract.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import type { ConnectOptions } from './connect-client.ts';
+import type { ConnectClientOptions } from './connect-client.ts';
 import type { ConnectHandlers, ConnectEndpoint } from './open-connect.ts';
 
 export function createConnectHandlers(
   readAccess: () => ConnectSettingsWithSecrets | null,
-  environment: Pick<ConnectOptions, 'clock' | 'clusterTls'>,
+  environment: Pick<ConnectClientOptions, 'clock' | 'clusterTls'>,
 ): ConnectHandlers {
   let opened: { readonly key: string; readonly handlers: Promise<ConnectHandlers> } | null = null;
   const serve =
@@ -21,7 +21,7 @@ export function createConnectHandlers(
         const advice = 'add it on the Clusters screen, with “Kafka Connect…” in the cluster’s menu';
         throw new ClusterError('NO_CONNECT', 'this cluster has no Kafka Connect address', advice);
       }
-      if (access.settings.readOnly && classifyRequestImpact(endpoint, input) !== 'none') {
+      if (access.settings.readOnly && classifyImpactOnCluster(endpoint, input) !== 'none') {
         const advice = 'allow changes in the Kafka Connect settings';
         throw new ClusterError('READ_ONLY', 'these connectors are read-only: nothing was changed', advice);
       }

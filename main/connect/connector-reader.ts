@@ -7,7 +7,7 @@ import { createSecretRedactor, maskConfigSecrets } from './config-secrets.ts';
 import { connectorPath, type ConnectClient } from './connect-client.ts';
 import { buildConnectorView } from './connector-state.ts';
 import type { PluginDefinitions } from './plugin-definitions.ts';
-import { responseSchemas, type ExpandedConnector } from './responses.ts';
+import { responseSchemas, type ConnectorStatusAndInfo } from './responses.ts';
 import { WorkerHealthChecker } from './worker-health.ts';
 
 export class ConnectorReader {
@@ -81,7 +81,7 @@ export class ConnectorReader {
     const sorted = names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
     return {
       cluster: { version: root?.version ?? null, kafkaClusterId: root?.kafka_cluster_id ?? null, workers },
-      connectors: new Map<string, ExpandedConnector>(sorted.map((name) => [name, expanded.get(name) ?? {}])),
+      connectors: new Map<string, ConnectorStatusAndInfo>(sorted.map((name) => [name, expanded.get(name) ?? {}])),
     };
   }
 
@@ -104,7 +104,7 @@ function nullIfRefused(error: unknown): null {
   throw error;
 }
 
-function tracesOf({ status }: ExpandedConnector): ConnectorDetails['traces'] {
+function tracesOf({ status }: ConnectorStatusAndInfo): ConnectorDetails['traces'] {
   if (status === undefined) return [];
   const instances = [{ id: null, trace: status.connector.trace }, ...status.tasks];
   return instances.flatMap(({ id, trace }) => (trace === null ? [] : [{ task: id, trace }]));

@@ -7,7 +7,7 @@ import type {
   ConnectorOrTaskView,
   ConnectWorkerView,
 } from '../contract/connect-views.ts';
-import type { ConnectorStatus, ExpandedConnector } from './responses.ts';
+import type { ConnectorStatus, ConnectorStatusAndInfo } from './responses.ts';
 import { isWorkerResponsive } from './worker-health.ts';
 
 const rootCauseLengthMax = 500;
@@ -31,7 +31,7 @@ export function extractRootCause(trace: string): string {
  */
 export function buildConnectorView(
   name: string,
-  { status, info }: ExpandedConnector,
+  { status, info }: ConnectorStatusAndInfo,
   workers: readonly ConnectWorkerView[],
   redact: (text: string) => string,
 ): ConnectorView {

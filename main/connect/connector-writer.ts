@@ -13,8 +13,8 @@ import {
   restoreMaskedValues,
   type SecretKeyPredicate,
 } from './config-secrets.ts';
-import { buildFormFromValidation } from './config-validation.ts';
-import { connectorPath, connectorPluginPath, type ConnectClient, type ConnectRequest } from './connect-client.ts';
+import { buildConnectorConfigForm } from './config-validation.ts';
+import { connectorPath, connectorPluginPath, type ConnectClient, type ConnectRestRequest } from './connect-client.ts';
 import { hasClusterErrorCode } from './connect-errors.ts';
 import { maskSourcePartitionSecrets, parseConnectorOffsets, serializeConnectorOffsets } from './connector-offsets.ts';
 import type { PluginDefinitions } from './plugin-definitions.ts';
@@ -49,7 +49,7 @@ export class ConnectorAdmin {
     const request = { method: 'PUT', path, body: JSON.stringify(config), isChange: false, deadlineMs } as const;
     const wasMasked: SecretKeyPredicate = (key) => given[key] === hiddenSecretPlaceholder;
     const response = parseResponse(responseSchemas.validation, await this.#send(request, config, wasMasked));
-    return buildFormFromValidation(config, response, wasMasked);
+    return buildConnectorConfigForm(config, response, wasMasked);
   }
 
   async create({ name: given, config, stopped }: InputOf<'connect.create'>): Promise<null> {
@@ -215,13 +215,13 @@ export class ConnectorAdmin {
     return this.#client.get(`${connectorPath(name)}/config`, responseSchemas.config, deadlineMs);
   }
 
-  #change(method: ConnectRequest['method'], path: string, deadlineMs = this.#client.deadline()): Promise<string> {
+  #change(method: ConnectRestRequest['method'], path: string, deadlineMs = this.#client.deadline()): Promise<string> {
     return this.#send({ method, path, isChange: true, deadlineMs }, {});
   }
 
   /** Sends a request, and removes the secrets of `config` from its error. */
   async #send(
-    request: ConnectRequest,
+    request: ConnectRestRequest,
     config: ConnectorConfig,
     wasMasked: SecretKeyPredicate = () => false,
   ): Promise<string> {

@@ -2,7 +2,7 @@
 
 import type { ConnectEndpointOutputs } from '../contract/endpoints/connect.ts';
 import type { InputOf, OutputOf } from '../contract/contract.ts';
-import { ConnectClient, type ConnectOptions } from './connect-client.ts';
+import { ConnectClient, type ConnectClientOptions } from './connect-client.ts';
 import { ConnectorReader } from './connector-reader.ts';
 import { ConnectorAdmin } from './connector-writer.ts';
 import { PluginDefinitions } from './plugin-definitions.ts';
@@ -13,7 +13,7 @@ export type ConnectHandlers = { readonly [Name in ConnectEndpoint]: (input: Inpu
 /**
  * Creates the `connect.*` endpoint handlers for one Connect cluster. Throws ClusterError if the settings are invalid.
  */
-export function createConnectClientHandlers(options: ConnectOptions): ConnectHandlers {
+export function createConnectClientHandlers(options: ConnectClientOptions): ConnectHandlers {
   const client = new ConnectClient(options);
   const definitions = new PluginDefinitions(client);
   const reader = new ConnectorReader(client, definitions);

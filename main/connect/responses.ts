@@ -25,7 +25,7 @@ const expandedConnector = v.object({
   status: v.optional(status),
   info: v.optional(v.object({ config, tasks: v.array(v.object({ task: v.number() })), type: text })),
 });
-export type ExpandedConnector = v.InferOutput<typeof expandedConnector>;
+export type ConnectorStatusAndInfo = v.InferOutput<typeof expandedConnector>;
 
 const definition = v.object({
   name: v.string(),

@@ -1,9 +1,9 @@
 // Tests each worker address of a Connect cluster, and explains why an address fails.
 
 import type { ConnectWorkerTestResult } from '../contract/connect-views.ts';
-import { explainUnreachable } from '../registry/client/registry-causes.ts';
+import { explainUnreachableServer } from '../registry/client/registry-causes.ts';
 import { NetworkError } from '../runtime/runtime.ts';
-import { ConnectClient, workerAddress, type ConnectOptions } from './connect-client.ts';
+import { ConnectClient, workerAddress, type ConnectClientOptions } from './connect-client.ts';
 import { classifyErrorResponse } from './connect-errors.ts';
 import { responseSchemas, tryParseResponse, unexpectedResponseError } from './responses.ts';
 
@@ -13,7 +13,9 @@ const timeoutMs = 8000;
  * Checks each worker address and returns one result per address. Throws ClusterError if the settings are invalid or no
  * OAuth token can be obtained.
  */
-export function checkConnectWorkerAddresses(options: ConnectOptions): Promise<readonly ConnectWorkerTestResult[]> {
+export function checkConnectWorkerAddresses(
+  options: ConnectClientOptions,
+): Promise<readonly ConnectWorkerTestResult[]> {
   const client = new ConnectClient(options);
   return Promise.all(client.endpoint.urls.map((url) => check(client, url)));
 }
@@ -41,6 +43,6 @@ async function check(client: ConnectClient, url: URL): Promise<ConnectWorkerTest
     };
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
-    return failed(await explainUnreachable(url, client.endpoint.tls, error, 'worker'));
+    return failed(await explainUnreachableServer(url, client.endpoint.tls, error, 'worker'));
   }
 }

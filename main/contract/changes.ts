@@ -11,13 +11,13 @@ import type { ClusterEndpoint } from './contract.ts';
  * What a request does to the cluster. `none` is read-only, `change` modifies the cluster, and `loss` may also lose data
  * or offsets, revoke access or reduce availability.
  */
-export type RequestImpact = 'none' | 'change' | 'loss';
+export type ImpactOnCluster = 'none' | 'change' | 'loss';
 
 /**
  * How each endpoint affects the cluster. The type requires an entry for every cluster endpoint, so that a new one
  * cannot be forgotten.
  */
-const effects: Readonly<Record<ClusterEndpoint, RequestImpact>> = {
+const effects: Readonly<Record<ClusterEndpoint, ImpactOnCluster>> = {
   'cluster.snapshot': 'none',
   'health.shape': 'none',
   'health.check': 'none',
@@ -182,7 +182,7 @@ const effects: Readonly<Record<ClusterEndpoint, RequestImpact>> = {
  * (`loss`). An input with `validateOnly: true` gives `none`, and one with `unclean: true` gives `loss`. Otherwise the
  * endpoint decides, and an unknown endpoint gives null.
  */
-export function classifyRequestImpact(endpoint: string, input: unknown): RequestImpact | null {
+export function classifyImpactOnCluster(endpoint: string, input: unknown): ImpactOnCluster | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };
   if (validateOnly === true) return 'none';
   if (unclean === true) return 'loss';

@@ -139,7 +139,7 @@ export function kafkajsSaslOptions({ mechanism, user, token, awsRegion }: Client
 }
 
 /** Returns the SASL client option for franz-go, as Go source code. */
-export function franzGoSaslCode({ mechanism, user, token }: ClientLogin): string {
+export function franzGoSaslOption({ mechanism, user, token }: ClientLogin): string {
   const [name, secret] = [JSON.stringify(user), JSON.stringify(passwordPlaceholder)];
   switch (mechanism) {
     case 'AWS_MSK_IAM':

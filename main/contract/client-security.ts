@@ -1,7 +1,7 @@
 // Generates each client library's settings for a listener that uses TLS or SASL.
 
 import {
-  franzGoSaslCode,
+  franzGoSaslOption,
   javaSaslSettings,
   kafkajsSaslOptions,
   librdkafkaSaslSettings,
@@ -116,6 +116,9 @@ export function franzGoSecuritySettings({ protocol, authorityFile, clientFile, l
             'tlsConfig.Certificates = []tls.Certificate{own}',
           ]),
     ],
-    options: [...(isTls ? ['kgo.DialTLSConfig(tlsConfig)'] : []), ...(login === null ? [] : [franzGoSaslCode(login)])],
+    options: [
+      ...(isTls ? ['kgo.DialTLSConfig(tlsConfig)'] : []),
+      ...(login === null ? [] : [franzGoSaslOption(login)]),
+    ],
   };
 }

@@ -1,7 +1,7 @@
 // The client side of the engine's API, shared by the page, the command line and MCP. It matches responses to requests,
 // and delivers pushed messages to subscribers. It does no I/O: the caller provides the transport.
 
-import type { EngineTransport, PushChannel, ClientMessage, HostMessage, ErrorResponse } from './contract.ts';
+import type { EngineTransport, PushChannel, MessageToEngine, MessageFromEngine, ErrorResponse } from './contract.ts';
 
 /**
  * Returns the key that identifies a subscription to one push channel of one workspace (a cluster in the app). Both the
@@ -16,7 +16,7 @@ type Subscription = {
 };
 
 export class EngineApiClient implements EngineTransport {
-  readonly #send: (message: ClientMessage) => void;
+  readonly #send: (message: MessageToEngine) => void;
   readonly #toError: (refusal: ErrorResponse) => unknown;
   readonly #pending = new Map<number, Pending>();
   readonly #subscriptions = new Map<string, Subscription>();
@@ -26,7 +26,7 @@ export class EngineApiClient implements EngineTransport {
    * `send` transmits a message, and may throw to make a request fail. `toError` converts an error response into the
    * error that the caller receives.
    */
-  constructor(send: (message: ClientMessage) => void, toError: (refusal: ErrorResponse) => unknown) {
+  constructor(send: (message: MessageToEngine) => void, toError: (refusal: ErrorResponse) => unknown) {
     this.#send = send;
     this.#toError = toError;
   }
@@ -58,7 +58,7 @@ export class EngineApiClient implements EngineTransport {
     };
   };
 
-  receive(message: HostMessage): void {
+  receive(message: MessageFromEngine): void {
     if (message.type === 'push') {
       const subscription = this.#subscriptions.get(channelKey(message.channel, message.workspace));
       for (const receive of subscription?.receivers ?? []) receive(message.payload as never);

@@ -1,9 +1,9 @@
 // Formats the summaries that the UI and the command line show after cloning a cluster or comparing two clusters. Pure.
 
-import type { CloneDeviation, CloneSummary } from './clone-views.ts';
+import type { CloneDifference, CloneSummary } from './clone-views.ts';
 import type { ClusterComparison } from './comparison-views.ts';
 
-export const headingsByCloneNoteKind: Readonly<Record<CloneDeviation['kind'], string>> = {
+export const cloneDifferenceHeadings: Readonly<Record<CloneDifference['kind'], string>> = {
   'not-read': 'Could not be read',
   'left-out': 'Left out',
   changed: 'Different from the source',
@@ -26,8 +26,8 @@ export function describeCloneContents({ brokers, topics, partitions, groups, sub
  * Formats one difference between a clone and its source, followed by the names of up to `subjectsMax` affected topics,
  * groups, brokers or schema subjects.
  */
-export function describeCloneNote(
-  { text, subjects }: Pick<CloneDeviation, 'text' | 'subjects'>,
+export function describeCloneDifference(
+  { text, subjects }: Pick<CloneDifference, 'text' | 'subjects'>,
   subjectsMax = 8,
 ): string {
   if (subjects.length === 0) return text;

@@ -14,7 +14,7 @@ export type ClonePlan = {
   readonly groups: readonly PlannedCloneGroup[];
   /** True if the clone has fewer brokers or replicas than wanted, because the source is too large for one machine. */
   readonly isReduced: boolean;
-  readonly notes: readonly CloneDeviation[];
+  readonly notes: readonly CloneDifference[];
 };
 
 export type PlannedCloneBroker = {
@@ -37,7 +37,7 @@ export type PlannedCloneGroup = {
 };
 
 /** One way in which the clone differs from its source. */
-export type CloneDeviation = {
+export type CloneDifference = {
   readonly kind: 'left-out' | 'changed' | 'not-read';
   readonly text: string;
   /**

@@ -91,7 +91,7 @@ export function buildTestTopic(
 
 /**
  * Builds a one-member group with no lag on `topics`. Its coordinator matches the three-partition `__consumer_offsets`
- * that `clusterShape` adds by default.
+ * that `buildTestClusterShape` adds by default.
  */
 export function buildTestGroup(
   groupId: string,
@@ -122,7 +122,7 @@ export function buildTestGroup(
  * Builds a cluster with brokers 1, 2 and 3 in racks a, b and c, all of them voters. A healthy `__consumer_offsets` is
  * added unless `topics` has one.
  */
-export function clusterShape({ topics = [], ...overrides }: Partial<ClusterShape> = {}): ClusterShape {
+export function buildTestClusterShape({ topics = [], ...overrides }: Partial<ClusterShape> = {}): ClusterShape {
   const offsets = buildTestTopic('__consumer_offsets', rotations, { 'cleanup.policy': 'compact' });
   return {
     clusterId: 'test-cluster',

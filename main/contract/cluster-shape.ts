@@ -42,13 +42,13 @@ export type ClusterShapeBroker = {
    * be unreachable only from this client.
    */
   readonly isUnreachable?: true;
-  /** The effective values of the settings in `collectedBrokerSettingNames`. */
+  /** The effective values of the settings in `clusterShapeBrokerSettingNames`. */
   readonly settings: ConfigValues | null;
   readonly logDirs: readonly ClusterShapeLogDir[] | null;
 };
 
 /** The broker settings that are included in a ClusterShape. None of them is a secret, an address or a path. */
-export const collectedBrokerSettingNames = [
+export const clusterShapeBrokerSettingNames = [
   'auto.create.topics.enable',
   'default.replication.factor',
   'min.insync.replicas',

@@ -112,7 +112,7 @@ export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof endpointInput
 export type OutputOf<Name extends Endpoint> = EndpointOutputs[Name];
 
 /** The payload type of each push channel. */
-export type PushPayloads = {
+export type PushChannelPayloads = {
   readonly 'cluster.delta': ClusterDelta;
   readonly 'cluster.sample': ClusterMetricsSample;
   readonly 'drill.progress': DrillProgress;
@@ -128,8 +128,8 @@ export type PushPayloads = {
   /** The only app-wide channel. All others belong to one cluster. */
   readonly 'workspaces.changed': WorkspaceList;
 };
-export type PushChannel = keyof PushPayloads;
-export type ClusterChannel = Exclude<PushChannel, 'workspaces.changed'>;
+export type PushChannel = keyof PushChannelPayloads;
+export type ClusterPushChannel = Exclude<PushChannel, 'workspaces.changed'>;
 export const allPushChannels = [
   'cluster.delta',
   'cluster.sample',
@@ -151,19 +151,19 @@ export type ErrorResponse = { readonly code: string; readonly message: string; r
  * The maximum size of a message from a client. It is large enough for a Base64-encoded Kafka request of 100 MiB, the
  * default limit of brokers.
  */
-export const clientMessageBytesMax = 160 * 1024 * 1024;
+export const messageToEngineBytesMax = 160 * 1024 * 1024;
 
 const workspace = v.optional(v.string());
 /**
  * The messages that the UI, the command line or the MCP server sends to Highwater's engine. `workspace` selects the
  * cluster, and defaults to the one that the app was started with.
  */
-export const clientMessageSchema = v.union([
+export const messageToEngineSchema = v.union([
   v.object({ type: v.literal('request'), id: v.number(), endpoint: v.string(), input: v.unknown(), workspace }),
   v.object({ type: v.picklist(['subscribe', 'unsubscribe']), channel: v.picklist(allPushChannels), workspace }),
 ]);
-export type ClientMessage = v.InferOutput<typeof clientMessageSchema>;
-export type HostMessage =
+export type MessageToEngine = v.InferOutput<typeof messageToEngineSchema>;
+export type MessageFromEngine =
   | { readonly type: 'answer'; readonly id: number; readonly output: unknown }
   | { readonly type: 'refusal'; readonly id: number; readonly refusal: ErrorResponse }
   | { readonly type: 'push'; readonly channel: string; readonly payload: unknown; readonly workspace?: string };
@@ -177,7 +177,7 @@ export type EngineTransport = {
   /** Returns a function that unsubscribes. */
   subscribe<Name extends PushChannel>(
     channel: Name,
-    receive: (payload: PushPayloads[Name]) => void,
+    receive: (payload: PushChannelPayloads[Name]) => void,
     workspace?: string,
   ): () => void;
 };

@@ -2,7 +2,7 @@
 // the engine, the page and the desktop shell. Pure.
 
 /** The maximum length of a drill file, which bounds parsing time. Real drills are far smaller. */
-export const drillCharactersMax = 65_536;
+export const drillFileCharactersMax = 65_536;
 
 /** Whether the path has a YAML extension. The file's contents are not checked. */
 export const isDrillFile = (path: string): boolean => /\.ya?ml$/i.test(path);

@@ -73,10 +73,10 @@ export type DrillSample = {
    * The bytes fetched and the bandwidth limit, by broker id, for each broker whose bandwidth to clients is limited.
    * Absent if no broker is limited.
    */
-  readonly links?: Readonly<Record<string, BrokerLinkSample>>;
+  readonly links?: Readonly<Record<string, BrokerBandwidthSample>>;
 };
 
-export type BrokerLinkSample = {
+export type BrokerBandwidthSample = {
   /** The bytes of record batches that the drill's groups have received from the broker since the start of the run. */
   readonly fetchedBytes: number;
   readonly bytesPerSecondMax: number;

@@ -30,17 +30,17 @@ export type HealthCheckId = keyof typeof healthCheckNames;
  * - `info`: the risk depends on conditions that a Kafka client cannot see.
  */
 export const healthFindingSeverities = ['critical', 'warning', 'info'] as const;
-export type FindingLevel = (typeof healthFindingSeverities)[number];
+export type HealthFindingSeverity = (typeof healthFindingSeverities)[number];
 
 /** A risk that the health check found: one cause, with all the topics, groups and brokers that it affects. */
-export type Finding = {
+export type HealthFinding = {
   /**
    * An id such as `single-replica` or `rack-loss:offline:a`. It is unique within a report, and the same finding has the
    * same id in every report.
    */
   readonly id: string;
   readonly check: HealthCheckId;
-  readonly level: FindingLevel;
+  readonly level: HealthFindingSeverity;
   /** One line without a full stop, such as "3 topics have only one replica". */
   readonly title: string;
   /** The effect on clients and data, in complete sentences. */
@@ -106,13 +106,13 @@ export type HealthCheckDataGap = {
   /** The topics, groups or brokers whose data could not be read. Empty if the failure applies to the whole cluster. */
   readonly subjects: readonly string[];
   /** The severity of the worst problem that could go undetected without this data. */
-  readonly level: FindingLevel;
+  readonly level: HealthFindingSeverity;
 };
 
 export type HealthCheckReport = {
   readonly shape: ClusterShape;
   /** The findings, most severe first. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly HealthFinding[];
   readonly notChecked: readonly HealthCheckDataGap[];
   /** The checks that ran completely and found nothing. */
   readonly passed: readonly HealthCheckId[];

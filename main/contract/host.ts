@@ -8,17 +8,17 @@
 import * as v from 'valibot';
 import { channelKey } from './client.ts';
 import {
-  clientMessageSchema,
+  messageToEngineSchema,
   endpointInputSchemas,
   type AppEndpoint,
   type PushChannel,
-  type ClusterChannel,
+  type ClusterPushChannel,
   type ClusterEndpoint,
   type Endpoint,
-  type HostMessage,
+  type MessageFromEngine,
   type InputOf,
   type OutputOf,
-  type PushPayloads,
+  type PushChannelPayloads,
   type ErrorResponse,
 } from './contract.ts';
 import { cloneEndpointInputs } from './endpoints/clone.ts';
@@ -34,10 +34,13 @@ export type AppHandlers = {
 };
 
 /** The endpoint handlers and push channels of one cluster. */
-export type ClusterEndpointApi = {
+export type ClusterApi = {
   readonly handlers: EndpointHandlers;
   /** Returns a function that unsubscribes. */
-  subscribe<Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void;
+  subscribe<Name extends ClusterPushChannel>(
+    channel: Name,
+    receive: (payload: PushChannelPayloads[Name]) => void,
+  ): () => void;
 };
 
 /**
@@ -50,7 +53,7 @@ export type AppApi = {
    * Returns the cluster of a workspace. Null selects the workspace that the app was started with. Throws if the cluster
    * is not running.
    */
-  cluster(workspace: string | null): ClusterEndpointApi;
+  cluster(workspace: string | null): ClusterApi;
   /**
    * Subscribes to a channel and returns a function that unsubscribes. The subscription survives restarts of the
    * cluster.
@@ -58,7 +61,7 @@ export type AppApi = {
   subscribe<Name extends PushChannel>(
     channel: Name,
     workspace: string | null,
-    receive: (payload: PushPayloads[Name]) => void,
+    receive: (payload: PushChannelPayloads[Name]) => void,
   ): () => void;
 };
 
@@ -66,7 +69,7 @@ export type AppApi = {
  * Wraps one cluster as an `AppApi`, so that it can be served without the rest of the app. Requests to app-wide
  * endpoints, and requests that select a cluster by its workspace id, are rejected.
  */
-export function wrapClusterAsAppApi(api: ClusterEndpointApi): AppApi {
+export function wrapClusterAsAppApi(api: ClusterApi): AppApi {
   const refuse = (): never => {
     throw Object.assign(new Error('this connection is limited to one cluster and cannot access the app'), {
       code: 'NEEDS_APP',
@@ -80,11 +83,14 @@ export function wrapClusterAsAppApi(api: ClusterEndpointApi): AppApi {
     subscribe: (channel, workspace, receive) =>
       channel === 'workspaces.changed' || workspace !== null
         ? () => undefined
-        : api.subscribe<ClusterChannel>(channel, receive as (payload: PushPayloads[ClusterChannel]) => void),
+        : api.subscribe<ClusterPushChannel>(
+            channel,
+            receive as (payload: PushChannelPayloads[ClusterPushChannel]) => void,
+          ),
   };
 }
 
-export type HostSession = { receive(message: unknown): void; close(): void };
+export type EngineSession = { receive(message: unknown): void; close(): void };
 
 /**
  * The maximum number of requests in flight per session. Further requests are rejected. A page normally has only a few.
@@ -101,14 +107,14 @@ const tooManyRequests: ErrorResponse = {
 const subscriptionsMax = 64;
 
 /** Opens a session for one client. The session calls `send` for each response and each push message. */
-export function openSession(app: AppApi, send: (message: HostMessage) => void): HostSession {
+export function openSession(app: AppApi, send: (message: MessageFromEngine) => void): EngineSession {
   const subscriptions = new Map<string, () => void>();
   let inFlight = 0;
   let isClosed = false;
   return {
     receive(message) {
       if (isClosed) return;
-      const parsed = v.safeParse(clientMessageSchema, message);
+      const parsed = v.safeParse(messageToEngineSchema, message);
       if (!parsed.success) return;
       const client = parsed.output;
       if (client.type === 'request') {

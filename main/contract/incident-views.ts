@@ -192,7 +192,7 @@ const targetPrefixes: Readonly<Record<IncidentTargetKind, string>> = { broker: '
  * Describes an incident's cause or repair for specific brokers, topics or clients, for example `The disk of broker 2 is
  * slow`.
  */
-export function formatIncidentChoice({ sentence, at }: Choice, targets: readonly string[]): string {
+export function formatCauseOrRepair({ sentence, at }: Choice, targets: readonly string[]): string {
   const text = sentence.replace('{target}', () => targets.map((target) => targetPrefixes[at] + target).join(' or '));
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -46,10 +46,10 @@ export type KeySkewLabSetup = {
    * Places the topic on specific brokers and limits their bandwidth to clients. If absent, the controller places the
    * replicas and there is no limit.
    */
-  readonly brokers?: KeySkewLabBrokers | undefined;
+  readonly brokers?: KeySkewLabBrokerSetup | undefined;
 };
 
-export type KeySkewLabBrokers = {
+export type KeySkewLabBrokerSetup = {
   /** The brokers that host the topic. The partition leaders are assigned to them round-robin. */
   readonly ids: readonly number[];
   /** The bandwidth that each broker has for sending to its clients. */

@@ -1,6 +1,6 @@
 // Types for the Producers screen.
 
-export type PresetSettingView = {
+export type ProducerPresetSettingView = {
   /** The Kafka config name, as in producer.properties. */
   readonly name: string;
   readonly value: string;
@@ -12,7 +12,7 @@ export type ProducerPresetView = {
   readonly title: string;
   readonly isSafe: boolean;
   readonly summary: string;
-  readonly settings: readonly PresetSettingView[];
+  readonly settings: readonly ProducerPresetSettingView[];
 };
 
 export type ProducerBenchmarkPhase = 'warm-up' | 'throughput' | 'latency' | 'kill' | 'counting';
@@ -32,7 +32,7 @@ export type ProducerBenchmarkRound = {
  * The benchmark results of one producer preset (a named set of producer configs) on this cluster. Counts are exact, not
  * sampled.
  */
-export type PresetBenchmarkResult = {
+export type ProducerPresetBenchmarkResult = {
   readonly preset: string;
   readonly recordBytes: number;
   readonly topic: {
@@ -81,6 +81,6 @@ export type ProducerBenchmarkView = {
   /** The names of the producer presets that are still to be measured in the benchmark's current round. */
   readonly waiting: readonly string[];
   /** The latest result for each preset. */
-  readonly results: readonly PresetBenchmarkResult[];
+  readonly results: readonly ProducerPresetBenchmarkResult[];
   readonly problem: string | null;
 };

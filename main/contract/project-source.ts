@@ -7,13 +7,13 @@ export const maxProjectFileLength = 1024 * 1024;
 /** The maximum total size of the uploaded schema and seed files. `up --file` has no such limit. */
 export const projectUploadBytesMax = 32 * 1024 * 1024;
 
-export const projectFileInputFields = {
+export const projectFileSchemaFields = {
   fileName: v.pipe(v.string(), v.maxLength(1024)),
   text: v.pipe(v.string(), v.maxLength(maxProjectFileLength)),
 };
 
 export const projectUploadSchema = v.object({
-  ...projectFileInputFields,
+  ...projectFileSchemaFields,
   /**
    * The contents of the schema and seed files that the project file refers to. `path` is as written in the project
    * file.

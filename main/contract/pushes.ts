@@ -1,12 +1,15 @@
 // Tracks the subscribers of each push channel and delivers the engine's pushes to them.
 
-import type { PushChannel, PushPayloads } from './contract.ts';
+import type { PushChannel, PushChannelPayloads } from './contract.ts';
 
 export class PushDispatcher {
   readonly #receivers = new Map<PushChannel, Set<(payload: never) => void>>();
 
   /** Returns a function that unsubscribes. */
-  subscribe<Name extends PushChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void {
+  subscribe<Name extends PushChannel>(
+    channel: Name,
+    receive: (payload: PushChannelPayloads[Name]) => void,
+  ): () => void {
     const receivers = this.#receivers.get(channel) ?? new Set();
     this.#receivers.set(channel, receivers);
     receivers.add(receive);
@@ -17,7 +20,7 @@ export class PushDispatcher {
     return (this.#receivers.get(channel)?.size ?? 0) > 0;
   }
 
-  push<Name extends PushChannel>(channel: Name, payload: PushPayloads[Name]): void {
+  push<Name extends PushChannel>(channel: Name, payload: PushChannelPayloads[Name]): void {
     for (const receive of this.#receivers.get(channel) ?? []) receive(payload as never);
   }
 }

@@ -1,16 +1,16 @@
 // Accumulates the offset gaps and throttle times of successive `messages.read` responses, and formats them as warnings.
 // Pure.
 
-import type { MessageEndpointOutputs, MissedOffsetRange } from './endpoints/messages.ts';
+import type { MessageEndpointOutputs, RemovedOffsetRange } from './endpoints/messages.ts';
 
 export type TopicReadWarnings = {
   /**
    * Examples of offset ranges that could not be read: the first few that were deleted, and the first few that were
    * truncated.
    */
-  readonly gaps: readonly MissedOffsetRange[];
+  readonly gaps: readonly RemovedOffsetRange[];
   /** The number of offsets that disappeared from the log before they could be read, by cause. */
-  readonly offsets: Readonly<Record<MissedOffsetRange['cause'], number>>;
+  readonly offsets: Readonly<Record<RemovedOffsetRange['cause'], number>>;
   /** The longest throttle time that a broker reported during the read. */
   readonly throttledMs: number;
 };
@@ -67,6 +67,6 @@ export function formatReadWarnings(accumulatedWarnings: TopicReadWarnings): stri
     .join(' ');
 }
 
-function sizeOf({ fromOffset, toOffset }: MissedOffsetRange): number {
+function sizeOf({ fromOffset, toOffset }: RemovedOffsetRange): number {
   return toOffset - fromOffset;
 }

@@ -1,6 +1,6 @@
 // The result of a rehearsal: an outage that was predicted for a cluster and then carried out on a clone of it.
 
-import type { CloneDeviation } from './clone-views.ts';
+import type { CloneDifference } from './clone-views.ts';
 
 /**
  * The partitions and groups that an outage makes unavailable. Partitions are named `topic-partition`, and every list is
@@ -58,5 +58,5 @@ export type OutageRehearsalResult = {
   /** Descriptions of the suggested fixes that were not applied. The user can repeat the outage test with them. */
   readonly availableFixes: readonly string[];
   /** The ways in which the clone differs from the source. */
-  readonly notes: readonly CloneDeviation[];
+  readonly notes: readonly CloneDifference[];
 };

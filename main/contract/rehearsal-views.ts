@@ -2,7 +2,7 @@
 // UI.
 
 import type { DrillProgress, DrillRunRecord } from './drill-views.ts';
-import type { Finding } from './findings.ts';
+import type { HealthFinding } from './findings.ts';
 
 /**
  * The outage to rehearse. It is given either by a health check finding, or as a list of brokers and racks such as
@@ -41,6 +41,6 @@ export type OutageRehearsalView = {
  * Explains why a health check finding cannot be demonstrated by stopping brokers on a clone of the cluster. Returns
  * null if it can.
  */
-export function explainWhyRehearsalUnavailable({ outage }: Pick<Finding, 'outage'>): string | null {
+export function explainWhyRehearsalUnavailable({ outage }: Pick<HealthFinding, 'outage'>): string | null {
   return outage === null ? 'This finding cannot be rehearsed, because stopping brokers does not demonstrate it.' : null;
 }

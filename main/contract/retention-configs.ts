@@ -32,7 +32,7 @@ export function parseRetentionConfigs(configs: readonly Config[]): RetentionConf
  * Returns the topic's `retention.ms` if a record with this timestamp would be eligible for deletion as soon as it is
  * written. Returns null otherwise.
  */
-export function getRetentionMsIfExpired(configs: readonly Config[], timestamp: number, nowMs: number): number | null {
+export function findExceededRetentionMs(configs: readonly Config[], timestamp: number, nowMs: number): number | null {
   const { deletes, retentionMs } = parseRetentionConfigs(configs);
   // The producer's timestamp does not affect retention if the broker replaces it (LogAppendTime), or if it is negative,
   // which means "no timestamp".

@@ -7,14 +7,14 @@
 import { decodeWithSchemaLookup } from '../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
-  schemaReferenceOf,
+  findSchemaIdOrGuid,
   type RecordPart,
   type SchemaIdOrGuid,
 } from '../serde/decoders/schema-reference.ts';
 import { isJson } from '../serde/json/exact-json.ts';
-import type { PackedRecord } from '../serde/records/packed-records.ts';
+import type { RecordToProduce } from '../serde/records/packed-records.ts';
 import type { EngineTransport } from './contract.ts';
-import type { SchemaForReading } from './endpoints/schemas.ts';
+import type { SchemaForDecoding } from './endpoints/schemas.ts';
 
 /** The maximum number of cached schema lookups. Further lookups are not cached. */
 const cachedLookupsMax = 1000;
@@ -29,11 +29,11 @@ export async function listSubjects(request: EngineTransport['request']): Promise
   }
 }
 
-export class SchemaIdCheck {
+export class RecordSchemaIdValidator {
   readonly #request: EngineTransport['request'];
   readonly #topic: string;
   readonly #subjects: ReadonlySet<string>;
-  readonly #schemas = new Map<string, SchemaForReading | null>();
+  readonly #schemas = new Map<string, SchemaForDecoding | null>();
 
   /** `subjects` lists all subjects of the registry, as returned by `listSubjects`. */
   constructor(request: EngineTransport['request'], topic: string, subjects: readonly string[]) {
@@ -47,9 +47,9 @@ export class SchemaIdCheck {
    * none is found. If the record was exported with its decoded JSON (`decoded`), decoding the bytes again must give the
    * same value.
    */
-  async problemOf(record: PackedRecord, part: RecordPart, decoded: string | null): Promise<string | null> {
+  async problemOf(record: RecordToProduce, part: RecordPart, decoded: string | null): Promise<string | null> {
     const [bytes, header] = [record[part], findSchemaHeader(part, record.headers)];
-    const reference = bytes && schemaReferenceOf(bytes, header);
+    const reference = bytes && findSchemaIdOrGuid(bytes, header);
     const subject = `${this.#topic}-${part}`;
     const hasSubject = this.#subjects.has(subject);
     if (bytes === null || reference === null || this.#subjects.size === 0) return null;
@@ -69,7 +69,7 @@ export class SchemaIdCheck {
     return `its ${part} differs from "decoded" when read with schema ${reference} of this registry (${schema.subject})`;
   }
 
-  async #resolve(subject: string, reference: SchemaIdOrGuid): Promise<SchemaForReading | null> {
+  async #resolve(subject: string, reference: SchemaIdOrGuid): Promise<SchemaForDecoding | null> {
     const key = `${reference} ${subject}`;
     const known = this.#schemas.get(key);
     if (known !== undefined) return known;

@@ -11,15 +11,15 @@ import { isInt64Key } from '../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
   schemaHeaderNames,
-  schemaReferenceOf,
+  findSchemaIdOrGuid,
   addFramingFromSchemaHeader,
   type RecordPart,
   type SchemaIdOrGuid,
 } from '../serde/decoders/schema-reference.ts';
-import type { PackedRecord } from '../serde/records/packed-records.ts';
+import type { RecordToProduce } from '../serde/records/packed-records.ts';
 import { addConfluentFraming } from '../serde/schemas/framing.ts';
 import type { EngineTransport, InputOf } from './contract.ts';
-import type { SchemaForReading, SchemaReferenceView } from './endpoints/schemas.ts';
+import type { SchemaForDecoding, SchemaReferenceView } from './endpoints/schemas.ts';
 
 type Side = { readonly request: EngineTransport['request']; readonly topic: string };
 
@@ -45,7 +45,7 @@ const noRegistry = 'no-registry';
 
 export class SchemaIdTranslator {
   readonly #options: TranslatorOptions;
-  readonly #sourceSchemas = new Map<string, SchemaForReading | null>();
+  readonly #sourceSchemas = new Map<string, SchemaForDecoding | null>();
   readonly #translations = new Map<string, Translation>();
   #hasTargetRegistry = true;
 
@@ -57,11 +57,11 @@ export class SchemaIdTranslator {
    * Returns the record with its schema ids replaced by those of the destination cluster's registry, or the reason why
    * it cannot be copied. Throws if a registry is unavailable.
    */
-  async translate(record: PackedRecord): Promise<PackedRecord | string> {
+  async translate(record: RecordToProduce): Promise<RecordToProduce | string> {
     let result = record;
     for (const part of ['key', 'value'] as const) {
       const [bytes, header] = [record[part], findSchemaHeader(part, record.headers)];
-      const reference = bytes === null ? null : schemaReferenceOf(bytes, header);
+      const reference = bytes === null ? null : findSchemaIdOrGuid(bytes, header);
       if (bytes === null || reference === null) continue;
       const { source } = this.#options;
       const key = `${part} ${reference}`;
@@ -88,7 +88,7 @@ export class SchemaIdTranslator {
   async #translateReference(
     part: RecordPart,
     reference: SchemaIdOrGuid,
-    schema: SchemaForReading | null,
+    schema: SchemaForDecoding | null,
   ): Promise<Translation> {
     const { source, target, registers } = this.#options;
     const targetSchemaWithSameId = await resolve(target, part, reference);
@@ -119,7 +119,7 @@ export class SchemaIdTranslator {
    * registry. Returns null if the target lacks a referenced schema.
    */
   async #withTargetReferences(
-    schema: Pick<SchemaForReading, 'subject' | 'version'> & Partial<SchemaForReading>,
+    schema: Pick<SchemaForDecoding, 'subject' | 'version'> & Partial<SchemaForDecoding>,
   ): Promise<InputOf<'schemas.register'> | null> {
     const { source, target, registers } = this.#options;
     const { subject, version, kind, text } = schema;
@@ -172,7 +172,7 @@ async function resolve(
   { request, topic }: Side,
   part: RecordPart,
   reference: SchemaIdOrGuid,
-): Promise<SchemaForReading | null | typeof noRegistry> {
+): Promise<SchemaForDecoding | null | typeof noRegistry> {
   try {
     return await request('schemas.resolve', { subject: `${topic}-${part}`, reference });
   } catch (error) {
@@ -194,7 +194,7 @@ async function getOrLoad<Value>(known: Map<string, Value>, key: string, load: ()
  * Replaces the schema id of a key or value. The id is in the record's schema header if it has one, and otherwise in the
  * payload prefix.
  */
-function withSchemaId(record: PackedRecord, part: RecordPart, id: number): PackedRecord {
+function withSchemaId(record: RecordToProduce, part: RecordPart, id: number): RecordToProduce {
   const reframe = (framed: Uint8Array): Uint8Array =>
     addConfluentFraming(id, null, framed.subarray(confluentFramingBytes));
   const fromHeader = addFramingFromSchemaHeader(new Uint8Array(), findSchemaHeader(part, record.headers));

@@ -7,7 +7,7 @@ export type DecodeFailureCount = { readonly reason: string; readonly count: numb
 const reasonsMax = 5;
 const otherReasons = 'other reasons';
 
-export function mergeUndecodedCounts(
+export function mergeDecodeFailureCounts(
   counts: readonly DecodeFailureCount[],
   more: readonly DecodeFailureCount[],
 ): readonly DecodeFailureCount[] {
@@ -19,6 +19,6 @@ export function mergeUndecodedCounts(
   return Array.from(sums, ([reason, count]) => ({ reason, count }));
 }
 
-export function sumUndecodedCounts(counts: readonly DecodeFailureCount[]): number {
+export function sumDecodeFailureCounts(counts: readonly DecodeFailureCount[]): number {
   return counts.reduce((sum, { count }) => sum + count, 0);
 }

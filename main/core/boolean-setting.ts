@@ -1,6 +1,6 @@
 /**
  * Whether a Kafka setting of type BOOLEAN is `true`. Like Kafka, this ignores letter case and surrounding whitespace.
  */
-export function isTrueSetting(value: string | null | undefined): boolean {
+export function isBooleanSettingTrue(value: string | null | undefined): boolean {
   return value?.trim().toLowerCase() === 'true';
 }

@@ -1,7 +1,7 @@
 // The Kafka APIs for which an error response can be injected. main/broker/error-faults/ builds the response for each.
 
 /** The APIs whose responses have an error code for each topic, so that a fault can be limited to one topic. */
-export const apisWithTopicErrors = [
+export const apisWithPerTopicErrors = [
   'Produce',
   'Fetch',
   'ListOffsets',
@@ -32,7 +32,7 @@ export const apisWithTopicErrors = [
 ] as const;
 
 /** The APIs for which an `error` fault always fails the whole request and cannot be limited to one topic. */
-export const apisWithRequestErrorsOnly = [
+export const apisWithoutPerTopicErrors = [
   'FindCoordinator',
   'JoinGroup',
   'SyncGroup',
@@ -78,11 +78,11 @@ export const apisWithRequestErrorsOnly = [
   'WriteTxnMarkers',
 ] as const;
 
-export type ApiWithTopicErrors = (typeof apisWithTopicErrors)[number];
-export type ApiWithoutPerTopicErrors = (typeof apisWithRequestErrorsOnly)[number];
+export type ApiWithPerTopicErrors = (typeof apisWithPerTopicErrors)[number];
+export type ApiWithoutPerTopicErrors = (typeof apisWithoutPerTopicErrors)[number];
 
-export const apisWithInjectableErrors: readonly string[] = [...apisWithTopicErrors, ...apisWithRequestErrorsOnly];
+export const apisWithInjectableErrors: readonly string[] = [...apisWithPerTopicErrors, ...apisWithoutPerTopicErrors];
 
 export function hasPerTopicErrorCodes(api: string): boolean {
-  return apisWithTopicErrors.some((each) => each === api);
+  return apisWithPerTopicErrors.some((each) => each === api);
 }

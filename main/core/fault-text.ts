@@ -20,7 +20,7 @@ export function describeFault(fault: Fault): string {
 }
 
 /** Returns a short label for the table of network faults between brokers. */
-export function networkMatrixLabel(fault: LinkFaultParameters): string {
+export function formatNetworkFaultLabel(fault: LinkFaultParameters): string {
   const { cell } = faultKinds[fault.kind] as { cell(amounts: LinkFaultParameters): string };
   return cell(fault);
 }

@@ -36,6 +36,6 @@ export function encodeHeaderName(name: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Formats a name for display, with invalid bytes as escapes like \xff. */
-export function displayHeaderName(name: string): string {
+export function formatHeaderName(name: string): string {
   return name.replace(escaped, (byte) => `\\x${(byte.charCodeAt(0) - 0xdc00).toString(16)}`);
 }

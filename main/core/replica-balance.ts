@@ -3,7 +3,7 @@
 import {
   canMoveReplica,
   chooseBrokerForReplica,
-  balancePreferredLeader,
+  swapPreferredLeaderForBalance,
   BrokerReplicaCounts,
   type PartitionPlacement,
   type BrokerWithRack,
@@ -21,7 +21,7 @@ export function planBalancedReplicas(
   for (let isChanged = true; isChanged;) {
     isChanged = false;
     for (const [index, partition] of placed.entries()) {
-      const replicas = balancePreferredLeader(partition.replicas, 0, loads);
+      const replicas = swapPreferredLeaderForBalance(partition.replicas, 0, loads);
       if (replicas === partition.replicas) continue;
       placed[index] = { ...partition, replicas };
       isChanged = true;

@@ -82,7 +82,7 @@ export function planBrokerRemoval(
     loads.move(leaving, best.id, replicaIndex);
     moves.push({
       ...partition,
-      replicas: balancePreferredLeader(partition.replicas.with(replicaIndex, best.id), replicaIndex, loads),
+      replicas: swapPreferredLeaderForBalance(partition.replicas.with(replicaIndex, best.id), replicaIndex, loads),
     });
   }
   return { moves, stuck };
@@ -93,7 +93,7 @@ export function planBrokerRemoval(
  * `replicaIndex` is the position in `replicas` to rebalance. Nothing changes unless it is 0, the preferred leader's
  * position.
  */
-export function balancePreferredLeader(
+export function swapPreferredLeaderForBalance(
   replicas: readonly number[],
   replicaIndex: number,
   loads: BrokerReplicaCounts,

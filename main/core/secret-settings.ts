@@ -26,7 +26,11 @@ export function omitSecretSettings(configs: Configs): Record<string, string> {
  * Replaces the `[hidden]` placeholder of each secret setting with the real value from `known`. If `known` lacks the
  * setting, the `unknown` callback supplies the value.
  */
-export function restoreHiddenSecrets(configs: Configs, known: Configs, unknown: (name: string) => string): Configs {
+export function replaceSecretPlaceholders(
+  configs: Configs,
+  known: Configs,
+  unknown: (name: string) => string,
+): Configs {
   const isHidden = (name: string, value: string) => value === hiddenSecretPlaceholder && isSecretSetting(name);
   return mapped(configs, (name, value) => (isHidden(name, value) ? (known[name] ?? unknown(name)) : value));
 }

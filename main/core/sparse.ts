@@ -9,20 +9,20 @@ export const emptySet = <T>(): ReadonlySet<T> => noMembers;
 
 export const emptyMap = <K, V>(): ReadonlyMap<K, V> => noEntries as ReadonlyMap<K, V>;
 
-export function addToSparseSet<T>(set: ReadonlySet<T>, member: T): ReadonlySet<T> {
+export function addToLazySet<T>(set: ReadonlySet<T>, member: T): ReadonlySet<T> {
   return set === noMembers ? new Set([member]) : (set as Set<T>).add(member);
 }
 
-export function deleteFromSparseSet<T>(set: ReadonlySet<T>, member: T): ReadonlySet<T> {
+export function deleteFromLazySet<T>(set: ReadonlySet<T>, member: T): ReadonlySet<T> {
   if (set !== noMembers) (set as Set<T>).delete(member);
   return set.size === 0 ? noMembers : set;
 }
 
-export function setInSparseMap<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {
+export function putInLazyMap<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {
   return map === noEntries ? new Map([[key, value]]) : (map as Map<K, V>).set(key, value);
 }
 
-export function deleteFromSparseMap<K, V>(map: ReadonlyMap<K, V>, key: K): ReadonlyMap<K, V> {
+export function deleteFromLazyMap<K, V>(map: ReadonlyMap<K, V>, key: K): ReadonlyMap<K, V> {
   if (map !== noEntries) (map as Map<K, V>).delete(key);
   return map.size === 0 ? (noEntries as ReadonlyMap<K, V>) : map;
 }

@@ -69,8 +69,8 @@ async function prepareWorkspaceCluster(
   { advertise }: LocalClusterSettings,
   brokerScript: string,
 ): Promise<Engine> {
-  const { readUnappliedProject } = await import('./project/dropped-project.ts');
-  const project = readUnappliedProject(new ClusterDirectory(dataDir, nodeRuntime().disk));
+  const { readPendingProjectFile } = await import('./project/dropped-project.ts');
+  const project = readPendingProjectFile(new ClusterDirectory(dataDir, nodeRuntime().disk));
   return Engine.prepare({
     dataDir,
     brokerScript,

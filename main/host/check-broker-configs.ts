@@ -3,7 +3,7 @@
 import { findConfigValueError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
 import { parseListenerSetting } from '../broker/metadata/configs/listener-settings.ts';
-import { managedSettings } from '../cluster/supervisor/managed-settings.ts';
+import { managedSettingReasons } from '../cluster/supervisor/managed-settings.ts';
 import { findClosestName } from '../core/closest-name.ts';
 
 export type ConfigProblem = {
@@ -15,7 +15,7 @@ export type ConfigProblem = {
 
 /** Broker configs that Highwater sets itself, each with the reason why the user cannot set it. */
 const derivedConfigs: Readonly<Record<string, string>> = {
-  ...managedSettings,
+  ...managedSettingReasons,
   'broker.id': 'brokers are numbered from 1',
   'broker.rack': 'racks have their own field',
 };

@@ -28,8 +28,8 @@ import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { nextAlignedTickMs } from '../core/aligned-ticks.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
-import { PresetBenchmarkService } from '../rehearsal/presets/preset-measurements.ts';
-import { HealthHandlers } from './risks/health-handlers.ts';
+import { ProducerBenchmarkService } from '../rehearsal/presets/preset-measurements.ts';
+import { HealthEndpointHandlers } from './risks/health-handlers.ts';
 
 export type LocalClusterHandlersOptions = {
   readonly runtime: Runtime;
@@ -62,8 +62,8 @@ export class LocalClusterHandlers {
   readonly #quorum: QuorumReader;
   readonly #transactions: TransactionAdmin;
   readonly #brokers: BrokerInspectionHandlers;
-  readonly #health: HealthHandlers;
-  readonly #measurements: PresetBenchmarkService;
+  readonly #health: HealthEndpointHandlers;
+  readonly #measurements: ProducerBenchmarkService;
   readonly #requests: RequestMonitor;
   #timer: Timer | null = null;
 
@@ -108,11 +108,11 @@ export class LocalClusterHandlers {
     this.#brokers = new BrokerInspectionHandlers(this.#client, runtime, (brokerId) =>
       directory.file(`logs/broker-${brokerId}.log`),
     );
-    this.#health = new HealthHandlers(
+    this.#health = new HealthEndpointHandlers(
       runtime.clock,
       () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-check' }),
     );
-    this.#measurements = new PresetBenchmarkService({
+    this.#measurements = new ProducerBenchmarkService({
       runtime,
       bootstrap,
       control: supervisor,

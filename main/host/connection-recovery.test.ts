@@ -15,7 +15,7 @@ import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import type { Network } from '../runtime/runtime.ts';
 import { createApiVersionsHandler } from '../wire/net/api-versions-handler.ts';
 import { LoginGate } from '../wire/net/login-gate.ts';
-import { route } from '../wire/net/route.ts';
+import { defineRoute } from '../wire/net/route.ts';
 import { LoginError } from '../wire/net/sasl/sasl-client.ts';
 import { RpcServer } from '../wire/net/server.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
@@ -63,15 +63,19 @@ async function startBroker(
     name: 'PLAINTEXT',
     onProblem: () => undefined,
     routes: [
-      route(apiVersionsApi, {}, createApiVersionsHandler({ advertised: () => server.router.advertised, features })),
-      route(saslHandshakeApi, {}, () => ({})),
-      route(saslAuthenticateApi, {}, (_, { authBytes }) => {
+      defineRoute(
+        apiVersionsApi,
+        {},
+        createApiVersionsHandler({ advertised: () => server.router.advertised, features }),
+      ),
+      defineRoute(saslHandshakeApi, {}, () => ({})),
+      defineRoute(saslAuthenticateApi, {}, (_, { authBytes }) => {
         const errorMessage = judge(authBytes.toString());
         return errorMessage === null
           ? { sessionLifetimeMs }
           : { errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage };
       }),
-      route(metadataApi, {}, () => ({ brokers: [{ nodeId: 1, host: '127.0.0.1', port: server.port }] })),
+      defineRoute(metadataApi, {}, () => ({ brokers: [{ nodeId: 1, host: '127.0.0.1', port: server.port }] })),
     ],
   });
   onTestFinished(() => server.close());

@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { DrillRunRecord } from '../contract/drill-views.ts';
-import type { ClusterEndpointApi } from '../contract/host.ts';
+import type { ClusterApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
 import type { ClusterView } from '../contract/views.ts';
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
@@ -33,7 +33,7 @@ import type {
 import { createFaultEndpointHandlers } from '../cluster/supervisor/fault-handlers.ts';
 import { ProbeService } from '../rehearsal/probe/probe-host.ts';
 import { KeySkewLabService } from '../rehearsal/labs/key-lab.ts';
-import { nodePrograms } from '../runtime/node/node-programs.ts';
+import { nodeProgramLauncher } from '../runtime/node/node-programs.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { pause } from '../runtime/pause.ts';
@@ -41,8 +41,8 @@ import type { Listener, Runtime } from '../runtime/runtime.ts';
 import { createStartupTopics, type StartupTopicOptions } from '../cluster/topics/first-topics.ts';
 import type { ProjectStartOptions } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
-import type { ProjectApplier } from './project/project-run.ts';
-import { OutageRehearsalService, type RehearsalServices } from './rehearse/rehearsal-host.ts';
+import type { ProjectFileApplier } from './project/project-run.ts';
+import { OutageRehearsalService, type OutageRehearsalDependencies } from './rehearse/rehearsal-host.ts';
 import type { Project } from './project/project.ts';
 import { runAllSteps } from './run-all-steps.ts';
 import { LocalClusterHandlers } from './cluster-endpoint-services.ts';
@@ -51,7 +51,7 @@ import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { chooseDemoNames, waitForDemoTopicPropagation } from '../rehearsal/clients/demo-names.ts';
 import { DemoWorkload } from '../rehearsal/clients/demo-workload.ts';
 import { socketAddressResolver } from '../rehearsal/clients/kafkajs.ts';
-import type { WorkspaceCluster } from './workspaces/hosted-cluster.ts';
+import type { LocalOrExternalCluster } from './workspaces/hosted-cluster.ts';
 
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
   /** Topics to create before `Engine.start` resolves. */
@@ -81,7 +81,7 @@ const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirnam
  */
 const probeRegistryClientId = 'highwater-ui-registry';
 
-export class Engine implements WorkspaceCluster {
+export class Engine implements LocalOrExternalCluster {
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly #runtime: Runtime;
@@ -104,7 +104,7 @@ export class Engine implements WorkspaceCluster {
   readonly #renewedUsers: readonly string[];
   readonly #firstTopics: StartupTopicOptions;
   readonly #project: ProjectStartOptions | null;
-  #projectRun: ProjectApplier | null = null;
+  #projectRun: ProjectFileApplier | null = null;
   #projectReport: ProjectReport | null = null;
   #control: Listener | null = null;
   #schemaRegistry: SchemaRegistry | null = null;
@@ -238,7 +238,7 @@ export class Engine implements WorkspaceCluster {
     return Engine.#openEphemeral({ ...location, brokers, profile, configs, schemaRegistry }, port);
   }
 
-  static rehearsalServices(brokerScript: string): RehearsalServices {
+  static rehearsalServices(brokerScript: string): OutageRehearsalDependencies {
     return {
       startClone: (launch) =>
         Engine.#openEphemeral({ ...launch, dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript }),
@@ -314,10 +314,10 @@ export class Engine implements WorkspaceCluster {
     this.#projectReport = await this.#projectRun.apply();
   }
 
-  /** Creates the `ProjectApplier` that applies a project file to this cluster. Its module is loaded on demand. */
-  async #createProjectRun(options: ProjectStartOptions): Promise<ProjectApplier> {
-    const { ProjectApplier: ProjectApplier } = await import('./project/project-run.ts');
-    return new ProjectApplier({
+  /** Creates the `ProjectFileApplier` that applies a project file to this cluster. Its module is loaded on demand. */
+  async #createProjectRun(options: ProjectStartOptions): Promise<ProjectFileApplier> {
+    const { ProjectFileApplier: ProjectFileApplier } = await import('./project/project-run.ts');
+    return new ProjectFileApplier({
       ...options,
       runtime: this.#runtime,
       bootstrap: this.#endpoints,
@@ -399,7 +399,7 @@ export class Engine implements WorkspaceCluster {
       runtime: this.#runtime,
       control: supervisor,
       bootstrap: this.#endpoints,
-      programs: nodePrograms(),
+      programs: nodeProgramLauncher(),
       programSetup: this.#programSetup(),
       requests: {
         follow: (receive) => this.#subscribe('requests.clients', receive),
@@ -420,7 +420,7 @@ export class Engine implements WorkspaceCluster {
   }
 
   /** Returns this cluster's endpoint handlers and push channels. */
-  api(): ClusterEndpointApi {
+  api(): ClusterApi {
     const { supervisor } = this;
     const done = (work: Promise<unknown>) => work.then(() => null);
     return {
@@ -460,7 +460,7 @@ export class Engine implements WorkspaceCluster {
     };
   }
 
-  readonly #subscribe: ClusterEndpointApi['subscribe'] = (channel, receive) => {
+  readonly #subscribe: ClusterApi['subscribe'] = (channel, receive) => {
     const end = this.#pushes.subscribe(channel, receive);
     this.#services.audienceChanged();
     return () => {

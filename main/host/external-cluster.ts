@@ -2,11 +2,11 @@
 // local broker's process, disk or network are rejected with the reason.
 
 import { errorMessage } from '../core/error-message.ts';
-import { classifyRequestImpact } from '../contract/changes.ts';
+import { classifyImpactOnCluster } from '../contract/changes.ts';
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
-import { endpointInputSchemas, type ClusterChannel, type PushPayloads } from '../contract/contract.ts';
-import type { EndpointHandlers, ClusterEndpointApi } from '../contract/host.ts';
+import { endpointInputSchemas, type ClusterPushChannel, type PushChannelPayloads } from '../contract/contract.ts';
+import type { EndpointHandlers, ClusterApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
@@ -34,9 +34,9 @@ import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { LoginGate } from '../wire/net/login-gate.ts';
 import { listPresetViews } from '../rehearsal/presets/preset-measurements.ts';
-import { HealthHandlers } from './risks/health-handlers.ts';
-import { OutageRehearsalService, type RehearsalServices } from './rehearse/rehearsal-host.ts';
-import type { WorkspaceCluster } from './workspaces/hosted-cluster.ts';
+import { HealthEndpointHandlers } from './risks/health-handlers.ts';
+import { OutageRehearsalService, type OutageRehearsalDependencies } from './rehearse/rehearsal-host.ts';
+import type { LocalOrExternalCluster } from './workspaces/hosted-cluster.ts';
 
 export type ExternalClusterOptions = {
   readonly runtime: Runtime;
@@ -57,10 +57,10 @@ export type ExternalClusterOptions = {
    * The services that test an outage on a temporary clone of this cluster. The app passes them, but one-off CLI
    * commands do not. Without them, the `rehearsal.*` endpoints reject every request.
    */
-  readonly rehearsals?: RehearsalServices;
+  readonly rehearsals?: OutageRehearsalDependencies;
 };
 
-export class ExternalCluster implements WorkspaceCluster {
+export class ExternalCluster implements LocalOrExternalCluster {
   readonly #runtime: Runtime;
   readonly #settings: ExternalSettings;
   readonly #client: ClusterClient;
@@ -77,7 +77,7 @@ export class ExternalCluster implements WorkspaceCluster {
   readonly #topics: TopicAdmin;
   readonly #groups: GroupAdmin;
   readonly #lag: LagMonitor;
-  readonly #health: HealthHandlers;
+  readonly #health: HealthEndpointHandlers;
   readonly #rehearsals: OutageRehearsalService | null;
   readonly #pushes = new PushDispatcher();
   readonly #handlers: EndpointHandlers;
@@ -152,7 +152,7 @@ export class ExternalCluster implements WorkspaceCluster {
       onViewChange: () => this.#flushDelta(),
       onAlert: (alert) => this.#pushes.push('groups.alert', alert),
     });
-    this.#health = new HealthHandlers(runtime.clock, () => {
+    this.#health = new HealthEndpointHandlers(runtime.clock, () => {
       this.#client.requireSameCluster();
       return clientOf('highwater-check');
     });
@@ -214,10 +214,13 @@ export class ExternalCluster implements WorkspaceCluster {
     return this.#rehearsals?.stop() ?? Promise.resolve();
   }
 
-  api(): ClusterEndpointApi {
+  api(): ClusterApi {
     return {
       handlers: this.#handlers,
-      subscribe: <Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void) => {
+      subscribe: <Name extends ClusterPushChannel>(
+        channel: Name,
+        receive: (payload: PushChannelPayloads[Name]) => void,
+      ) => {
         const end = this.#pushes.subscribe(channel, receive);
         if (channel === 'cluster.delta') this.#watcher.reschedule();
         return end;
@@ -324,9 +327,9 @@ export class ExternalCluster implements WorkspaceCluster {
  */
 async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions): Promise<SchemaHandlers | null> {
   if (settings.registry === undefined) return null;
-  const { createRemoteSchemaHandlers } = await import('../registry/client/open-registry.ts');
+  const { createRemoteRegistryHandlers } = await import('../registry/client/open-registry.ts');
   const clusterTls = resolveConnectionSettings(settings, secrets).tls;
-  return createRemoteSchemaHandlers({ settings: settings.registry, secrets, clusterTls, clock: runtime.clock });
+  return createRemoteRegistryHandlers({ settings: settings.registry, secrets, clusterTls, clock: runtime.clock });
 }
 
 /** The connect timeout is longer than the default, because external clusters may be far away. */
@@ -378,7 +381,7 @@ function guardHandlers(
         );
       }
       const isReadOnly = settings.readOnly || (endpoint.startsWith('schemas.') && settings.registry?.readOnly === true);
-      const isChange = classifyRequestImpact(endpoint, input) !== 'none';
+      const isChange = classifyImpactOnCluster(endpoint, input) !== 'none';
       if (isReadOnly && isChange) {
         throw new ClusterError(
           'READ_ONLY',

@@ -5,7 +5,7 @@ import type { ClusterDelta, ClusterView, JournalEntry } from '../contract/views.
 import type { SchemaRegistryProvider } from '../cluster/messages/schema-cache.ts';
 import type { SchemaKind } from '../contract/endpoints/schemas.ts';
 import type { ProgramPlan } from './program/program-plan.ts';
-import type { ClusterControl } from '../cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../cluster/supervisor/cluster-control.ts';
 import type { EventId } from '../core/journal.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import type { IncidentFilter } from './incidents/incident-filter.ts';
@@ -46,7 +46,7 @@ export type ProgramSetup = {
 
 export type DrillEnvironment = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
-  readonly control: ClusterControl;
+  readonly control: ClusterControlOperations;
   readonly bootstrap: readonly NodeEndpoint[];
   /** Starts the user's own client programs, which a drill can test. */
   readonly programs: ProgramLauncher;

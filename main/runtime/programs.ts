@@ -16,7 +16,7 @@ export type ProgramExit = {
   readonly problem: string | null;
 };
 
-export type Program = {
+export type RunningProgram = {
   /** `receive` is called for each line of standard output and standard error. */
   onLine(receive: (line: string) => void): void;
   /**
@@ -35,5 +35,5 @@ export type Program = {
 export type ProgramLauncher = {
   /** Whether the platform supports SIGSTOP and SIGCONT. */
   readonly canFreeze: boolean;
-  start(command: ProgramCommand): Program;
+  start(command: ProgramCommand): RunningProgram;
 };

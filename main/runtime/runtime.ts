@@ -196,7 +196,7 @@ export type Listener = {
   close(): Promise<void>;
 };
 
-export type ConnectOptions = {
+export type SocketConnectOptions = {
   readonly host: string;
   readonly port: number;
   /** The time limit for establishing the connection, including any TLS handshake. */
@@ -233,7 +233,7 @@ export type Network = {
    * 'address-in-use' NetworkError that names it.
    */
   listen(options: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener>;
-  connect(options: ConnectOptions): Promise<Connection>;
+  connect(options: SocketConnectOptions): Promise<Connection>;
   /** Validates the key, certificates and ciphers, and builds a context for `listen`. Throws TlsError. */
   tlsContext(tls: ServerTlsSettings): TlsContext;
   /** Like `tlsContext`, but for outgoing connections. */

@@ -2,7 +2,7 @@
 // but imitates cluster behavior such as fencing and elections. It is not part of the released app.
 
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
-import { handleFaultRequestInFixture } from './fixture-faults.ts';
+import { handleFixtureFaultRequest } from './fixture-faults.ts';
 import { FixtureTopicEndpoints } from './fixture-data.ts';
 import { buildFixtureWorkspaceList } from './fixture-workspaces.ts';
 import { FixturePreferences } from './fixture-preferences.ts';
@@ -106,7 +106,7 @@ export class FixtureCluster {
       return null;
     }
     if (endpoint === 'broker.powerLoss') return this.#kill(brokerId);
-    if (endpoint.startsWith('fault.')) return handleFaultRequestInFixture(this.#world, endpoint, input);
+    if (endpoint.startsWith('fault.')) return handleFixtureFaultRequest(this.#world, endpoint, input);
     if (/^(topic|partitions?|segment|messages)\./.test(endpoint)) return this.#data.request(endpoint, input);
     throw new FixtureRequestError({ code: 'UNKNOWN_ENDPOINT', message: `There is no ${endpoint}.`, advice: null });
   }

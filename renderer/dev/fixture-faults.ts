@@ -3,14 +3,14 @@
 import type { Fault } from '../../main/contract/views.ts';
 import { FixtureRequestError, type FixtureClusterState } from './fixture-world.ts';
 
-export function handleFaultRequestInFixture(
+export function handleFixtureFaultRequest(
   world: FixtureClusterState,
   endpoint: string,
   input: Record<string, unknown>,
 ): unknown {
   if (endpoint === 'fault.replace') {
-    for (const faultId of input['clear'] as string[]) handleFaultRequestInFixture(world, 'fault.clear', { faultId });
-    for (const fault of input['add'] as Fault[]) handleFaultRequestInFixture(world, 'fault.add', { fault });
+    for (const faultId of input['clear'] as string[]) handleFixtureFaultRequest(world, 'fault.clear', { faultId });
+    for (const fault of input['add'] as Fault[]) handleFixtureFaultRequest(world, 'fault.add', { fault });
     return null;
   }
   if (endpoint === 'fault.add') {

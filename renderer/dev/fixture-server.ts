@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join, normalize } from 'node:path';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts';
+import type { MessageToEngine, MessageFromEngine } from '../../main/contract/contract.ts';
 import { FixtureCluster } from './fixture-cluster.ts';
 import { FixtureRequestError, type FixtureScenario } from './fixture-world.ts';
 
@@ -78,10 +78,10 @@ export async function startFixtureServer(
   });
 
   function accept(client: WebSocket): void {
-    const send = (message: HostMessage): void => client.send(JSON.stringify(message));
+    const send = (message: MessageFromEngine): void => client.send(JSON.stringify(message));
     client.on('close', () => subscribers.delete(client));
     client.on('message', (data) => {
-      const message = JSON.parse(String(data)) as ClientMessage;
+      const message = JSON.parse(String(data)) as MessageToEngine;
       if (message.type === 'subscribe' && message.channel === 'cluster.delta') subscribers.add(client);
       if (message.type === 'unsubscribe' && message.channel === 'cluster.delta') subscribers.delete(client);
       if (message.type !== 'request' || scenario === 'silent') return;
@@ -90,8 +90,8 @@ export async function startFixtureServer(
   }
 
   async function respond(
-    message: Extract<ClientMessage, { type: 'request' }>,
-    send: (message: HostMessage) => void,
+    message: Extract<MessageToEngine, { type: 'request' }>,
+    send: (message: MessageFromEngine) => void,
   ): Promise<void> {
     try {
       const output = await cluster.request(message.endpoint, message.input as Record<string, unknown>);
@@ -112,7 +112,7 @@ export async function startFixtureServer(
       skip = false;
       return;
     }
-    const text = JSON.stringify({ type: 'push', channel: 'cluster.delta', payload } satisfies HostMessage);
+    const text = JSON.stringify({ type: 'push', channel: 'cluster.delta', payload } satisfies MessageFromEngine);
     for (const client of subscribers) client.send(text);
   }, tickMs);
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts';
+import type { MessageToEngine, MessageFromEngine } from '../../main/contract/contract.ts';
 import { type ConnectionState, RequestRefused } from './engine-link.ts';
 import { createWebSocketLink } from './web-socket-link.ts';
 
 /** Fake WebSockets and a manually advanced clock. */
 function fakeBrowser() {
-  const sockets: { sent: ClientMessage[]; fire(type: string, event: object): void }[] = [];
+  const sockets: { sent: MessageToEngine[]; fire(type: string, event: object): void }[] = [];
   const timers = new Set<{ atMs: number; run: () => void }>();
   let nowMs = 0;
   let hostUp = false;
@@ -25,10 +25,10 @@ function fakeBrowser() {
     around: {
       connect() {
         const listeners = new Map<string, (event: never) => void>();
-        const sent: ClientMessage[] = [];
+        const sent: MessageToEngine[] = [];
         sockets.push({ sent, fire: (type, event) => listeners.get(type)?.(event as never) });
         return {
-          send: (text: string) => sent.push(JSON.parse(text) as ClientMessage),
+          send: (text: string) => sent.push(JSON.parse(text) as MessageToEngine),
           close: () => undefined,
           addEventListener: (type: string, listener: (event: never) => void) => listeners.set(type, listener),
         } as never;
@@ -51,7 +51,7 @@ function connected() {
   const seen: ConnectionState[] = [];
   link.watch((connection) => seen.push(connection));
   world.sockets[0]?.fire('open', {});
-  const receive = (message: HostMessage, socket = 0): void =>
+  const receive = (message: MessageFromEngine, socket = 0): void =>
     world.sockets[socket]?.fire('message', { data: JSON.stringify(message) });
   return { world, link, seen, receive };
 }

@@ -3,11 +3,11 @@
 
 import { EngineApiClient } from '../../main/contract/client.ts';
 import {
-  clientMessageBytesMax,
+  messageToEngineBytesMax,
   type EngineTransport,
-  type ClientMessage,
+  type MessageToEngine,
   type Endpoint,
-  type HostMessage,
+  type MessageFromEngine,
   type InputOf,
   type OutputOf,
 } from '../../main/contract/contract.ts';
@@ -91,7 +91,8 @@ class WebSocketLink {
       this.#setConnection(this.#connection);
     });
     socket.addEventListener('message', (event) => {
-      if (this.#socket === socket) this.client.receive(JSON.parse(String((event as MessageEvent).data)) as HostMessage);
+      if (this.#socket === socket)
+        this.client.receive(JSON.parse(String((event as MessageEvent).data)) as MessageFromEngine);
     });
     socket.addEventListener('close', (event) => {
       if (this.#socket === socket) this.#handleClose(opened, event as CloseEvent);
@@ -189,12 +190,12 @@ class WebSocketLink {
     this.#setConnection({ phase: 'rejected', reason: '' });
   }
 
-  #send(message: ClientMessage): void {
+  #send(message: MessageToEngine): void {
     const text = JSON.stringify(message);
-    if (text.length > clientMessageBytesMax) {
+    if (text.length > messageToEngineBytesMax) {
       throw refused(
         'TOO_LARGE',
-        `The request is ${Math.ceil(text.length / 2 ** 20)} MB; the page can send at most ${clientMessageBytesMax / 2 ** 20} MB.`,
+        `The request is ${Math.ceil(text.length / 2 ** 20)} MB; the page can send at most ${messageToEngineBytesMax / 2 ** 20} MB.`,
         'Use a Kafka client for records of this size.',
       );
     }

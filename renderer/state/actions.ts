@@ -7,7 +7,7 @@ import { describeFault } from '../../main/core/fault-text.ts';
 import type { BrokerView, Fault, MessageHold } from '../../main/contract/views.ts';
 import { plural } from '../text/format.ts';
 import { brokerStatus } from './matrix-rows.ts';
-import { createRequestWithErrorNotice, type Notifier } from './notices.svelte.ts';
+import { withErrorNotices, type Notifier } from './notices.svelte.ts';
 
 export type BrokerAction = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
 
@@ -45,7 +45,7 @@ export function isExternalBroker({ logDir }: BrokerView): boolean {
 export class ClusterActions {
   readonly #bridge: EngineTransport;
   readonly #notices: Notifier;
-  readonly #requestOrNotify: ReturnType<typeof createRequestWithErrorNotice>;
+  readonly #requestOrNotify: ReturnType<typeof withErrorNotices>;
   readonly #showsFaults: () => boolean;
 
   /**
@@ -56,7 +56,7 @@ export class ClusterActions {
     this.#showsFaults = showsFaults;
     this.#bridge = bridge;
     this.#notices = notices;
-    this.#requestOrNotify = createRequestWithErrorNotice(bridge, notices);
+    this.#requestOrNotify = withErrorNotices(bridge, notices);
   }
 
   async broker(verb: BrokerAction, brokerId: number): Promise<void> {

@@ -3,8 +3,8 @@
 // deleted.
 
 import * as v from 'valibot';
-import type { PreferenceImport } from './preference-store.svelte.ts';
-import { savedSchemaPreferenceName } from './schemas.svelte.ts';
+import type { PreferencesToImport } from './preference-store.svelte.ts';
+import { preferenceNameForSchema } from './schemas.svelte.ts';
 
 const markerKey = 'highwater.preferencesImported';
 const json = v.pipe(v.string(), v.parseJson());
@@ -18,13 +18,13 @@ const namedSchema = v.looseObject({ name: v.string() });
  */
 export function readBrowserPreferences(page: {
   readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
-}): PreferenceImport | null {
+}): PreferencesToImport | null {
   try {
     const { localStorage } = page;
     if (localStorage.getItem(markerKey) !== null) return null;
     const entries = new Map(Object.entries(v.parse(preferencesSchema, localStorage.getItem('highwater.preferences'))));
     for (const schema of v.parse(schemasSchema, localStorage.getItem('highwater.schemas'))) {
-      if (v.is(namedSchema, schema)) entries.set(savedSchemaPreferenceName(schema.name), schema);
+      if (v.is(namedSchema, schema)) entries.set(preferenceNameForSchema(schema.name), schema);
     }
     return entries.size === 0 ? null : { entries, done: () => localStorage.setItem(markerKey, 'true') };
   } catch {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../main/contract/views.ts';
 import { eventFamilies } from '../../main/rehearsal/timeline/journal-sentences.ts';
-import { testEvent } from './fixtures.test-data.ts';
+import { buildTestJournalEvent } from './fixtures.test-data.ts';
 import { describeEventBurst } from '../features/events/burst-sentences.ts';
-import { groupIntoBursts } from './bursts.ts';
+import { groupEventsIntoBursts } from './bursts.ts';
 import { describeLatestEvent } from '../features/events/narrator.ts';
 
 const all = new Set(eventFamilies);
@@ -29,9 +29,9 @@ const shrunk = (partition: number): JournalEntry => ({
 
 test('groups interleaved events by kind', () => {
   const events = [killed, shrunk(0), elected(0, 1), shrunk(1), elected(1, 3)].map((entry, index) =>
-    testEvent(index, index === 0 ? 0 : 1_000 + index, entry),
+    buildTestJournalEvent(index, index === 0 ? 0 : 1_000 + index, entry),
   );
-  const bursts = groupIntoBursts(events, all);
+  const bursts = groupEventsIntoBursts(events, all);
   expect(bursts.map((burst) => [burst.events[0].entry.kind, burst.events.length])).toEqual([
     ['process.killed', 1],
     ['partition.isrShrunk', 2],
@@ -44,19 +44,21 @@ test('groups interleaved events by kind', () => {
 });
 
 test('does not group events of the same kind that are far apart in time', () => {
-  expect(groupIntoBursts([testEvent(0, 0, shrunk(0)), testEvent(1, 5_000, shrunk(1))], all)).toHaveLength(2);
+  expect(
+    groupEventsIntoBursts([buildTestJournalEvent(0, 0, shrunk(0)), buildTestJournalEvent(1, 5_000, shrunk(1))], all),
+  ).toHaveLength(2);
 });
 
 test('a burst of related events keeps the same `key` as more events join it', () => {
-  const first = testEvent(0, 0, shrunk(0));
-  const [alone] = groupIntoBursts([first], all);
-  const [grown] = groupIntoBursts([first, testEvent(1, 20, shrunk(1))], all);
+  const first = buildTestJournalEvent(0, 0, shrunk(0));
+  const [alone] = groupEventsIntoBursts([first], all);
+  const [grown] = groupEventsIntoBursts([first, buildTestJournalEvent(1, 20, shrunk(1))], all);
   expect(grown?.key).toBe(alone?.key);
 });
 
 test("reports an event's delay since the preceding fault even if the filter hides the fault", () => {
-  const bursts = groupIntoBursts(
-    [testEvent(0, 100, killed), testEvent(1, 712, elected(0, 1))],
+  const bursts = groupEventsIntoBursts(
+    [buildTestJournalEvent(0, 100, killed), buildTestJournalEvent(1, 712, elected(0, 1))],
     new Set(['leader'] as const),
   );
   expect(bursts.map((burst) => burst.sinceFaultMs)).toEqual([612]);
@@ -64,7 +66,10 @@ test("reports an event's delay since the preceding fault even if the filter hide
 
 test('`sinceFaultMs` is null for an event that occurs a minute after the last fault', () => {
   expect(
-    groupIntoBursts([testEvent(0, 0, killed), testEvent(1, 60_000, elected(0, 1))], all)[1]?.sinceFaultMs,
+    groupEventsIntoBursts(
+      [buildTestJournalEvent(0, 0, killed), buildTestJournalEvent(1, 60_000, elected(0, 1))],
+      all,
+    )[1]?.sinceFaultMs,
   ).toBeNull();
 });
 
@@ -78,8 +83,8 @@ test('counts a broker crash as a fault, and counts a kill and the resulting exit
     wanted: false,
   };
   const after = (entries: readonly JournalEntry[]): (number | null)[] =>
-    groupIntoBursts(
-      entries.map((entry, index) => testEvent(index, index * 400, entry)),
+    groupEventsIntoBursts(
+      entries.map((entry, index) => buildTestJournalEvent(index, index * 400, entry)),
       all,
     ).map((burst) => burst.sinceFaultMs);
   expect(after([killed, exit, elected(0, 1)])).toEqual([null, 400, 800]);
@@ -99,8 +104,8 @@ test('groups the repeated errors of one client', () => {
     error: 'REQUEST_TIMED_OUT',
     detail: 'no answer.',
   };
-  const [burst, ...others] = groupIntoBursts(
-    [0, 600, 1_200].map((atMs, index) => testEvent(index, atMs, error)),
+  const [burst, ...others] = groupEventsIntoBursts(
+    [0, 600, 1_200].map((atMs, index) => buildTestJournalEvent(index, atMs, error)),
     all,
   );
   expect(others).toEqual([]);
@@ -117,15 +122,26 @@ test('lists a granted vote and a denied vote as separate entries', () => {
     granted,
     reason: 'log is older',
   });
-  expect(groupIntoBursts([testEvent(0, 0, vote(2, true)), testEvent(1, 1, vote(3, false))], all)).toHaveLength(2);
+  expect(
+    groupEventsIntoBursts(
+      [buildTestJournalEvent(0, 0, vote(2, true)), buildTestJournalEvent(1, 1, vote(3, false))],
+      all,
+    ),
+  ).toHaveLength(2);
 });
 
 test('describeLatestEvent describes the latest significant event and its delay after the fault', () => {
   const events = [
-    testEvent(0, 0, killed),
-    testEvent(1, 1_012, elected(0, 1)),
-    testEvent(2, 1_013, elected(1, 1)),
-    testEvent(3, 1_014, { kind: 'replica.leading', topic: 'orders', partition: 0, leaderEpoch: 5, logEndOffset: 9 }),
+    buildTestJournalEvent(0, 0, killed),
+    buildTestJournalEvent(1, 1_012, elected(0, 1)),
+    buildTestJournalEvent(2, 1_013, elected(1, 1)),
+    buildTestJournalEvent(3, 1_014, {
+      kind: 'replica.leading',
+      topic: 'orders',
+      partition: 0,
+      leaderEpoch: 5,
+      logEndOffset: 9,
+    }),
   ];
   expect(describeLatestEvent(events)?.sentence).toBe(
     'Broker 1 now leads 2 partitions more, which broker 2 led before, 1.0 s after broker 2 was killed.',
@@ -135,15 +151,18 @@ test('describeLatestEvent describes the latest significant event and its delay a
 
 test('describeLatestEvent describes a second broker kill without referring to the first', () => {
   expect(
-    describeLatestEvent([testEvent(0, 0, killed), testEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence,
+    describeLatestEvent([
+      buildTestJournalEvent(0, 0, killed),
+      buildTestJournalEvent(1, 2_000, { ...killed, brokerId: 3 }),
+    ])?.sentence,
   ).toBe('Broker 3 was killed (SIGKILL). The controller detects this when its session expires.');
 });
 
 test("describeLatestEvent omits the write outage's duration if it equals the reported time since the broker kill", () => {
   const sentenceFor = (unavailableMs: number) =>
     describeLatestEvent([
-      testEvent(0, 0, killed),
-      testEvent(1, 1_110, { kind: 'client.recovered', client: 'producer', unavailableMs }),
+      buildTestJournalEvent(0, 0, killed),
+      buildTestJournalEvent(1, 1_110, { kind: 'client.recovered', client: 'producer', unavailableMs }),
     ])?.sentence;
   expect(sentenceFor(1_100)).toBe('Writes resumed 1.1 s after broker 2 was killed.');
   expect(sentenceFor(405)).toBe('Writes resumed 1.1 s after broker 2 was killed. They were blocked for 405 ms.');

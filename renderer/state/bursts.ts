@@ -16,7 +16,7 @@ const retryGapMs = 1_500;
  * Events within this time after a broker fault are shown with the time elapsed since that fault. Later events are shown
  * without it.
  */
-export const maxTimeSinceFaultMs = 30_000;
+export const faultAttributionWindowMs = 30_000;
 
 /**
  * Returns the time used to order events and compute intervals. It is the wall clock, which all processes on the machine
@@ -41,7 +41,7 @@ type GrowingBurst = { key: string; events: [JournalEvent, ...JournalEvent[]]; si
  * Merges related events that are close in time into bursts, each displayed as one line. Only events of the `shown`
  * categories are included. The input and the result are ordered oldest first.
  */
-export function groupIntoBursts(
+export function groupEventsIntoBursts(
   events: readonly JournalEvent[],
   shown: ReadonlySet<EventFamily>,
 ): readonly EventBurst[] {
@@ -49,7 +49,7 @@ export function groupIntoBursts(
   // The latest burst (a run of related events) for each key that `groupingOf` returns. Several bursts can grow at once,
   // because events of different kinds interleave.
   const open = new Map<string, GrowingBurst>();
-  const faults = new LatestFaultTracker();
+  const faults = new BrokerFaultTracker();
   for (const event of events) {
     const fault = faults.before(event);
     if (!shown.has(eventFamilyOf(event))) continue;
@@ -67,18 +67,18 @@ export function groupIntoBursts(
   return bursts;
 }
 
-/** Returns the time from `fault` to `event`, or null if the event is not within `maxTimeSinceFaultMs` after a fault. */
+/** Returns the time from `fault` to `event`, or null if the event is not within `faultAttributionWindowMs` after a fault. */
 export function msSinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
   if (fault === null) return null;
   const since = eventTimeMs(event) - eventTimeMs(fault);
-  return since >= 0 && since <= maxTimeSinceFaultMs ? since : null;
+  return since >= 0 && since <= faultAttributionWindowMs ? since : null;
 }
 
 /**
  * Tracks the latest fault in a stream of cluster events. Here, a fault means that a broker process was killed, stopped
  * or paused, or that it crashed.
  */
-export class LatestFaultTracker {
+export class BrokerFaultTracker {
   readonly #expectedToExit = new Set<number>();
   #newest: JournalEvent | null = null;
 

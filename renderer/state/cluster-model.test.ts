@@ -2,11 +2,19 @@ import { expect, test } from 'vitest';
 import { packPartitionMetrics } from '../../main/contract/partition-metrics.ts';
 import { maxRetainedJournalEvents } from '../../main/contract/views.ts';
 import { buildClusterModel, applyDelta } from './cluster-model.ts';
-import { testEvent, testPartition, testTopic, buildTestClusterView } from './fixtures.test-data.ts';
+import {
+  buildTestJournalEvent,
+  buildTestPartitionView,
+  buildTestTopicView,
+  buildTestClusterView,
+} from './fixtures.test-data.ts';
 
 test('sorts partitions by number and lists user topics first', () => {
   const names = ['drill-payments', 'lab-compaction', 'orders', 'a'];
-  const topics = [testTopic('__consumer_offsets', 1, true), ...names.map((name) => testTopic(name, 1))];
+  const topics = [
+    buildTestTopicView('__consumer_offsets', 1, true),
+    ...names.map((name) => buildTestTopicView(name, 1)),
+  ];
   const model = buildClusterModel(buildTestClusterView({ topics }));
   expect(model.topics.map((topic) => topic.topic)).toEqual([
     'a',
@@ -21,13 +29,17 @@ test('sorts partitions by number and lists user topics first', () => {
 test('reuses the objects that a delta does not change', () => {
   const before = buildClusterModel(
     buildTestClusterView({
-      topics: [testTopic('orders', 2), testTopic('payments', 1)],
-      partitions: [testPartition('orders', 0), testPartition('orders', 1), testPartition('payments', 0)],
+      topics: [buildTestTopicView('orders', 2), buildTestTopicView('payments', 1)],
+      partitions: [
+        buildTestPartitionView('orders', 0),
+        buildTestPartitionView('orders', 1),
+        buildTestPartitionView('payments', 0),
+      ],
     }),
   );
   const after = applyDelta(before, {
     number: 1,
-    partitions: [testPartition('orders', 1, { leader: 2, leaderEpoch: 1 })],
+    partitions: [buildTestPartitionView('orders', 1, { leader: 2, leaderEpoch: 1 })],
   });
   expect(after.partitions.get('orders')?.[1]?.leader).toBe(2);
   expect(after.partitions.get('orders')?.[0]).toBe(before.partitions.get('orders')?.[0]);
@@ -38,7 +50,11 @@ test('reuses the objects that a delta does not change', () => {
 
 test("applies a partition's metrics update only to that partition, and ignores unknown topics", () => {
   const before = buildClusterModel(buildTestClusterView());
-  const moved = testPartition('orders', 1, { logEndOffset: 120, highWatermark: 110, messagesInPerSecond: 4.26 });
+  const moved = buildTestPartitionView('orders', 1, {
+    logEndOffset: 120,
+    highWatermark: 110,
+    messagesInPerSecond: 4.26,
+  });
   const after = applyDelta(before, {
     number: 1,
     figures: [
@@ -55,7 +71,7 @@ test('does not mutate the previous model', () => {
   const before = buildClusterModel(buildTestClusterView());
   applyDelta(before, {
     number: 1,
-    partitions: [testPartition('orders', 0, { leader: 3 })],
+    partitions: [buildTestPartitionView('orders', 0, { leader: 3 })],
     cluster: { state: 'degraded' },
   });
   expect(before.partitions.get('orders')?.[0]?.leader).toBe(1);
@@ -72,8 +88,8 @@ test('keeps only the new partitions of a topic that is deleted and recreated in 
   const model = applyDelta(buildClusterModel(buildTestClusterView()), {
     number: 1,
     removedTopics: ['orders'],
-    topics: [testTopic('orders', 1)],
-    partitions: [testPartition('orders', 0, { leader: 3 })],
+    topics: [buildTestTopicView('orders', 1)],
+    partitions: [buildTestPartitionView('orders', 0, { leader: 3 })],
   });
   expect(model.topics.map((topic) => topic.partitionCount)).toEqual([1]);
   expect(model.partitions.get('orders')?.map((partition) => partition.leader)).toEqual([3]);
@@ -83,8 +99,8 @@ test('applyDelta removes a partition whose topic name contains dashes', () => {
   const model = applyDelta(
     buildClusterModel(
       buildTestClusterView({
-        topics: [testTopic('a-1', 2)],
-        partitions: [testPartition('a-1', 0), testPartition('a-1', 1)],
+        topics: [buildTestTopicView('a-1', 2)],
+        partitions: [buildTestPartitionView('a-1', 0), buildTestPartitionView('a-1', 1)],
       }),
     ),
     { number: 1, removedPartitions: ['a-1-0'] },
@@ -95,18 +111,20 @@ test('applyDelta removes a partition whose topic name contains dashes', () => {
 test('sorts partitions that arrive out of order', () => {
   const model = applyDelta(buildClusterModel(buildTestClusterView({ topics: [], partitions: [] })), {
     number: 1,
-    partitions: [testPartition('x', 2), testPartition('x', 0), testPartition('x', 1)],
+    partitions: [buildTestPartitionView('x', 2), buildTestPartitionView('x', 0), buildTestPartitionView('x', 1)],
   });
   expect(model.partitions.get('x')?.map((partition) => partition.partition)).toEqual([0, 1, 2]);
 });
 
 test('drops the oldest event when the event limit is exceeded', () => {
   const events = Array.from({ length: maxRetainedJournalEvents }, (_, index) =>
-    testEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
+    buildTestJournalEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
   );
   const model = applyDelta(buildClusterModel(buildTestClusterView({ events })), {
     number: 1,
-    events: [testEvent(maxRetainedJournalEvents, maxRetainedJournalEvents, { kind: 'cluster.ready', readyMs: 2 })],
+    events: [
+      buildTestJournalEvent(maxRetainedJournalEvents, maxRetainedJournalEvents, { kind: 'cluster.ready', readyMs: 2 }),
+    ],
   });
   expect(model.events).toHaveLength(maxRetainedJournalEvents);
   expect(model.events[0]?.sequence).toBe(1);
@@ -116,11 +134,13 @@ test('drops the oldest event when the event limit is exceeded', () => {
 test('merges events from several processes in time order', () => {
   const ready = { kind: 'cluster.ready', readyMs: 1 } as const;
   const model = buildClusterModel(
-    buildTestClusterView({ events: [testEvent(1, 100, ready, 'broker-1'), testEvent(2, 300, ready, 'broker-1')] }),
+    buildTestClusterView({
+      events: [buildTestJournalEvent(1, 100, ready, 'broker-1'), buildTestJournalEvent(2, 300, ready, 'broker-1')],
+    }),
   );
   const after = applyDelta(model, {
     number: 1,
-    events: [testEvent(1, 200, ready, 'broker-2'), testEvent(2, 400, ready, 'broker-2')],
+    events: [buildTestJournalEvent(1, 200, ready, 'broker-2'), buildTestJournalEvent(2, 400, ready, 'broker-2')],
   });
   expect(after.events.map((event) => event.wallMs)).toEqual([100, 200, 300, 400]);
 });

@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { buildClusterModel } from './cluster-model.ts';
 import { clusterStatus } from './cluster-status.ts';
-import { testPartition, buildTestClusterView } from './fixtures.test-data.ts';
+import { buildTestPartitionView, buildTestClusterView } from './fixtures.test-data.ts';
 
 test('reports under-replication as degraded, and a missing controller or partition leader as unavailable', () => {
   expect(clusterStatus(buildClusterModel(buildTestClusterView()))).toBe('ready');
   expect(
     clusterStatus(
-      buildClusterModel(buildTestClusterView({ partitions: [testPartition('orders', 0, { inSyncReplicas: [1] })] })),
+      buildClusterModel(
+        buildTestClusterView({ partitions: [buildTestPartitionView('orders', 0, { inSyncReplicas: [1] })] }),
+      ),
     ),
   ).toBe('degraded');
   expect(
@@ -17,13 +19,13 @@ test('reports under-replication as degraded, and a missing controller or partiti
   ).toBe('unavailable');
   expect(
     clusterStatus(
-      buildClusterModel(buildTestClusterView({ partitions: [testPartition('orders', 0, { leader: -1 })] })),
+      buildClusterModel(buildTestClusterView({ partitions: [buildTestPartitionView('orders', 0, { leader: -1 })] })),
     ),
   ).toBe('unavailable');
 });
 
 test('a leaderless partition makes the cluster unavailable even if the backend reports the cluster as only degraded', () => {
-  const partitions = [testPartition('orders', 0, { leader: -1 })];
+  const partitions = [buildTestPartitionView('orders', 0, { leader: -1 })];
   expect(clusterStatus(buildClusterModel(buildTestClusterView({ state: 'degraded', partitions })))).toBe('unavailable');
   expect(clusterStatus(buildClusterModel(buildTestClusterView({ state: 'degraded' })))).toBe('degraded');
 });
@@ -32,7 +34,10 @@ test('reports a cluster that is still starting as `starting`, even if a partitio
   expect(
     clusterStatus(
       buildClusterModel(
-        buildTestClusterView({ state: 'starting', partitions: [testPartition('orders', 0, { inSyncReplicas: [1] })] }),
+        buildTestClusterView({
+          state: 'starting',
+          partitions: [buildTestPartitionView('orders', 0, { inSyncReplicas: [1] })],
+        }),
       ),
     ),
   ).toBe('starting');

@@ -8,9 +8,9 @@ import type { ClusterState } from './cluster-state.svelte.ts';
 import type { UnsavedInput } from './unsaved-input.svelte.ts';
 import type { Notices, Notifier } from './notices.svelte.ts';
 import type { DrillProgressTracker } from './drill-feed.svelte.ts';
-import type { MessageGeneratorRuns } from './generation.svelte.ts';
+import type { MessageGeneratorManager } from './generation.svelte.ts';
 import type { ProbeProgressTracker } from './probe-feed.svelte.ts';
-import type { ProductionGuard } from './production-guard.svelte.ts';
+import type { ProductionClusterGuard } from './production-guard.svelte.ts';
 import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Preferences } from './preferences.svelte.ts';
 import type { Router } from './router.svelte.ts';
@@ -38,11 +38,11 @@ export type ClusterPageState = Omit<AppState, 'notices'> & {
   readonly cluster: ClusterState;
   readonly clusterPreferences: PreferenceStore;
   readonly drills: DrillProgressTracker;
-  readonly generations: MessageGeneratorRuns;
+  readonly generations: MessageGeneratorManager;
   readonly probes: ProbeProgressTracker;
   readonly screen: ClusterUiState;
   readonly actions: ClusterActions;
-  readonly production: ProductionGuard;
+  readonly production: ProductionClusterGuard;
 };
 
 export const [getPage, setPage] = createContext<ClusterPageState>();

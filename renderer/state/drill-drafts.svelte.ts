@@ -1,7 +1,7 @@
 // The user's edits to drill files (scripted failure scenarios). The drafts are stored in `UnsavedInput`, so they
 // outlive the editor.
 
-import { drillCharactersMax } from '../../main/contract/drill-source.ts';
+import { drillFileCharactersMax } from '../../main/contract/drill-source.ts';
 import type { DrillSummary } from '../../main/contract/drill-views.ts';
 import { formatCount } from '../text/format.ts';
 
@@ -18,8 +18,8 @@ type Check = (source: string) => Promise<Pick<DrillDraft, 'problems' | 'summary'
 
 /** Returns a validation result with a size error if the drill source exceeds the engine's limit, otherwise null. */
 function tooLong({ length }: string): Pick<DrillDraft, 'problems' | 'summary'> | null {
-  if (length <= drillCharactersMax) return null;
-  const problem = `the file has ${formatCount(length)} characters, ${formatCount(drillCharactersMax)} are allowed`;
+  if (length <= drillFileCharactersMax) return null;
+  const problem = `the file has ${formatCount(length)} characters, ${formatCount(drillFileCharactersMax)} are allowed`;
   return { problems: [problem], summary: null };
 }
 

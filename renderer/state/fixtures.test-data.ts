@@ -2,11 +2,15 @@
 
 import type { ClusterView, JournalEntry, JournalEvent, PartitionView, TopicView } from '../../main/contract/views.ts';
 
-export function testTopic(topic: string, partitionCount: number, internal = false): TopicView {
+export function buildTestTopicView(topic: string, partitionCount: number, internal = false): TopicView {
   return { topic, topicId: topic.padEnd(22, 'A'), internal, partitionCount, replicationFactor: 3 };
 }
 
-export function testPartition(topic: string, partition: number, changes: Partial<PartitionView> = {}): PartitionView {
+export function buildTestPartitionView(
+  topic: string,
+  partition: number,
+  changes: Partial<PartitionView> = {},
+): PartitionView {
   return {
     topic,
     partition,
@@ -29,7 +33,7 @@ export function testPartition(topic: string, partition: number, changes: Partial
   };
 }
 
-export function testEvent(
+export function buildTestJournalEvent(
   sequence: number,
   monotonicMs: number,
   entry: JournalEntry,
@@ -53,8 +57,8 @@ export function buildTestClusterView(changes: Partial<ClusterView> = {}): Cluste
     readyMs: 800,
     problem: null,
     brokers: [],
-    topics: [testTopic('orders', 2)],
-    partitions: [testPartition('orders', 1), testPartition('orders', 0)],
+    topics: [buildTestTopicView('orders', 2)],
+    partitions: [buildTestPartitionView('orders', 1), buildTestPartitionView('orders', 0)],
     quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [] },
     groups: [],
     workload: {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { selectFormValuesToStore, mergeStoredInput } from './form-input.ts';
+import { selectFormValuesToStore, restoreFormValues } from './form-input.ts';
 
 const defaults = { name: '', count: 6, text: '' };
 
@@ -43,5 +43,5 @@ test.each(['key: order-1', 'bypass=true', 'ssl.client.auth=required', 'node app.
 
 test('an invalid or unknown stored value does not affect the other fields', () => {
   const schema = v.object({ name: v.string(), count: v.number(), text: v.string() });
-  expect(mergeStoredInput(schema, defaults, { count: null, gone: 1, name: 'a' })).toEqual({ ...defaults, name: 'a' });
+  expect(restoreFormValues(schema, defaults, { count: null, gone: 1, name: 'a' })).toEqual({ ...defaults, name: 'a' });
 });

@@ -49,7 +49,7 @@ export function selectFormValuesToStore(defaults: FormValues, current: FormValue
 /**
  * Applies the stored values one by one, so that an invalid value does not prevent the other fields from being restored.
  */
-export function mergeStoredInput<Values extends FormValues>(
+export function restoreFormValues<Values extends FormValues>(
   schema: v.GenericSchema<unknown, Values>,
   defaults: Values,
   stored: FormValues,

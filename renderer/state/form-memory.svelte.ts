@@ -2,7 +2,7 @@
 
 import { untrack } from 'svelte';
 import * as v from 'valibot';
-import { type FormValues, selectFormValuesToStore, mergeStoredInput } from './form-input.ts';
+import { type FormValues, selectFormValuesToStore, restoreFormValues } from './form-input.ts';
 import type { PreferenceStore } from './preference-store.svelte.ts';
 
 type Options<Values extends FormValues> = {
@@ -35,7 +35,7 @@ export function rememberForm<Values extends FormValues>(
     const stored = store.get<FormValues | null>(entry, v.record(v.string(), v.unknown()), null);
     // Do not overwrite input that the user typed before the preferences were loaded.
     const isUntouched = JSON.stringify(read()) === JSON.stringify(defaults);
-    if (stored !== null && isUntouched) write(mergeStoredInput(schema, defaults, stored));
+    if (stored !== null && isUntouched) write(restoreFormValues(schema, defaults, stored));
   };
   untrack(restore);
   $effect(() => {

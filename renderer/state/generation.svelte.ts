@@ -92,7 +92,7 @@ export class MessageGeneratorRun {
   }
 }
 
-export class MessageGeneratorRuns {
+export class MessageGeneratorManager {
   runs = $state.raw<readonly MessageGeneratorRun[]>([]);
   readonly #bridge: EngineTransport;
 

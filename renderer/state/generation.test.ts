@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { EngineTransport } from '../../main/contract/contract.ts';
-import { MessageGeneratorRuns, type MessageGeneratorOptions } from './generation.svelte.ts';
+import { MessageGeneratorManager, type MessageGeneratorOptions } from './generation.svelte.ts';
 
 const plan: MessageGeneratorOptions['plan'] = {
   value: { kind: 'template', template: 'x' },
@@ -20,7 +20,7 @@ function engine(refuses: (call: number) => boolean = () => false) {
     await new Promise((resolve) => setTimeout(resolve, input.atLeastMs));
     return { written: input.count, failed: 0, bytes: input.count, problem: null };
   };
-  return { asked, generations: new MessageGeneratorRuns({ request } as unknown as EngineTransport) };
+  return { asked, generations: new MessageGeneratorManager({ request } as unknown as EngineTransport) };
 }
 
 beforeEach(() => void vi.useFakeTimers());

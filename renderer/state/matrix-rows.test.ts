@@ -1,30 +1,34 @@
 import { expect, test } from 'vitest';
 import { buildClusterModel } from './cluster-model.ts';
-import { testPartition, testTopic, buildTestClusterView } from './fixtures.test-data.ts';
+import { buildTestPartitionView, buildTestTopicView, buildTestClusterView } from './fixtures.test-data.ts';
 import {
   replicaLag,
   isLeaderless,
   buildReplicaMatrixRows,
   partitionTotalText,
   topicLayoutCacheKey,
-  partitionsWithoutPreferredLeader,
+  findPreferredLeaderElectionCandidates,
   emptyListTitle,
-  type MatrixRowOptions,
+  type ReplicaMatrixRowOptions,
 } from './matrix-rows.ts';
 
 const { topics, partitions } = buildClusterModel(
   buildTestClusterView({
-    topics: [testTopic('orders', 2), testTopic('payments', 1), testTopic('__consumer_offsets', 1, true)],
+    topics: [
+      buildTestTopicView('orders', 2),
+      buildTestTopicView('payments', 1),
+      buildTestTopicView('__consumer_offsets', 1, true),
+    ],
     partitions: [
-      testPartition('orders', 0),
-      testPartition('orders', 1, { inSyncReplicas: [1, 3] }),
-      testPartition('payments', 0, { leader: -1 }),
-      testPartition('__consumer_offsets', 0),
+      buildTestPartitionView('orders', 0),
+      buildTestPartitionView('orders', 1, { inSyncReplicas: [1, 3] }),
+      buildTestPartitionView('payments', 0, { leader: -1 }),
+      buildTestPartitionView('__consumer_offsets', 0),
     ],
   }),
 );
-const everything: MatrixRowOptions = { filter: '', condition: 'all', showInternal: false, folded: new Set() };
-const keys = (choice: Partial<MatrixRowOptions>): string[] =>
+const everything: ReplicaMatrixRowOptions = { filter: '', condition: 'all', showInternal: false, folded: new Set() };
+const keys = (choice: Partial<ReplicaMatrixRowOptions>): string[] =>
   buildReplicaMatrixRows(topics, partitions, { ...everything, ...choice }).map((row) => row.key);
 
 test('lists each topic above its partitions and hides internal topics by default', () => {
@@ -53,27 +57,29 @@ test('keeps only the partitions that match the selected health filter', () => {
 });
 
 test('shows offline partitions of internal topics even while internal topics are hidden', () => {
-  const lost = new Map(partitions).set('__consumer_offsets', [testPartition('__consumer_offsets', 0, { leader: -1 })]);
+  const lost = new Map(partitions).set('__consumer_offsets', [
+    buildTestPartitionView('__consumer_offsets', 0, { leader: -1 }),
+  ]);
   const offline = buildReplicaMatrixRows(topics, lost, { ...everything, condition: 'offline' }).map((row) => row.key);
   expect(offline).toEqual(['payments', 'payments-0', '__consumer_offsets', '__consumer_offsets-0']);
 });
 
 test('treats a partition as leaderless if the leader named in the metadata is offline', () => {
-  const [leader, ...followers] = testPartition('orders', 0).replicas;
+  const [leader, ...followers] = buildTestPartitionView('orders', 0).replicas;
   const dead = { ...leader, brokerId: 1, state: 'offline', logEndOffset: 9, highWatermark: 9, sizeBytes: 0 } as const;
-  expect(isLeaderless(testPartition('orders', 0))).toBe(false);
-  expect(isLeaderless(testPartition('orders', 0, { replicas: [dead, ...followers] }))).toBe(true);
+  expect(isLeaderless(buildTestPartitionView('orders', 0))).toBe(false);
+  expect(isLeaderless(buildTestPartitionView('orders', 0, { replicas: [dead, ...followers] }))).toBe(true);
 });
 
 test('matrixStructureKey changes with the partition count, but not with partition state', () => {
   const moved = new Map(partitions).set('orders', [
-    testPartition('orders', 0, { leader: 2 }),
-    testPartition('orders', 1),
+    buildTestPartitionView('orders', 0, { leader: 2 }),
+    buildTestPartitionView('orders', 1),
   ]);
   expect(topicLayoutCacheKey(topics, moved)).toBe(topicLayoutCacheKey(topics, partitions));
-  expect(topicLayoutCacheKey(topics, new Map(partitions).set('orders', [testPartition('orders', 0)]))).not.toBe(
-    topicLayoutCacheKey(topics, partitions),
-  );
+  expect(
+    topicLayoutCacheKey(topics, new Map(partitions).set('orders', [buildTestPartitionView('orders', 0)])),
+  ).not.toBe(topicLayoutCacheKey(topics, partitions));
 });
 
 test('topicLayoutCacheKey changes with the replication factor', () => {
@@ -83,18 +89,18 @@ test('topicLayoutCacheKey changes with the replication factor', () => {
 
 test("replicaLag returns a replica's lag in records, or null if its log end offset is unknown", () => {
   const replica = { brokerId: 2, state: 'lagging', logEndOffset: 60, highWatermark: 60, sizeBytes: 0 } as const;
-  expect(replicaLag(testPartition('orders', 0), replica)).toBe(40);
-  expect(replicaLag(testPartition('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
+  expect(replicaLag(buildTestPartitionView('orders', 0), replica)).toBe(40);
+  expect(replicaLag(buildTestPartitionView('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
 });
 
 test('partitionsWithoutPreferredLeader finds partitions whose preferred leader is in sync but not leading', () => {
   const moved = { leader: 2, inSyncReplicas: [2, 1, 3] };
   const some = [
-    testPartition('orders', 0),
-    testPartition('orders', 1, moved),
-    testPartition('orders', 2, { ...moved, inSyncReplicas: [2, 3] }),
+    buildTestPartitionView('orders', 0),
+    buildTestPartitionView('orders', 1, moved),
+    buildTestPartitionView('orders', 2, { ...moved, inSyncReplicas: [2, 3] }),
   ];
-  expect(partitionsWithoutPreferredLeader(new Map([['orders', some]]))).toEqual(new Map([['orders', [1]]]));
+  expect(findPreferredLeaderElectionCandidates(new Map([['orders', some]]))).toEqual(new Map([['orders', [1]]]));
 });
 
 test('the empty-list message names the text filter and the health filter', () => {

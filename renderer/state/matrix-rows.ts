@@ -33,7 +33,7 @@ export function partitionTotalText(shown: number, total: number): string {
   return shown === total ? formatCount(total) : `${formatCount(shown)} of ${formatCount(total)}`;
 }
 
-export type MatrixRowOptions = {
+export type ReplicaMatrixRowOptions = {
   readonly filter: string;
   readonly condition: HealthFilter;
   readonly showInternal: boolean;
@@ -43,7 +43,7 @@ export type MatrixRowOptions = {
 export function buildReplicaMatrixRows(
   topics: readonly TopicView[],
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
-  choice: MatrixRowOptions,
+  choice: ReplicaMatrixRowOptions,
 ): readonly ReplicaMatrixRow[] {
   const rows: ReplicaMatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
@@ -131,7 +131,7 @@ export function preferredLeader(partition: PartitionView): number {
 }
 
 /** Returns, per topic, the partitions whose preferred leader is in sync but is not the leader. */
-export function partitionsWithoutPreferredLeader(
+export function findPreferredLeaderElectionCandidates(
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
 ): ReadonlyMap<string, readonly number[]> {
   const found = new Map<string, readonly number[]>();

@@ -20,7 +20,7 @@ export type Notifier = Pick<Notices, 'done' | 'warn' | 'refused'>;
  * Returns a function that sends a request. If the request fails, that function shows an error notice and resolves to
  * undefined.
  */
-export function createRequestWithErrorNotice(bridge: EngineTransport, notices: Notifier) {
+export function withErrorNotices(bridge: EngineTransport, notices: Notifier) {
   return async <Name extends Endpoint>(
     endpoint: Name,
     input: InputOf<Name>,

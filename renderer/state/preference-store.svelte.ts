@@ -17,7 +17,7 @@ const writeIntervalMs = 300;
  * Preference values from another source, such as localStorage. A value is imported only if the store has no entry of
  * that name.
  */
-export type PreferenceImport = {
+export type PreferencesToImport = {
   readonly entries: ReadonlyMap<string, unknown>;
   /** Called once the imported `entries` have been saved to disk. */
   done(): void;
@@ -27,7 +27,7 @@ type Options = {
   readonly link: EngineLink;
   readonly scope: PreferenceScope;
   readonly onRefused: (what: string, refusal: ErrorResponse) => void;
-  readonly imported?: PreferenceImport | null;
+  readonly imported?: PreferencesToImport | null;
 };
 
 export class PreferenceStore {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { EngineTransport } from '../../main/contract/contract.ts';
 import { type ConnectionState, type EngineLink, RequestRefused } from '../engine/engine-link.ts';
 import { readBrowserPreferences } from './browser-preferences.ts';
-import { type PreferenceImport, PreferenceStore } from './preference-store.svelte.ts';
+import { type PreferencesToImport, PreferenceStore } from './preference-store.svelte.ts';
 import { Preferences } from './preferences.svelte.ts';
 import { SavedSchemas } from './schemas.svelte.ts';
 
@@ -31,7 +31,7 @@ function fakeEngine(isPersistent = true) {
     },
     retry: () => undefined,
   };
-  async function openPage(imported: PreferenceImport | null = null): Promise<PreferenceStore> {
+  async function openPage(imported: PreferencesToImport | null = null): Promise<PreferenceStore> {
     const onRefused = (what: string): void => void state.reported.push(what);
     const store = new PreferenceStore({ link, scope: 'app', onRefused, imported });
     store.follow();

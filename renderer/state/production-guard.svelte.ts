@@ -2,7 +2,7 @@
 // intercepts the page's requests to the backend, so individual dialogs and menus do not have to implement it.
 
 import { untrack } from 'svelte';
-import { classifyRequestImpact } from '../../main/contract/changes.ts';
+import { classifyImpactOnCluster } from '../../main/contract/changes.ts';
 import { type EngineLink, RequestRefused } from '../engine/engine-link.ts';
 
 export type DestructiveActionPrompt = {
@@ -18,7 +18,7 @@ const notConfirmed = {
   advice: null,
 };
 
-export class ProductionGuard {
+export class ProductionClusterGuard {
   question = $state.raw<DestructiveActionPrompt | null>(null);
   readonly #guardedName: () => string | null;
   #latestConfirmation = 0;
@@ -40,7 +40,7 @@ export class ProductionGuard {
           // Read the name without tracking it. Otherwise an effect that sends a request would rerun on every update of
           // the cluster list.
           const cluster = untrack(this.#guardedName);
-          if (cluster !== null && classifyRequestImpact(endpoint, input) === 'loss')
+          if (cluster !== null && classifyImpactOnCluster(endpoint, input) === 'loss')
             await this.#confirm(cluster, endpoint, input);
           return link.bridge.request(endpoint, input);
         },

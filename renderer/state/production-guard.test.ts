@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { EngineLink } from '../engine/engine-link.ts';
-import { ProductionGuard } from './production-guard.svelte.ts';
+import { ProductionClusterGuard } from './production-guard.svelte.ts';
 
 test('a second destructive request cancels the one awaiting confirmation, and is sent once the user confirms it', async () => {
   const sent: unknown[] = [];
   const link = { bridge: { request: async (_: string, input: unknown) => sent.push(input) } } as unknown as EngineLink;
-  const guard = new ProductionGuard(() => 'production');
+  const guard = new ProductionClusterGuard(() => 'production');
   const { bridge } = guard.guard(link);
 
   const first = bridge.request('transactions.fence', { transactionalId: 'a' });

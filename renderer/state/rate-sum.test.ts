@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { combineRateSums, sumKnownRates, formatRateSum } from './rate-sum.ts';
+import { sumTotalRecordRates, sumKnownRates, formatRateSum } from './rate-sum.ts';
 
 test.each([
   ['40', [30, 10]],
@@ -12,6 +12,6 @@ test.each([
 });
 
 test('combineRateSums gives a lower bound if some rates are unknown, and no total if all are unknown', () => {
-  expect(formatRateSum(combineRateSums([sumKnownRates([30, null]), sumKnownRates([12])]))).toBe('≥ 42');
-  expect(formatRateSum(combineRateSums([sumKnownRates([null]), sumKnownRates([null])]))).toBe('—');
+  expect(formatRateSum(sumTotalRecordRates([sumKnownRates([30, null]), sumKnownRates([12])]))).toBe('≥ 42');
+  expect(formatRateSum(sumTotalRecordRates([sumKnownRates([null]), sumKnownRates([null])]))).toBe('—');
 });

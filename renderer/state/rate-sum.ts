@@ -18,7 +18,7 @@ export function sumKnownRates(rates: readonly (number | null)[]): TotalRecordRat
   };
 }
 
-export function combineRateSums(sums: readonly TotalRecordRate[]): TotalRecordRate {
+export function sumTotalRecordRates(sums: readonly TotalRecordRate[]): TotalRecordRate {
   const { perSecond, isPartial } = sumKnownRates(sums.map((sum) => sum.perSecond));
   return { perSecond, isPartial: isPartial || sums.some((sum) => sum.isPartial) };
 }

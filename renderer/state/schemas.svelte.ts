@@ -13,7 +13,7 @@ const savedSchema = v.looseObject({
   message: v.nullable(v.string()),
 });
 
-export const savedSchemaPreferenceName = (name: string): string => entryPrefix + name;
+export const preferenceNameForSchema = (name: string): string => entryPrefix + name;
 
 export class SavedSchemas {
   /** Sorted by name. */
@@ -32,10 +32,10 @@ export class SavedSchemas {
 
   /** Saves a schema, replacing any schema with the same name. */
   save(schema: SavedSchema): void {
-    this.#store.set(savedSchemaPreferenceName(schema.name), schema);
+    this.#store.set(preferenceNameForSchema(schema.name), schema);
   }
 
   remove(name: string): void {
-    this.#store.set(savedSchemaPreferenceName(name), null);
+    this.#store.set(preferenceNameForSchema(name), null);
   }
 }

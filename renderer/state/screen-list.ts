@@ -11,7 +11,7 @@ export const sidebarSections = [
 ] as const;
 
 /** A section of a screen that has its own entry in the command palette. */
-export type ScreenSection = {
+export type ScreenSubview = {
   readonly label: string;
   readonly hint: string;
   /** Additional search keywords for the palette. */
@@ -38,7 +38,7 @@ export type ScreenDefinition = {
   readonly needsLocal?: string;
   /** If true, the sidebar lists the screen only for a cluster that has a Kafka Connect address. */
   readonly needsConnect?: boolean;
-  readonly parts?: readonly ScreenSection[];
+  readonly parts?: readonly ScreenSubview[];
 };
 
 const screenList = [

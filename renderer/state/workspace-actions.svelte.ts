@@ -5,7 +5,7 @@ import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { formatBytes } from '../text/format.ts';
 import { losesDataOnStop } from './workspace-words.ts';
 import { saveFile } from '../ui/save-file.ts';
-import { createRequestWithErrorNotice, type Notices } from './notices.svelte.ts';
+import { withErrorNotices, type Notices } from './notices.svelte.ts';
 
 /** A project file that was dropped on the page, and the other files of the same drop. */
 export type DroppedProjectFiles = {
@@ -27,12 +27,12 @@ export class WorkspaceActions {
   dialog = $state.raw<WorkspaceDialog | null>(null);
   readonly #bridge: EngineTransport;
   readonly #notices: Notices;
-  readonly #requestOrNotify: ReturnType<typeof createRequestWithErrorNotice>;
+  readonly #requestOrNotify: ReturnType<typeof withErrorNotices>;
 
   constructor(bridge: EngineTransport, notices: Notices) {
     this.#bridge = bridge;
     this.#notices = notices;
-    this.#requestOrNotify = createRequestWithErrorNotice(bridge, notices);
+    this.#requestOrNotify = withErrorNotices(bridge, notices);
   }
 
   open(dialog: WorkspaceDialog): void {

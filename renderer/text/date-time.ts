@@ -4,7 +4,7 @@ import { formatTimeOfDayWithMillis, unknownValueText } from './format.ts';
 import { shiftToSelectedZone } from './time-zone.ts';
 
 /** Formats the date and time to the second, for example for the start of a drill run. */
-export function formatDateTimeSeconds(wallMs: number): string {
+export function formatDateTimeWithoutMillis(wallMs: number): string {
   return formatDateTime(wallMs).replace(/\.\d{3}$/, '');
 }
 
@@ -22,7 +22,7 @@ export function formatTimestamp(wallMs: number): string {
   const at = shiftToSelectedZone(wallMs);
   if (wallMs < 0 || Number.isNaN(at.getTime())) return formatDateTime(wallMs);
   const isThisYear = at.getUTCFullYear() === shiftToSelectedZone(Date.now()).getUTCFullYear();
-  return formatDateTimeSeconds(wallMs).slice(isThisYear ? 'YYYY-'.length : 0);
+  return formatDateTimeWithoutMillis(wallMs).slice(isThisYear ? 'YYYY-'.length : 0);
 }
 
 export function isToday(wallMs: number): boolean {
@@ -31,7 +31,7 @@ export function isToday(wallMs: number): boolean {
 }
 
 /** Formats a time as the value of a `datetime-local` input. */
-export function formatDateTimeInput(wallMs: number): string {
+export function formatForDateTimeInput(wallMs: number): string {
   return shiftToSelectedZone(wallMs).toISOString().slice(0, 19);
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compatibilityOverrideRemovedText, compatibilityLevelText, parseSchemaReferences } from './schema-words.ts';
+import { describeCompatibilityLevelRemoval, compatibilityLevelText, parseSchemaReferences } from './schema-words.ts';
 
 test('parses one NAME = SUBJECT VERSION reference per line', () => {
   expect(parseSchemaReferences('\n shop.Customer = customers 2 \na.proto=a.proto 1')).toEqual({
@@ -12,12 +12,12 @@ test('parses one NAME = SUBJECT VERSION reference per line', () => {
 });
 
 test('a subject without its own compatibility level follows the global level only if it has no registry config at all', () => {
-  expect(compatibilityOverrideRemovedText('orders', { level: null })).toBe('orders now uses the default.');
+  expect(describeCompatibilityLevelRemoval('orders', { level: null })).toBe('orders now uses the default.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
-  expect(compatibilityOverrideRemovedText('orders', other)).toBe(
+  expect(describeCompatibilityLevelRemoval('orders', other)).toBe(
     'orders no longer has its own compatibility level. Because it has other settings, BACKWARD applies regardless of the default.',
   );
-  expect(compatibilityOverrideRemovedText('orders', {})).toBe('orders no longer has its own compatibility level.');
+  expect(describeCompatibilityLevelRemoval('orders', {})).toBe('orders no longer has its own compatibility level.');
   expect(
     [{ level: null }, other, {}, { level: 'NONE' }].map((levels) => compatibilityLevelText(levels, 'FULL')),
   ).toEqual(['FULL (default)', 'BACKWARD (built-in default)', '—', 'NONE']);

@@ -39,7 +39,7 @@ export function compatibilityLevelText({ level, builtInLevel }: Levels, globalLe
  * Returns the notice to show after a subject's own compatibility level is removed. `now` holds the levels that the
  * registry reports after the removal.
  */
-export function compatibilityOverrideRemovedText(subject: string, now: Levels | null): string {
+export function describeCompatibilityLevelRemoval(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} now uses the default.`;
   const inForce = now?.level ?? now?.builtInLevel;
   const why =

@@ -46,7 +46,7 @@
   import type { MenuItem } from './Menu.svelte';
   import RowMenu from './RowMenu.svelte';
   import { sortRows } from './sort-rows.ts';
-  import { overscanRows, scrollTopToRevealRow, type TableScrollAnchor, visibleRowWindow } from './window-of-rows.ts';
+  import { overscanRows, computeScrollTopForRow, type TableScrollAnchor, visibleRowWindow } from './window-of-rows.ts';
   import { observeSize } from './observe-size.ts';
 
   type Props = {
@@ -237,7 +237,7 @@
     if (key === revealed || key === null || index < 0) return;
     revealed = key;
     untrack(() => {
-      const top = scrollTopToRevealRow(index, scrollTop, viewHeight, rowHeight, headHeight);
+      const top = computeScrollTopForRow(index, scrollTop, viewHeight, rowHeight, headHeight);
       // Scroll down by more than one row. A table that is scrolled to the top keeps showing the newest rows, which
       // would push the selected row out of view.
       const least = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
@@ -297,7 +297,7 @@
     if (row === undefined) return;
     activeKey = keyOf(row);
     onselect?.(row);
-    const top = scrollTopToRevealRow(sorted.indexOf(row), scrollTop, viewHeight, rowHeight, headHeight);
+    const top = computeScrollTopForRow(sorted.indexOf(row), scrollTop, viewHeight, rowHeight, headHeight);
     if (top !== null) scroller?.scrollTo({ top });
   }
 

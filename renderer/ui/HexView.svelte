@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { bytesPerRow, type ByteRange, formatHexRow, hexRowCount, rangeContains } from './hex-rows.ts';
-  import { scrollTopToRevealRow, visibleRowWindow } from './window-of-rows.ts';
+  import { computeScrollTopForRow, visibleRowWindow } from './window-of-rows.ts';
   import { observeSize } from './observe-size.ts';
 
   type Props = {
@@ -55,7 +55,7 @@
   $effect(() => {
     const target = marked ?? chosen;
     if (!target || !scroller) return;
-    const top = scrollTopToRevealRow(
+    const top = computeScrollTopForRow(
       Math.floor(target.from / bytesPerRow),
       scroller.scrollTop,
       viewHeight,
@@ -83,7 +83,7 @@
     else return;
     event.preventDefault();
     onhover?.(at);
-    const top = scrollTopToRevealRow(Math.floor(at / bytesPerRow), scrollTop, viewHeight, rowHeight, 0);
+    const top = computeScrollTopForRow(Math.floor(at / bytesPerRow), scrollTop, viewHeight, rowHeight, 0);
     if (top !== null) scroller?.scrollTo({ top });
   }
 </script>

@@ -6,7 +6,7 @@ const flashMs = 600;
 const stillMarkMs = 2_000;
 
 /** Returns an attachment that flashes whenever `read()` changes, but not on the first render. */
-export function createFlashOnChange(read: () => string, colour: string): Attachment<HTMLElement> {
+export function flashOnChange(read: () => string, colour: string): Attachment<HTMLElement> {
   let known: string | null = null;
   return (element) => {
     const value = read();

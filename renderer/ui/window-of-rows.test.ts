@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scrollTopToRevealRow, visibleRowWindow } from './window-of-rows.ts';
+import { computeScrollTopForRow, visibleRowWindow } from './window-of-rows.ts';
 
 test('returns the visible rows plus a few beyond each edge', () => {
   expect(visibleRowWindow(2_600, 520, 26, 10_000)).toEqual({ first: 94, end: 126 });
@@ -11,7 +11,7 @@ test('clamps the rendered row range to the length of the list', () => {
 });
 
 test('scrolls by the minimum distance that reveals a row', () => {
-  expect(scrollTopToRevealRow(5, 0, 600, 26, 100)).toBeNull();
-  expect(scrollTopToRevealRow(2, 260, 600, 26, 100)).toBe(52);
-  expect(scrollTopToRevealRow(30, 0, 600, 26, 100)).toBe(306);
+  expect(computeScrollTopForRow(5, 0, 600, 26, 100)).toBeNull();
+  expect(computeScrollTopForRow(2, 260, 600, 26, 100)).toBe(52);
+  expect(computeScrollTopForRow(30, 0, 600, 26, 100)).toBe(306);
 });

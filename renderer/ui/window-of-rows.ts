@@ -27,7 +27,7 @@ export function visibleRowWindow(
  * Returns the scroll position that fully reveals a row below a sticky header, or null if the row is already fully
  * visible.
  */
-export function scrollTopToRevealRow(
+export function computeScrollTopForRow(
   index: number,
   scrollTop: number,
   viewHeight: number,

@@ -17,7 +17,7 @@
     isInternalTopicEvent,
   } from '../features/events/event-filter.ts';
   import { eventToneStyles } from '../features/events/tone-styles.ts';
-  import { LatestFaultTracker, msSinceFault } from '../state/bursts.ts';
+  import { BrokerFaultTracker, msSinceFault } from '../state/bursts.ts';
   import { getModel, getPage } from '../state/context.ts';
   import { withItemToggled } from '../state/toggled.ts';
   import { formatTimestamp } from '../text/date-time.ts';
@@ -57,7 +57,7 @@
   const sources = $derived([...new Set(events.map((event) => event.source))].sort());
   const found = $derived(filterEvents(events, { text, families: shownFamilies, source, withInternal }));
   const rows = $derived.by((): readonly Row[] => {
-    const faults = new LatestFaultTracker();
+    const faults = new BrokerFaultTracker();
     const since = new Map<string, number | null>();
     for (const event of events) since.set(event.id, msSinceFault(faults.before(event), event));
     return found.map((event) => ({ event, sinceMs: since.get(event.id) ?? null })).toReversed();

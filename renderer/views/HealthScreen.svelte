@@ -14,7 +14,7 @@
   import RehearsalPage from '../features/rehearsal/RehearsalPage.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { RequestState } from '../state/loaded.svelte.ts';
-  import { formatDateTimeSeconds } from '../text/date-time.ts';
+  import { formatDateTimeWithoutMillis } from '../text/date-time.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import PageHead from '../ui/PageHead.svelte';
@@ -82,7 +82,7 @@
         {#if report !== null}<span
             >{health.isOutdated(health.check) ? 'findings out of date' : formatFindingCounts(report.findings)}</span
           >{/if}
-        {#if readWallMs !== undefined}<span>read at {formatDateTimeSeconds(readWallMs)}</span>{/if}
+        {#if readWallMs !== undefined}<span>read at {formatDateTimeWithoutMillis(readWallMs)}</span>{/if}
       {/snippet}
       {#snippet actions()}
         <Button size="small" look="quiet" onclick={() => router.go('health', ['rehearsal'])}>Last rehearsal</Button>

@@ -5,7 +5,7 @@
   import { getPage } from '../state/context.ts';
   import { pageTitle } from '../features/shell/page-title.ts';
   import NeedsLocal from '../features/shell/NeedsLocal.svelte';
-  import { screenByName, screenViews } from './screens.ts';
+  import { screenByName, screenEntries } from './screens.ts';
 
   const { cluster, router, workspaces } = getPage();
   let loaded = $state.raw<ReadonlyMap<string, Component>>(new Map());
@@ -37,7 +37,7 @@
   // Failures are ignored here, because opening a screen loads it again and reports the error.
   onMount(() => {
     const fetchAll = (): void => {
-      for (const { name, load, constants = [] } of screenViews) {
+      for (const { name, load, constants = [] } of screenEntries) {
         void Promise.resolve(load()).then(
           (view) => keep(name, view),
           () => undefined,

@@ -34,13 +34,13 @@ const views: Readonly<Record<ScreenName, ScreenView>> = {
   settings: { load: () => view(import('./SettingsScreen.svelte')) },
 };
 
-export const screenViews: readonly ScreenEntry[] = screenDefinitions.map((facts) => ({
+export const screenEntries: readonly ScreenEntry[] = screenDefinitions.map((facts) => ({
   ...facts,
   ...views[facts.name],
 }));
 
 export function screenByName(name: ScreenName): ScreenEntry {
-  const found = screenViews.find((screen) => screen.name === name);
+  const found = screenEntries.find((screen) => screen.name === name);
   if (!found) throw new Error(`there is no screen ${name}`);
   return found;
 }

@@ -10,7 +10,7 @@ import { chromium, type Browser, type Locator, type Page } from '@playwright/tes
 import { findElectronBinary } from '../../build/starting/electron-binary.mjs';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { createTemporaryDirectory } from '../support/cluster.ts';
-import { selectLauncherForProject } from '../support/electron-double/launch.ts';
+import { selectLauncherForPlaywrightProject } from '../support/electron-double/launch.ts';
 import { writeFiguresToReport } from '../support/reports.ts';
 import { findProjectRoot, pollUntil } from './clusters/cluster.ts';
 import { formatSamples } from './report.ts';
@@ -62,7 +62,7 @@ async function startInBrowser(browser: Browser, home: string): Promise<Times> {
 async function startOnElectron(home: string): Promise<Times> {
   const args = [`--user-data-dir=${join(home, 'user-data')}`, `--data=${join(home, 'data')}`, '--cluster-port=0'];
   const startedMs = performance.now();
-  const app = await selectLauncherForProject('electron')({ args });
+  const app = await selectLauncherForPlaywrightProject('electron')({ args });
   try {
     return await timeScreen(await app.window(), startedMs);
   } finally {

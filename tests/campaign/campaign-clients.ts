@@ -14,10 +14,10 @@ import { SimulatedProducer } from '../simulation/clients/producer.ts';
 import { SimulatedClient } from '../simulation/clients/simulated-client.ts';
 import { TopicTailReader } from '../simulation/clients/tail-reader.ts';
 import { HistoryRecorder } from '../simulation/history-recorder.ts';
-import type { RealClientEnvironment } from './real-world.ts';
+import type { RealClusterClientEnvironment } from './real-world.ts';
 
-export type CampaignClientsOptions = {
-  readonly world: RealClientEnvironment;
+export type FaultCampaignClientsOptions = {
+  readonly world: RealClusterClientEnvironment;
   readonly brokerIds: readonly number[];
   readonly random: Random;
   readonly history: HistoryRecorder;
@@ -30,8 +30,8 @@ const memberCountMax = 3;
 const pauseMs = 60;
 const pollIntervalMs = 50;
 
-export class CampaignClients {
-  readonly #options: CampaignClientsOptions;
+export class FaultCampaignClients {
+  readonly #options: FaultCampaignClientsOptions;
   readonly #watcher: SimulatedClient;
   readonly #producers: SimulatedProducer[] = [];
   readonly #producerClients: SimulatedClient[] = [];
@@ -40,7 +40,7 @@ export class CampaignClients {
   #memberCount = 0;
   waitingFor = '';
 
-  constructor(options: CampaignClientsOptions) {
+  constructor(options: FaultCampaignClientsOptions) {
     this.#options = options;
     this.#watcher = this.#client('watcher');
   }

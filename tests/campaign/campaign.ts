@@ -10,12 +10,12 @@ import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { checkHistory } from '../../main/rehearsal/delivery-checks/check-history.ts';
-import type { HistoryCounts } from '../../main/rehearsal/delivery-checks/history.ts';
+import type { DeliveryCheckCounts } from '../../main/rehearsal/delivery-checks/history.ts';
 import { HistoryRecorder } from '../simulation/history-recorder.ts';
-import { CampaignClients } from './campaign-clients.ts';
-import { createRealClientEnvironment } from './real-world.ts';
+import { FaultCampaignClients } from './campaign-clients.ts';
+import { createRealClusterClientEnvironment } from './real-world.ts';
 import { describeDifferingReplicas } from './replica-files.ts';
-import { FaultInjector, type CampaignFaultKind } from './fault-injector.ts';
+import { FaultInjector, type InjectedFaultKind } from './fault-injector.ts';
 
 export type FaultCampaignOptions = {
   readonly seed: number;
@@ -26,9 +26,9 @@ export type FaultCampaignOptions = {
   readonly keepDirectory?: boolean;
 };
 
-export type CampaignOutcome = {
-  readonly counts: HistoryCounts;
-  readonly faultCounts: ReadonlyMap<CampaignFaultKind, number>;
+export type FaultCampaignOutcome = {
+  readonly counts: DeliveryCheckCounts;
+  readonly faultCounts: ReadonlyMap<InjectedFaultKind, number>;
   /**
    * The number of times that an idempotent producer's batch failed with a non-retriable error, such as
    * OUT_OF_ORDER_SEQUENCE_NUMBER. This alone does not fail the run: as in Kafka, a restarted leader may remember only a
@@ -45,7 +45,7 @@ const injectorCount = 2;
 /** Relative to the project root, where npm runs both the script and the tests. */
 const brokerScript = resolve('dist/broker/process.js');
 
-export async function runFaultCampaign(options: FaultCampaignOptions): Promise<CampaignOutcome> {
+export async function runFaultCampaign(options: FaultCampaignOptions): Promise<FaultCampaignOutcome> {
   const { seed, durationMs, note } = options;
   const directory = mkdtempSync(join(tmpdir(), 'highwater-campaign-'));
   const box: { campaign: Campaign | null } = { campaign: null };
@@ -76,9 +76,9 @@ class Campaign {
   readonly #supervisor: Supervisor;
   readonly #note: (text: string) => void;
   readonly #brokerIds: readonly number[];
-  readonly #world: ReturnType<typeof createRealClientEnvironment>;
+  readonly #world: ReturnType<typeof createRealClusterClientEnvironment>;
   readonly #history: HistoryRecorder;
-  readonly #clients: CampaignClients;
+  readonly #clients: FaultCampaignClients;
   readonly #injector: FaultInjector;
   readonly #violations: string[] = [];
   readonly #deaths: { readonly pid: number; readonly what: string }[] = [];
@@ -89,7 +89,7 @@ class Campaign {
     this.#note = note;
     const { host, brokers } = supervisor.topology;
     this.#brokerIds = brokers.map((broker) => broker.id);
-    this.#world = createRealClientEnvironment(brokers.map(({ id, port }) => ({ id, host, port })));
+    this.#world = createRealClusterClientEnvironment(brokers.map(({ id, port }) => ({ id, host, port })));
     this.#history = new HistoryRecorder(
       () => this.#world.nowMs,
       () => undefined,
@@ -97,7 +97,7 @@ class Campaign {
     const random = seededRandom('clients', seed);
     const world = this.#world;
     const history = this.#history;
-    this.#clients = new CampaignClients({ world, brokerIds: this.#brokerIds, random, history });
+    this.#clients = new FaultCampaignClients({ world, brokerIds: this.#brokerIds, random, history });
     this.#injector = new FaultInjector({
       control: supervisor,
       brokerIds: this.#brokerIds,
@@ -157,7 +157,7 @@ class Campaign {
     this.#note(`recovered and serving after ${((this.#world.nowMs - beginMs) / 1000).toFixed(1)} s`);
   }
 
-  outcome(directory: string): CampaignOutcome {
+  outcome(directory: string): FaultCampaignOutcome {
     for (const failure of this.#injector.failures) this.#addViolation('a fault injection failed', failure);
     for (const { pid, what } of this.#deaths)
       if (!this.#injector.doomedPids.has(pid)) this.#addViolation('crashed', what);

@@ -2,10 +2,10 @@
 // seed does not reproduce a run exactly.
 
 import type { FaultDirection, FaultPeer } from '../../main/core/faults.ts';
-import type { ClusterControl } from '../../main/cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../../main/cluster/supervisor/cluster-control.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 
-export type CampaignFaultKind =
+export type InjectedFaultKind =
   | 'kill'
   | 'kill-two'
   | 'freeze'
@@ -19,7 +19,7 @@ export type CampaignFaultKind =
   | 'clock-skew';
 
 export type FaultInjectorOptions = {
-  readonly control: ClusterControl;
+  readonly control: ClusterControlOperations;
   readonly brokerIds: readonly number[];
   readonly random: Random;
   readonly sleep: (ms: number) => Promise<void>;
@@ -37,7 +37,7 @@ const exitMsMax = 1500;
  * The fault kinds to draw from. Each entry is equally likely, so a kind that is listed several times is drawn more
  * often.
  */
-const weightedKinds: readonly CampaignFaultKind[] = [
+const weightedKinds: readonly InjectedFaultKind[] = [
   'kill',
   'kill',
   'kill',
@@ -61,7 +61,7 @@ const weightedKinds: readonly CampaignFaultKind[] = [
 ];
 
 export class FaultInjector {
-  readonly counts = new Map<CampaignFaultKind, number>();
+  readonly counts = new Map<InjectedFaultKind, number>();
   readonly failures: string[] = [];
   /** Processes that are allowed to exit on their own. As in Kafka, a broker stops when its last log directory fails. */
   readonly doomedPids = new Set<number>();
@@ -110,7 +110,7 @@ export class FaultInjector {
   }
 
   /** Picks the brokers for a fault, or returns null if it cannot be injected now. */
-  #choose(kind: CampaignFaultKind): number[] | null {
+  #choose(kind: InjectedFaultKind): number[] | null {
     const { brokerIds, random } = this.#options;
     const isUnclean = kind === 'kill' || kind === 'kill-two' || kind === 'bad-disk' || kind === 'power-loss';
     if (isUnclean && (this.#isPowerLossInProgress || (kind === 'power-loss' && this.#uncleanShutdownCount > 0)))
@@ -125,7 +125,7 @@ export class FaultInjector {
     return second === undefined ? null : [first, second];
   }
 
-  async #inject(kind: CampaignFaultKind, brokerIds: readonly number[]): Promise<void> {
+  async #inject(kind: InjectedFaultKind, brokerIds: readonly number[]): Promise<void> {
     const { control, random, sleep, note } = this.#options;
     const [id = 0] = brokerIds;
     const durationMs = 200 + random.below(4000);

@@ -3,11 +3,11 @@
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { ClientEnvironment } from '../simulation/clients/simulated-client.ts';
 
-export type RealClientEnvironment = ClientEnvironment & { sleep(ms: number): Promise<void> };
+export type RealClusterClientEnvironment = ClientEnvironment & { sleep(ms: number): Promise<void> };
 
-export function createRealClientEnvironment(
+export function createRealClusterClientEnvironment(
   brokers: readonly { id: number; host: string; port: number }[],
-): RealClientEnvironment {
+): RealClusterClientEnvironment {
   const { clock, network, random } = nodeRuntime();
   const beginMs = clock.monotonicMs();
   const endpoints = new Map(brokers.map(({ id, host, port }) => [id, { host, port }]));

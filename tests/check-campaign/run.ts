@@ -12,7 +12,7 @@ import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
 import { runCommand } from '../compatibility/clients.ts';
 import { resolveCliPath } from '../compatibility/kafka-opens/nodes.ts';
 import { runJava } from '../compatibility/programs/jvm.ts';
-import { brokerIds, groups, partitionCounts, racks, MisconfiguredKafkaCluster } from './weak-cluster.ts';
+import { brokerIds, testConsumerGroups, partitionCounts, racks, MisconfiguredKafkaCluster } from './weak-cluster.ts';
 
 type Outage = {
   readonly without: string;
@@ -55,7 +55,7 @@ async function observeKafka(classPath: string, bootstrap: string, down: readonly
     bootstrap,
     down.join(),
     [...partitionCounts].map(([topic, count]) => `${topic}=${count}`).join(),
-    groups.map(({ groupId, protocol, topics }) => `${groupId}:${protocol}:${topics.join('+')}`).join(),
+    testConsumerGroups.map(({ groupId, protocol, topics }) => `${groupId}:${protocol}:${topics.join('+')}`).join(),
   ];
   const { out } = await runJava(classPath, 'OutageWitness', args, { timeoutMs: stepTimeoutMs });
   const namesOf = (kind: string) =>
@@ -63,12 +63,12 @@ async function observeKafka(classPath: string, bootstrap: string, down: readonly
   if (namesOf('done').length === 0) throw new Error(`the witness did not finish: ${out}`);
   const offline = namesOf('unreadable');
   const offlineTopics = offline.map((name) => name.replace(/-\d+$/, ''));
-  const isStopped = ({ groupId, topics }: (typeof groups)[number]) =>
+  const isStopped = ({ groupId, topics }: (typeof testConsumerGroups)[number]) =>
     namesOf('cannotCommit').includes(groupId) || topics.some((topic) => offlineTopics.includes(topic));
   return normalize({
     offline,
     writesRefused: namesOf('unwritable').filter((name) => !offline.includes(name)),
-    groupsStopped: groups.filter(isStopped).map(({ groupId }) => groupId),
+    groupsStopped: testConsumerGroups.filter(isStopped).map(({ groupId }) => groupId),
     quorumLost: namesOf('quorumLost').length > 0,
   });
 }

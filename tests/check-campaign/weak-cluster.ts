@@ -48,7 +48,7 @@ export const partitionCounts = new Map(Object.keys(topics).map((name) => [name, 
 /**
  * The test's consumer groups. The ids `group-0` to `group-4` hash to five different partitions of `__consumer_offsets`.
  */
-export const groups = [
+export const testConsumerGroups = [
   { groupId: 'group-0', protocol: 'classic', topics: ['sound'] },
   { groupId: 'group-1', protocol: 'consumer', topics: ['sound'] },
   { groupId: 'group-2', protocol: 'classic', topics: ['sound'] },

@@ -1,9 +1,9 @@
 // Formats the client matrix for the terminal and for docs/reports/clients.md.
 
-import { formatProvenanceLine } from '../support/reports.ts';
+import { formatMeasurementDetails } from '../support/reports.ts';
 import type { OutputDifference } from './programs/differences.ts';
 import type { ProgramResult } from './programs/program.ts';
-import { clientMatrixSteps, type StepOutcome, type OutcomesByStep } from './scenario.ts';
+import { clientCompatibilitySteps, type StepOutcome, type OutcomesByStep } from './scenario.ts';
 
 export type ClientMatrixRow =
   | { readonly name: string; readonly version: string; readonly outcomes: OutcomesByStep }
@@ -12,12 +12,12 @@ export type ClientMatrixRow =
 const words: Record<StepOutcome['is'], string> = { ok: 'ok', failed: 'FAILED', without: '–', 'not-reached': '…' };
 
 function cells(row: ClientMatrixRow): string[] {
-  if ('missing' in row) return [row.name, 'not available', ...clientMatrixSteps.map(() => '')];
-  return [row.name, row.version, ...clientMatrixSteps.map((step) => words[row.outcomes[step].is])];
+  if ('missing' in row) return [row.name, 'not available', ...clientCompatibilitySteps.map(() => '')];
+  return [row.name, row.version, ...clientCompatibilitySteps.map((step) => words[row.outcomes[step].is])];
 }
 
 export function formatClientMatrixTable(rows: readonly ClientMatrixRow[]): string {
-  const lines = [['client', 'version', ...clientMatrixSteps], ...rows.map(cells)];
+  const lines = [['client', 'version', ...clientCompatibilitySteps], ...rows.map(cells)];
   const widths = lines[0]?.map((_, column) => Math.max(...lines.map((line) => line[column]?.length ?? 0))) ?? [];
   const format = (line: readonly string[]): string =>
     `| ${line.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |`;
@@ -45,7 +45,7 @@ export function renderReport({ rows, results, differences, comparedCases, produc
   const failures = [...rows.flatMap(failuresOfRow), ...results.flatMap(failuresOfProgram)];
   return `# Clients
 
-${formatProvenanceLine('npm run clients -- --against kafka --write-docs')}
+${formatMeasurementDetails('npm run clients -- --against kafka --write-docs')}
 
 Run against ${product}. How to run it, and what each step asserts: \`tests/compatibility/README.md\`.
 
@@ -104,7 +104,7 @@ function failuresOfProgram(result: ProgramResult): string[] {
 
 function failuresOfRow(row: ClientMatrixRow): string[] {
   if ('missing' in row) return [`- **${row.name}** is not available: ${oneLine(row.missing)}`];
-  return clientMatrixSteps.flatMap((step) => {
+  return clientCompatibilitySteps.flatMap((step) => {
     const outcome = row.outcomes[step];
     return outcome.is === 'failed' ? [`- **${row.name}, ${step}**: ${oneLine(outcome.why)}`] : [];
   });

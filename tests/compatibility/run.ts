@@ -17,11 +17,11 @@ import {
   allCasesPassed,
   mergeResults,
   thirdPartyPrograms,
-  thirdPartyTestBrokerConfigs,
+  brokerConfigsForProgramTests,
   runProgram,
 } from './programs/run-programs.ts';
 import { formatDifferenceList, renderReport, formatClientMatrixTable, type ClientMatrixRow } from './report.ts';
-import { runClientMatrixSteps, type ClientMatrixContext } from './scenario.ts';
+import { runClientCompatibilitySteps, type ClientCompatibilityContext } from './scenario.ts';
 import { saveRequestedVersions } from './asked-versions.ts';
 import { VersionRecordingProxy } from './tap.ts';
 import { attachToRunningCluster, startTargetCluster, type BrokerImplementation, type TargetCluster } from './target.ts';
@@ -89,7 +89,7 @@ async function main(): Promise<number> {
     const found: ProgramResult[] = [];
     for (const program of wanted) {
       // Each program gets a fresh cluster, because some make irreversible changes such as upgrading kraft.version.
-      const target = await start(whose, setting, thirdPartyTestBrokerConfigs);
+      const target = await start(whose, setting, brokerConfigsForProgramTests);
       try {
         if (target.cluster === null) return [];
         // Save after every case, so that an interrupted run keeps its results.
@@ -201,13 +201,17 @@ async function start(
 async function rowOf(
   client: (typeof clientsUnderTest)[number],
   setting: InstallOptions,
-  around: Omit<ClientMatrixContext, 'suffix'>,
+  around: Omit<ClientCompatibilityContext, 'suffix'>,
 ): Promise<ClientMatrixRow> {
   try {
     const program = await client.prepare(setting);
     const version = await runClientSubcommand(program, ['version']);
     const suffix = String(Date.now() % 1_000_000_000);
-    return { name: client.name, version, outcomes: await runClientMatrixSteps(client, program, { ...around, suffix }) };
+    return {
+      name: client.name,
+      version,
+      outcomes: await runClientCompatibilitySteps(client, program, { ...around, suffix }),
+    };
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     return {

@@ -8,7 +8,7 @@ import { codecs, type ClientUnderTest, type Codec, type ClientCommand } from './
 import { GroupMemberProcess, runClientSubcommand, type ConsumedRecord } from './member.ts';
 import { checkTransactions } from './transactions.ts';
 
-export const clientMatrixSteps = [
+export const clientCompatibilitySteps = [
   'create',
   ...codecs,
   'read',
@@ -18,7 +18,7 @@ export const clientMatrixSteps = [
   'transactions',
   'delete',
 ] as const;
-export type ClientMatrixStep = (typeof clientMatrixSteps)[number];
+export type ClientCompatibilityStep = (typeof clientCompatibilitySteps)[number];
 
 export type StepOutcome =
   | { readonly is: 'ok' }
@@ -28,14 +28,14 @@ export type StepOutcome =
   /** An earlier step failed. */
   | { readonly is: 'not-reached' };
 
-export type OutcomesByStep = Record<ClientMatrixStep, StepOutcome>;
+export type OutcomesByStep = Record<ClientCompatibilityStep, StepOutcome>;
 
 const partitionCount = 4;
 const recordsPerProduce = 200;
 const patienceMs = 60_000;
 const padding = '0'.repeat(200);
 
-export type ClientMatrixContext = {
+export type ClientCompatibilityContext = {
   readonly bootstrap: string;
   /** The bootstrap address given to the client program: the brokers themselves, or a proxy in front of them. */
   readonly programBootstrap: string;
@@ -44,15 +44,17 @@ export type ClientMatrixContext = {
   readonly suffix: string;
 };
 
-export async function runClientMatrixSteps(
+export async function runClientCompatibilitySteps(
   client: ClientUnderTest,
   program: ClientCommand,
-  around: ClientMatrixContext,
+  around: ClientCompatibilityContext,
 ): Promise<OutcomesByStep> {
-  const outcomes = Object.fromEntries(clientMatrixSteps.map((step) => [step, { is: 'not-reached' }])) as OutcomesByStep;
+  const outcomes = Object.fromEntries(
+    clientCompatibilitySteps.map((step) => [step, { is: 'not-reached' }]),
+  ) as OutcomesByStep;
   const journey = new Journey(client, program, around);
   /** Runs a step, records its outcome, and returns whether it passed. */
-  const attempt = async (step: ClientMatrixStep, action: () => Promise<void>): Promise<boolean> => {
+  const attempt = async (step: ClientCompatibilityStep, action: () => Promise<void>): Promise<boolean> => {
     try {
       await action();
       outcomes[step] = { is: 'ok' };
@@ -93,14 +95,14 @@ class Journey {
   readonly topic: string;
   readonly #group: string;
   readonly #program: ClientCommand;
-  readonly #context: ClientMatrixContext;
+  readonly #context: ClientCompatibilityContext;
   readonly #members: GroupMemberProcess[] = [];
   /** The codec of each produced record, keyed by the number N in its key `key-N`. */
   readonly #written = new Map<number, Codec>();
   #nextNumber = 0;
   #partitions = partitionCount;
 
-  constructor({ name }: ClientUnderTest, program: ClientCommand, around: ClientMatrixContext) {
+  constructor({ name }: ClientUnderTest, program: ClientCommand, around: ClientCompatibilityContext) {
     this.topic = `matrix-${name}-${around.suffix}`;
     this.#group = `group-of-${this.topic}`;
     this.#program = program;

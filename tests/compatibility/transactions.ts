@@ -8,7 +8,7 @@ import { Kafka, logLevel } from 'kafkajs';
 import { pollUntil } from '../benchmarks/clusters/cluster.ts';
 import type { ClientCommand } from './clients.ts';
 import { runClientSubcommand } from './member.ts';
-import type { ClientMatrixContext } from './scenario.ts';
+import type { ClientCompatibilityContext } from './scenario.ts';
 
 const patienceMs = 60_000;
 const abortedTransactions = ['t1', 't4', 't7'];
@@ -21,7 +21,7 @@ const committedOffsets = '0:10 1:-1 2:9';
 
 export async function checkTransactions(
   program: ClientCommand,
-  { bootstrap, programBootstrap, observer, topic }: ClientMatrixContext & { readonly topic: string },
+  { bootstrap, programBootstrap, observer, topic }: ClientCompatibilityContext & { readonly topic: string },
 ): Promise<void> {
   const kafka = new Kafka({ brokers: bootstrap.split(','), logLevel: logLevel.NOTHING });
   const admin = kafka.admin();

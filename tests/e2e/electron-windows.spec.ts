@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { eventually, isAlive, createTemporaryDirectory } from '../support/cluster.ts';
-import { selectLauncherForProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
+import { selectLauncherForPlaywrightProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { requestThroughBridge } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
@@ -25,7 +25,7 @@ test.setTimeout(120_000);
 test.beforeAll(async ({}, testInfo) => {
   mkdirSync(userData);
   writeFileSync(join(userData, 'shell.json'), JSON.stringify({ window: place }));
-  app = await selectLauncherForProject(testInfo.project.name)({ args });
+  app = await selectLauncherForPlaywrightProject(testInfo.project.name)({ args });
   page = await app.window();
   await expect(new ClusterPage(page).header()).toContainText('Ready');
 });
@@ -124,7 +124,7 @@ test('restores the window’s bounds and maximized state, and quits on SIGTERM w
   await quit();
   expect(remembered()).toEqual(place);
 
-  app = await selectLauncherForProject(testInfo.project.name)({ args });
+  app = await selectLauncherForPlaywrightProject(testInfo.project.name)({ args });
   await expect(new ClusterPage(await app.window()).header()).toContainText('Ready');
   await expect.poll(isMaximized).toEqual([true]);
   const smaller = { x: 70, y: 80, width: 1000, height: 700 };

@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { eventually, isAlive, createTemporaryDirectory } from '../support/cluster.ts';
-import { selectLauncherForProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
+import { selectLauncherForPlaywrightProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { readBrokerPids } from '../support/desktop-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
@@ -29,7 +29,7 @@ test.setTimeout(120_000);
 
 test.beforeAll(async ({}, testInfo) => {
   const userData = join(temporary.path, 'user-data');
-  app = await selectLauncherForProject(testInfo.project.name)({
+  app = await selectLauncherForPlaywrightProject(testInfo.project.name)({
     args: [`--user-data-dir=${userData}`, `--data=${data}`, '--cluster-port=0'],
   });
   page = await app.window();

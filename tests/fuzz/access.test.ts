@@ -3,7 +3,7 @@
 // response of that version.
 
 import { expect, it } from 'vitest';
-import { getApiAuthorizationMode, serveAuthorized } from '../../main/broker/access/guarded-routes.ts';
+import { getApiAuthorizationMode, authorizeAndServeRequest } from '../../main/broker/access/guarded-routes.ts';
 import { createTestAccessControl } from '../../main/broker/access/access.test-kit.ts';
 import { CloseConnectionSignal } from '../../main/wire/net/router.ts';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
@@ -43,7 +43,7 @@ it.each(cases)(
           const request = make('request', apiVersion);
           const serve = (): never => make('response', apiVersion) as never;
           try {
-            const response = await serveAuthorized(access, listener, api.key, asking, request, serve);
+            const response = await authorizeAndServeRequest(access, listener, api.key, asking, request, serve);
             expect(api.response.encodeToBuffer(apiVersion, response as never).length).toBeGreaterThan(0);
           } catch (error) {
             // Produce with acks=0 can only report an error by closing the connection.

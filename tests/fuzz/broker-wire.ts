@@ -24,7 +24,7 @@ import { SimulatedBrokers } from '../simulation/simulated-brokers.ts';
 import { singleBrokerSettings } from './answers/single-broker.ts';
 import { FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
 import { mutateBytes } from './mutate.ts';
-import { generateRandomStruct, type KnownFieldValues } from './schema-values.ts';
+import { generateRandomStruct, type RealisticFieldValues } from './schema-values.ts';
 
 const brokerId = 1;
 const goodNode = 50;
@@ -51,7 +51,7 @@ class RequestFrames {
     this.#random = random;
   }
 
-  next(vocabulary: KnownFieldValues): Buffer {
+  next(vocabulary: RealisticFieldValues): Buffer {
     const random = this.#random;
     const api = pickRandom(random, attackable);
     const version = api.versions.min + random.below(latestStableVersion(api) - api.versions.min + 1);
@@ -91,7 +91,7 @@ class HostileSession {
   readonly #frames: RequestFrames;
   #sent = 0;
   answers = 0;
-  vocabulary: KnownFieldValues = { texts: ['fuzzed', 'group', 'consumer', 'range', 'other'], uuids: [], blobs: [] };
+  vocabulary: RealisticFieldValues = { texts: ['fuzzed', 'group', 'consumer', 'range', 'other'], uuids: [], blobs: [] };
 
   constructor(random: Random) {
     this.#random = random;

@@ -17,7 +17,7 @@ import * as storageRecords from '../../main/wire/protocol/messages/storage-recor
 import * as streamsGroups from '../../main/wire/protocol/messages/streams-group-records.ts';
 import * as transactions from '../../main/wire/protocol/messages/transaction-coordinator-records.ts';
 import { ProtocolError } from '../../main/wire/protocol/protocol-error.ts';
-import { Message } from '../../main/wire/protocol/schema.ts';
+import { MessageSchema } from '../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { readProcessCpuMs, FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
@@ -36,9 +36,11 @@ const recordModules = [
   transactions,
 ];
 
-const messages: readonly Message<unknown>[] = [
+const messages: readonly MessageSchema<unknown>[] = [
   ...apis.flatMap(({ request, response }) => [request, response]),
-  ...recordModules.flatMap((module) => Object.values<unknown>(module).filter((value) => value instanceof Message)),
+  ...recordModules.flatMap((module) =>
+    Object.values<unknown>(module).filter((value) => value instanceof MessageSchema),
+  ),
 ];
 const families = [
   groupRecords.groupCoordinatorRecords,
@@ -70,7 +72,7 @@ export function tryDecode<T>(what: string, bytes: Buffer, decode: () => T): T | 
   }
 }
 
-function roundTrip(message: Message<unknown>, version: number, random: Random): Buffer {
+function roundTrip(message: MessageSchema<unknown>, version: number, random: Random): Buffer {
   const value = generateRandomStruct(message.fields, version, random);
   const bytes = message.encodeToBuffer(version, value);
   const decoded = message.decodeFrom(bytes, version);
@@ -105,7 +107,7 @@ function show(value: unknown): string {
   );
 }
 
-function decodeCorrupted(message: Message<unknown>, version: number, bytes: Buffer): void {
+function decodeCorrupted(message: MessageSchema<unknown>, version: number, bytes: Buffer): void {
   const what = `${message.name} version ${version}`;
   const value = tryDecode(what, bytes, () => message.decodeFrom(bytes, version));
   if (value === null) return;
@@ -118,7 +120,7 @@ function decodeCorrupted(message: Message<unknown>, version: number, bytes: Buff
   }
 }
 
-function versionOf(message: Message<unknown>, random: Random): number {
+function versionOf(message: MessageSchema<unknown>, random: Random): number {
   return message.versions.min + random.below(message.versions.max - message.versions.min + 1);
 }
 
@@ -175,8 +177,8 @@ const recordFrames: FuzzTarget = {
   run: (random) => {
     let cases = 0;
     for (const schema of metadataRecords.metadataRecords) {
-      const version = versionOf(schema as Message<unknown>, random);
-      const body = (schema as Message<unknown>).encodeToBuffer(
+      const version = versionOf(schema as MessageSchema<unknown>, random);
+      const body = (schema as MessageSchema<unknown>).encodeToBuffer(
         version,
         generateRandomStruct(schema.fields, version, random),
       );

@@ -158,7 +158,7 @@ async function checkListScaling(broker: SingleBroker, list: List): Promise<numbe
   return asked;
 }
 
-export const requestSizeScalingFuzzTarget: FuzzTarget = {
+export const quadraticCostFuzzTarget: FuzzTarget = {
   name: 'cost:doubled-lists',
   run: async (random: Random) => {
     const broker = new SingleBroker();

@@ -64,7 +64,7 @@ function importTarget(name: string, corrupted: (random: Random) => Buffer): Fuzz
   };
 }
 
-export const importFileFuzzTargets: readonly FuzzTarget[] = [
+export const fileImportFuzzTargets: readonly FuzzTarget[] = [
   importTarget('import:text', (random) => mutateBytes(anyFixture(random), random, anyFixture(random))),
   importTarget('import:gzip', (random) => mutateBytes(gzipSync(anyFixture(random)), random)),
   importTarget('import:avro', corruptedAvro),

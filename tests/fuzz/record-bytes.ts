@@ -1,7 +1,7 @@
 // Fuzzes record batches in all formats and codecs. Reading corrupted bytes may throw only RecordsError or
 // ProtocolError. Decompression must stop at its output limit.
 
-import { prepareCompression, compress, decompress } from '../../main/wire/records/compression/compression.ts';
+import { loadCompressionCodec, compress, decompress } from '../../main/wire/records/compression/compression.ts';
 import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builder.ts';
 import { buildEndTransactionMarker, readControlRecord } from '../../main/wire/records/control-records.ts';
 import { RecordsError } from '../../main/wire/records/errors.ts';
@@ -176,7 +176,7 @@ function countStoredRecords(stored: Buffer): number {
 const batches: FuzzTarget = {
   name: 'records:batches',
   run: async (random) => {
-    await prepareCompression('zstd');
+    await loadCompressionCodec('zstd');
     for (let count = 0; count < 40; count++) {
       const whole = someBytes(random);
       const corrupted = count === 0 ? whole : mutateBytes(whole, random, someBytes(random));
@@ -193,7 +193,7 @@ const batches: FuzzTarget = {
 const compression: FuzzTarget = {
   name: 'records:compression',
   run: async (random) => {
-    await prepareCompression('zstd');
+    await loadCompressionCodec('zstd');
     const plain = Buffer.concat(
       Array.from({ length: random.below(40) }, () =>
         random.below(2) === 0
@@ -222,7 +222,7 @@ const compression: FuzzTarget = {
 const bombs: FuzzTarget = {
   name: 'records:bombs',
   run: async (random) => {
-    await prepareCompression('zstd');
+    await loadCompressionCodec('zstd');
     const plain = Buffer.alloc(8 * 1024 * 1024, random.below(256));
     for (const codec of ['gzip', 'snappy', 'lz4', 'zstd'] as const) {
       const packed = compress(codec, plain);

@@ -39,20 +39,20 @@ const primitives: Readonly<Record<string, (random: Random) => unknown>> = {
  * Realistic values that the generator often picks, such as the names and ids of existing topics. Without them, nearly
  * every random request would be rejected for naming something unknown.
  */
-export type KnownFieldValues = {
+export type RealisticFieldValues = {
   readonly texts: readonly string[];
   readonly uuids: readonly string[];
   /** Values for `bytes` and `records` fields. */
   readonly blobs: readonly Buffer[];
 };
 
-const noWords: KnownFieldValues = { texts: [], uuids: [], blobs: [] };
+const noWords: RealisticFieldValues = { texts: [], uuids: [], blobs: [] };
 
 export function generateRandomStruct(
   fields: Fields,
   version: number,
   random: Random,
-  words: KnownFieldValues = noWords,
+  words: RealisticFieldValues = noWords,
   depth = 0,
 ): Record<string, unknown> {
   const values: Record<string, unknown> = {};
@@ -64,7 +64,13 @@ export function generateRandomStruct(
   return values;
 }
 
-function randomValue(field: Field, version: number, random: Random, words: KnownFieldValues, depth: number): unknown {
+function randomValue(
+  field: Field,
+  version: number,
+  random: Random,
+  words: RealisticFieldValues,
+  depth: number,
+): unknown {
   const mayBeNull = existsIn(field.nullable, version);
   if (mayBeNull && random.below(4) === 0) return null;
   if (random.below(5) === 0 && (field.default !== null || mayBeNull)) return fieldDefault(field);
@@ -75,7 +81,13 @@ function randomValue(field: Field, version: number, random: Random, words: Known
   return randomElement(field, version, random, words, depth);
 }
 
-function randomElement(field: Field, version: number, random: Random, words: KnownFieldValues, depth: number): unknown {
+function randomElement(
+  field: Field,
+  version: number,
+  random: Random,
+  words: RealisticFieldValues,
+  depth: number,
+): unknown {
   const { element, kind } = field;
   if (element !== null && typeof element !== 'string')
     return generateRandomStruct(element, version, random, words, depth);

@@ -6,10 +6,10 @@ import { connectionTestFuzzTarget } from './answers/doctor.ts';
 import { workloadClientsFuzzTarget } from './answers/drill-clients.ts';
 import { kafkajsFuzzTarget } from './answers/kafkajs.ts';
 import { brokerWireFuzzTarget } from './broker-wire.ts';
-import { requestSizeScalingFuzzTarget } from './doubling.ts';
+import { quadraticCostFuzzTarget } from './doubling.ts';
 import { decoderFuzzTargets } from './decoders.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
-import { importFileFuzzTargets } from './import-files.ts';
+import { fileImportFuzzTargets } from './import-files.ts';
 import { logRecoveryFuzzTarget } from './log-recovery.ts';
 import { metadataRecoveryFuzzTarget } from './metadata-recovery.ts';
 import { recordBatchFuzzTargets } from './record-bytes.ts';
@@ -19,7 +19,7 @@ export const fuzzTargets: readonly FuzzTarget[] = [
   ...decoderFuzzTargets,
   ...recordBatchFuzzTargets,
   ...textParserFuzzTargets,
-  ...importFileFuzzTargets,
+  ...fileImportFuzzTargets,
   logRecoveryFuzzTarget,
   metadataRecoveryFuzzTarget,
   brokerWireFuzzTarget,
@@ -28,5 +28,5 @@ export const fuzzTargets: readonly FuzzTarget[] = [
   interBrokerFuzzTarget,
   connectionTestFuzzTarget,
   kafkajsFuzzTarget,
-  requestSizeScalingFuzzTarget,
+  quadraticCostFuzzTarget,
 ];

@@ -17,7 +17,7 @@ import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';
 import { buildClusterOptions } from '../compatibility/answers/settings.ts';
 import { retry } from '../compatibility/kafka-opens/wire.ts';
-import { retentionMs, seededGroups, seedGroups, shareGroupId, type SeededLagGroups } from './seed.ts';
+import { retentionMs, seededGroups, createLagTestFixture, shareGroupId, type LagTestFixture } from './seed.ts';
 
 const extraGroups = 2000;
 const toolTimeoutMs = 600_000;
@@ -78,9 +78,9 @@ async function compareWithTools(jars: string, bootstrap: string, { request }: En
 
 /**
  * Checks the figures that Kafka's tools do not report, such as the age of a group's oldest unread record. The expected
- * values come from the records that `seedGroups` wrote.
+ * values come from the records that `createLagTestFixture` wrote.
  */
-async function checkTimes({ request }: EngineTransport, seeded: SeededLagGroups): Promise<void> {
+async function checkTimes({ request }: EngineTransport, seeded: LagTestFixture): Promise<void> {
   const timesOf = async (groupId: string) =>
     assertDefined((await request('groups.lagTimes', { groupIds: [groupId] }))[0], groupId);
   for (const { groupId, topic, unread } of [...seededGroups, { groupId: shareGroupId, topic: 'plain', unread: 25 }]) {
@@ -112,7 +112,7 @@ async function checkCluster(
   extra: number,
   connect: () => Promise<EngineTransport>,
 ): Promise<void> {
-  const seeded = await seedGroups(bootstrap, extra);
+  const seeded = await createLagTestFixture(bootstrap, extra);
   try {
     const bridge = await connect();
     const rows = await compareWithTools(jars, bootstrap, bridge);

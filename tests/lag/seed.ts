@@ -29,13 +29,13 @@ export const seededGroups = [
   { groupId: 'g-open', topic: 'open', committed: 3, unread: 3 },
 ] as const;
 
-export type SeededLagGroups = { timestampAt(offset: number): number; close(): Promise<void> };
+export type LagTestFixture = { timestampAt(offset: number): number; close(): Promise<void> };
 
 /**
  * Creates the topics, the groups in `seededGroups`, a share group, and the group `g-two` with a live member.
  * `extraGroups` is the number of additional idle groups to create.
  */
-export async function seedGroups(bootstrap: string, extraGroups: number): Promise<SeededLagGroups> {
+export async function createLagTestFixture(bootstrap: string, extraGroups: number): Promise<LagTestFixture> {
   const kafka = createKafkaJsClient(bootstrap);
   const firstMs = Date.now() - 2 * hourMs;
   const timestampAt = (offset: number): number => firstMs + offset * 1000;

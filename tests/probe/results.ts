@@ -8,7 +8,7 @@ import { probedServices, type ProbedService } from './services.ts';
  * `undecided` that its test was inconclusive. `error` means that it gave no verdict, for example after a usage error or
  * a crash.
  */
-export type ProbeOrDrillVerdict = 'passed' | 'broken' | 'undecided' | 'error';
+export type ServiceTestVerdict = 'passed' | 'broken' | 'undecided' | 'error';
 
 export type ServiceTestRun = {
   readonly service: string;
@@ -25,26 +25,26 @@ export type ServiceTestRun = {
 };
 
 export type ServiceTestOutcome = {
-  readonly verdict: ProbeOrDrillVerdict;
+  readonly verdict: ServiceTestVerdict;
   /** A one-line summary of the result, such as the probe's findings or an error message. */
   readonly detail: string;
   /** The reason why the run did not meet the test's expectations, or null if it did. */
   readonly wrong: string | null;
 };
 
-export type ProbedServiceTestResult = ServiceTestRun &
+export type ServiceTestResult = ServiceTestRun &
   ServiceTestOutcome & { readonly seconds: number; readonly commit: string };
 
 export function isSameRun(one: ServiceTestRun, other: ServiceTestRun): boolean {
   return (['service', 'kind', 'isLoaded', 'number'] as const).every((key) => one[key] === other[key]);
 }
 
-export function readResults(file: string): ProbedServiceTestResult[] {
+export function readResults(file: string): ServiceTestResult[] {
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
-  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as ProbedServiceTestResult);
+  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as ServiceTestResult);
 }
 
-export function appendResult(file: string, result: ProbedServiceTestResult): void {
+export function appendResult(file: string, result: ServiceTestResult): void {
   appendFileSync(file, `${JSON.stringify(result)}\n`);
 }
 
@@ -52,13 +52,13 @@ export function appendResult(file: string, result: ProbedServiceTestResult): voi
  * Checks the verdict of `highwater probe` against `truth`, which records whether the tested service really has a bug.
  * Returns a description of the mismatch, or null if the verdict is correct or inconclusive (`undecided`).
  */
-export function explainWrongVerdict(truth: ProbedService['truth'], verdict: ProbeOrDrillVerdict): string | null {
+export function explainWrongVerdict(truth: ProbedService['truth'], verdict: ServiceTestVerdict): string | null {
   if (verdict === 'error') return 'the probe gave no verdict';
   const right = { sound: 'passed', weak: 'broken', untestable: 'undecided' }[truth];
   return verdict === right || verdict === 'undecided' ? null : `the service is ${truth}, but was called ${verdict}`;
 }
 
-const count = (results: readonly ProbedServiceTestResult[], verdict: ProbeOrDrillVerdict): number =>
+const count = (results: readonly ServiceTestResult[], verdict: ServiceTestVerdict): number =>
   results.filter((each) => each.verdict === verdict).length;
 const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
 const table = (head: readonly string[], rows: readonly string[]): string =>
@@ -66,12 +66,11 @@ const table = (head: readonly string[], rows: readonly string[]): string =>
 
 const verdictHead = ['passed', 'broken', 'undecided', 'wrong', 'drill fails', 'fixed, it passes'];
 
-function verdictCells(results: readonly ProbedServiceTestResult[]): (string | number)[] {
-  const ofKind = (kind: ServiceTestRun['kind']): ProbedServiceTestResult[] =>
-    results.filter((each) => each.kind === kind);
+function verdictCells(results: readonly ServiceTestResult[]): (string | number)[] {
+  const ofKind = (kind: ServiceTestRun['kind']): ServiceTestResult[] => results.filter((each) => each.kind === kind);
   const probes = ofKind('probe');
   const wrong = probes.filter((each) => each.wrong !== null).length;
-  const share = (runs: readonly ProbedServiceTestResult[], verdict: ProbeOrDrillVerdict): string =>
+  const share = (runs: readonly ServiceTestResult[], verdict: ServiceTestVerdict): string =>
     runs.length === 0 ? '' : `${count(runs, verdict)} of ${runs.length}`;
   return [
     ...(['passed', 'broken', 'undecided'] as const).map((verdict) => count(probes, verdict)),
@@ -82,8 +81,8 @@ function verdictCells(results: readonly ProbedServiceTestResult[]): (string | nu
 }
 
 /** Formats the results as Markdown, with totals, a row for each probed service, and the unexpected results. */
-export function formatResults(results: readonly ProbedServiceTestResult[]): string {
-  const resultsOf = (name: string): ProbedServiceTestResult[] => results.filter(({ service }) => service === name);
+export function formatResults(results: readonly ServiceTestResult[]): string {
+  const resultsOf = (name: string): ServiceTestResult[] => results.filter(({ service }) => service === name);
   const totals = [false, true].flatMap((isLoaded) =>
     (['sound', 'weak', 'untestable'] as const).flatMap((truth) => {
       const own = probedServices

@@ -15,7 +15,7 @@ import {
   explainWrongVerdict,
   type ServiceTestOutcome,
   type ServiceTestRun,
-  type ProbeOrDrillVerdict,
+  type ServiceTestVerdict,
 } from './results.ts';
 import { fixedPortPlaceholder, type ProbedService } from './services.ts';
 
@@ -32,14 +32,14 @@ export type ProbedServiceSetup = {
 };
 
 type Finished = {
-  readonly verdict: ProbeOrDrillVerdict;
+  readonly verdict: ServiceTestVerdict;
   readonly stdout: string;
   readonly stderr: string;
   readonly survivors: number;
 };
 type SavedDrill = { programs: Record<string, { command: readonly string[]; env?: Record<string, string> }> };
 
-const verdictsByExitCode: Readonly<Record<number, ProbeOrDrillVerdict>> = { 0: 'passed', 1: 'broken', 3: 'undecided' };
+const verdictsByExitCode: Readonly<Record<number, ServiceTestVerdict>> = { 0: 'passed', 1: 'broken', 3: 'undecided' };
 /** A `highwater` command that runs longer than this is killed. */
 const runMsMax = 60 * 60_000;
 const exitGraceMs = 10_000;

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { describe, expect, test } from 'vitest';
-import { createAuthority, issueCertificate } from '../../main/cluster/security/certificates.ts';
+import { createCertificateAuthority, issueCertificate } from '../../main/cluster/security/certificates.ts';
 import {
   authorizerConfig,
   eventually,
@@ -75,7 +75,7 @@ test('a broker with an untrusted certificate is rejected, and both sides log the
   const home = createTemporaryDirectory();
   const now = Date.now();
   const valid = { startsMs: now - dayMs, endsMs: now + dayMs };
-  const other = await createAuthority('CN=Other', valid);
+  const other = await createCertificateAuthority('CN=Other', valid);
   const stranger = await issueCertificate(other, { subject: 'CN=stranger', hosts: ['127.0.0.1'], ...valid });
   const cluster = await TestCluster.up('--data', join(home.path, 'data'), '--tls', '--secure-internal');
   await cluster.broker('stop', 3);

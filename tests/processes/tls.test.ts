@@ -5,7 +5,11 @@ import { statSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import kafkajs, { Kafka, logLevel, type SASLOptions } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createAuthority, issueCertificate, readCertificate } from '../../main/cluster/security/certificates.ts';
+import {
+  createCertificateAuthority,
+  issueCertificate,
+  readCertificate,
+} from '../../main/cluster/security/certificates.ts';
 import { authorizerConfig, runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
@@ -94,7 +98,7 @@ describe('a TLS listener that requests client certificates', () => {
 
   test('a client that trusts only another CA rejects the broker, and a plaintext client is disconnected', async () => {
     const now = Date.now();
-    const other = await createAuthority('CN=Other', { startsMs: now - dayMs, endsMs: now + dayMs });
+    const other = await createCertificateAuthority('CN=Other', { startsMs: now - dayMs, endsMs: now + dayMs });
     const deceived = tlsKafka(cluster, { ca: other.certificate }, undefined, 0).admin();
     await expect(deceived.connect()).rejects.toThrow(/certificate/);
     const plain = new Kafka({

@@ -8,7 +8,7 @@ import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import {
   buildAvroRecordSchema,
   buildExpectedOffsetsPerClient,
-  collectSearchResultsPerClient,
+  collectFoundOffsetsPerClient,
   type MessageSearchHarness,
   startMessageSearchHarness,
   type RecordToWrite,
@@ -141,7 +141,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
       const filter = randomFilter(random, fields);
       const expected = written.filter((record) => filter.holds(record.ranks)).map(({ place }) => place);
       const found = await readers.search(topic, filter.text);
-      expect(collectSearchResultsPerClient(found), filter.text).toEqual(buildExpectedOffsetsPerClient(expected));
+      expect(collectFoundOffsetsPerClient(found), filter.text).toEqual(buildExpectedOffsetsPerClient(expected));
       expect([found.feed.undecoded, found.exported.undecoded, found.mcp.undecoded.reasons]).toEqual([[], [], []]);
     }
   },

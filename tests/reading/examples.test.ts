@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import {
   buildAvroRecordSchema,
   buildExpectedOffsetsPerClient,
-  collectSearchResultsPerClient,
+  collectFoundOffsetsPerClient,
   type MessageSearchHarness,
   startMessageSearchHarness,
 } from './readers.ts';
@@ -15,7 +15,7 @@ const range = (from: number, to: number): number[] => Array.from({ length: to - 
 
 async function expectOffsets(topic: string, expression: string, offsets: readonly number[], timeZone?: string) {
   const found = await readers.search(topic, expression, timeZone);
-  expect(collectSearchResultsPerClient(found), expression).toEqual(
+  expect(collectFoundOffsetsPerClient(found), expression).toEqual(
     buildExpectedOffsetsPerClient(offsets.map((offset) => `0-${offset}`)),
   );
   return found;

@@ -16,10 +16,10 @@ import { createLocalSchemaHandlers } from '../../main/registry/server/schema-scr
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { createMessageWriter, encodeJsonText } from '../../main/serde/schemas/message-writer.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
-import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { createExportEncoder } from '../../renderer/features/messages/export-messages.ts';
 import { exportRange } from '../../renderer/features/messages/export-run.ts';
-import { type FeedQuery, MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
+import { type MessageFeedQuery, MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
 import { ResponseCache } from '../../renderer/state/response-cache.ts';
 
 // Replace Svelte's `$state` with the identity function, because these tests run without the Svelte compiler.
@@ -45,7 +45,7 @@ const base64 = (bytes?: Uint8Array | null): string | null => (bytes ? Buffer.fro
 export async function startMessageSearchHarness() {
   // Load the compression codecs first. Loading takes real time, during which the virtual clock would otherwise run
   // ahead.
-  await prepareCompression();
+  await loadCompressionCodec();
   const cluster = new SimulatedCluster(1, 1, { 'min.insync.replicas': '1', 'default.replication.factor': '1' });
   await cluster.startAll();
   const { world } = cluster;
@@ -83,9 +83,9 @@ export async function startMessageSearchHarness() {
   }
 
   /** Runs a search as the Messages screen does, and collects up to 200 of the newest matches. */
-  async function page(topic: string, expression: string, more: Partial<FeedQuery> = {}) {
+  async function page(topic: string, expression: string, more: Partial<MessageFeedQuery> = {}) {
     const feed = new MessageFeed(bridge, new ResponseCache(bridge));
-    const query: FeedQuery = {
+    const query: MessageFeedQuery = {
       topic,
       partitions: null,
       from: { kind: 'last', count: 200, back: 100_000 },
@@ -122,7 +122,7 @@ export async function startMessageSearchHarness() {
 }
 
 /** Returns the sorted "partition-offset" names of the records that each client found. */
-export function collectSearchResultsPerClient({
+export function collectFoundOffsetsPerClient({
   feed,
   lines,
   mcp,
@@ -134,7 +134,7 @@ export function collectSearchResultsPerClient({
 
 export function buildExpectedOffsetsPerClient(
   places: readonly string[],
-): ReturnType<typeof collectSearchResultsPerClient> {
+): ReturnType<typeof collectFoundOffsetsPerClient> {
   return { page: places.toSorted(), export: places.toSorted(), mcp: places.toSorted() };
 }
 

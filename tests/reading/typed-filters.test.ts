@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { fieldValue } from '../../renderer/features/messages/browsing/field-columns.ts';
 import {
   buildAvroRecordSchema,
-  collectSearchResultsPerClient,
+  collectFoundOffsetsPerClient,
   type MessageSearchHarness,
   buildExpectedOffsetsPerClient,
   startMessageSearchHarness,
@@ -45,7 +45,7 @@ test('the UI, the export and MCP all report why a filter could not be evaluated'
 
 test('a filter compares Protobuf durations numerically, not as text', async () => {
   const found = await readers.search('calls', 'value.d > "10s"');
-  expect(collectSearchResultsPerClient(found)).toEqual(buildExpectedOffsetsPerClient(['0-1']));
+  expect(collectFoundOffsetsPerClient(found)).toEqual(buildExpectedOffsetsPerClient(['0-1']));
   expect(found.mcp.records[0]?.value).toBe('{"d":"100s","vip":true,"legs":[{"hops":2}]}');
 });
 

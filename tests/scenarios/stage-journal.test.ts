@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import type { DrillRunRecord, DrillReplayData } from '../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../main/contract/views.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
-import { parseRunFile } from '../../main/rehearsal/drills/run-file.ts';
+import { parseSavedRun } from '../../main/rehearsal/drills/run-file.ts';
 import { LiveDiagramBuilder } from '../../renderer/features/stage/live-stage.ts';
 import { ReplayDiagramBuilder } from '../../renderer/features/stage/stage-replay.ts';
 import { isDown, type ClusterDiagramState } from '../../renderer/features/stage/stage-state.ts';
@@ -18,7 +18,7 @@ const topic = 'payments';
 
 function load(drill: string): DrillRunRecord {
   const file = readFileSync(new URL(`recorded-runs/${drill}.hwrun.jsonl.gz`, import.meta.url));
-  return parseRunFile(gunzipSync(file).toString(), drill);
+  return parseSavedRun(gunzipSync(file).toString(), drill);
 }
 
 const inOrder = (run: DrillRunRecord) => run.events.toSorted((one, other) => one.monotonicMs - other.monotonicMs);

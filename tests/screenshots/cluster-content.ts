@@ -10,7 +10,7 @@ const accounts = 40;
 const rounds = 40;
 const statement = 'A line of the statement of this account. '.repeat(10);
 
-export async function createUsersQuotasAndAcls(client: WebSocketApiClient): Promise<void> {
+export async function populateSecuredCluster(client: WebSocketApiClient): Promise<void> {
   for (const user of ['billing', 'reporting', 'checkout']) {
     await client.request('access.setPassword', { user, password: `${user}-secret` });
   }

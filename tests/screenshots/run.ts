@@ -15,7 +15,7 @@ import { chromium, type Page } from '@playwright/test';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { authorizerConfig, TestCluster } from '../support/cluster.ts';
 import { WebSocketApiClient } from '../support/contract-client.ts';
-import { createUsersQuotasAndAcls, populateScreenshotCluster } from './cluster-content.ts';
+import { populateSecuredCluster, populateScreenshotCluster } from './cluster-content.ts';
 import { type ScreenshotTarget, screenshotTargets } from './places.ts';
 import { shrinkPng } from './small-png.ts';
 
@@ -46,7 +46,7 @@ try {
     ['--sasl', '--user', 'checkout:secret', '--config', authorizerConfig],
     async ({ uiUrl }) => {
       const client = await WebSocketApiClient.connect(uiUrl);
-      await createUsersQuotasAndAcls(client);
+      await populateSecuredCluster(client);
       return () => Promise.resolve(client.close());
     },
   );

@@ -17,8 +17,8 @@ import { chromium, type Page } from '@playwright/test';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
 import type { JournalKind } from '../../main/core/journal.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
-import { loadReplayPlayerScript } from '../../main/rehearsal/drills/report/replay.ts';
-import { parseRunFile } from '../../main/rehearsal/drills/run-file.ts';
+import { loadReportAnimationScript } from '../../main/rehearsal/drills/report/replay.ts';
+import { parseSavedRun } from '../../main/rehearsal/drills/run-file.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { ReplayDiagramBuilder } from '../../renderer/features/stage/stage-replay.ts';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
@@ -67,7 +67,7 @@ function record(drill: string): DrillRunRecord {
     writeFileSync(file, readFileSync(`dist/drills/${drill}.yaml`, 'utf8').replace(/more: \d+/, 'more: 1800'));
     execFileSync(process.execPath, ['dist/cli/main.js', 'drill', 'run', file, '--journal', path]);
   }
-  return parseRunFile(readFileSync(path, 'utf8'), path);
+  return parseSavedRun(readFileSync(path, 'utf8'), path);
 }
 
 async function openReport(run: DrillRunRecord): Promise<Page> {
@@ -79,7 +79,7 @@ async function openReport(run: DrillRunRecord): Promise<Page> {
   page.on('pageerror', (error) => {
     throw error;
   });
-  await page.setContent(renderHtmlReport(run, loadReplayPlayerScript(nodeRuntime().disk, 'dist/drills')));
+  await page.setContent(renderHtmlReport(run, loadReportAnimationScript(nodeRuntime().disk, 'dist/drills')));
   await page.addStyleTag({
     content: `@font-face{font-family:'Inter Variable';font-weight:100 900;src:url(data:font/woff2;base64,${font})}`,
   });

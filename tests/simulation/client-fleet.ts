@@ -77,7 +77,7 @@ export const copiersGroupName = 'copiers';
  * The topics used by the transactional producer that copies `orders` to `copies`. If any of them loses records, the run
  * does not wait for the copy to finish.
  */
-export const transactionalCopyTopics: readonly string[] = [
+export const transactionalCopierTopics: readonly string[] = [
   topics[0],
   copiesTopic,
   '__consumer_offsets',

@@ -4,7 +4,7 @@
 import type { JournalKind } from '../../main/core/journal.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { ledgerTopicName, trimmedTopicName } from './side-topics.ts';
+import { ledgerTopicName, deleteRecordsTopicName } from './side-topics.ts';
 
 export type FaultKind =
   | 'kill' // Kills the process. Everything that it wrote survives.
@@ -38,11 +38,11 @@ export type FaultKind =
  * - `transaction.ending`: a client sends EndTxn.
  * - `records.deleted`: a client has received a successful DeleteRecords response.
  * - `voter.leaving`: a client sends RemoveRaftVoter to the quorum leader.
- * - `InterBrokerRequestTrigger`: a broker has sent one of the requests in `interBrokerFaultTriggers`.
+ * - `InterBrokerFaultTrigger`: a broker has sent one of the requests in `interBrokerFaultTriggers`.
  */
 export type FaultTriggerEvent =
-  'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | InterBrokerRequestTrigger;
-export type InterBrokerRequestTrigger = (typeof interBrokerFaultTriggers)[number];
+  'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | InterBrokerFaultTrigger;
+export type InterBrokerFaultTrigger = (typeof interBrokerFaultTriggers)[number];
 
 /**
  * The simulation can inject a fault at the moment a broker sends one of these inter-broker requests. They are so rare
@@ -222,7 +222,7 @@ export function planFaults(seed: number): FaultPlan {
   const can = { hasTwoDirectories, hasLedger, voters };
   const exercises = planExercises(seededRandom(seed, 'exercises'), brokerCount, can);
   const isStopped = exercises.some(({ kind }) => kind === 'stop-all');
-  const sideTopics = [...(hasLedger ? [ledgerTopicName] : []), ...(isStopped ? [trimmedTopicName] : [])];
+  const sideTopics = [...(hasLedger ? [ledgerTopicName] : []), ...(isStopped ? [deleteRecordsTopicName] : [])];
   const setting = { hasBlackout, hasTwoDirectories, hasSlowMoves, voters, isVoterAdminPatient, sideTopics, exercises };
   return { brokerCount, clockRates, episodes, ...setting };
 }

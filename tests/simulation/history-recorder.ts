@@ -4,8 +4,8 @@
 import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import {
-  parseRecordName,
-  type DiskLoss,
+  parseRecordIdPrefix,
+  type UnsyncedDataLoss,
   type FinalLog,
   type ClientHistory,
   type HistoryEvent,
@@ -40,7 +40,7 @@ export class HistoryRecorder {
   readonly events: HistoryEvent[] = [];
   readonly logs: FinalLog[] = [];
   readonly inSync: IsrSnapshot[] = [];
-  readonly diskLosses: DiskLoss[] = [];
+  readonly diskLosses: UnsyncedDataLoss[] = [];
   readonly uncleanEnds: UncleanShutdown[] = [];
   readonly groupPartitions = new Map<string, number>();
   /**
@@ -215,7 +215,7 @@ export function extractDataRecords(batches: Iterable<RecordBatch>, fromOffset: n
       if (offset < fromOffset) continue;
       // A tombstone has no value, so its producer name and record number are in its first header.
       const text = (record.value ?? record.headers[0]?.value)?.toString('latin1') ?? '';
-      const name = parseRecordName(text) ?? { producer: `unreadable ${text.slice(0, 20)}`, number: 0 };
+      const name = parseRecordIdPrefix(text) ?? { producer: `unreadable ${text.slice(0, 20)}`, number: 0 };
       const key = record.key === null ? {} : { key: record.key.toString('latin1') };
       records.push({ ...name, offset, leaderEpoch: batch.partitionLeaderEpoch, ...key });
     }

@@ -15,7 +15,7 @@ import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { seedsTimeoutMs } from './seed-tests.ts';
+import { simulationTimeoutMs } from './seed-tests.ts';
 import { clientPortOf } from './ports.ts';
 import { SimulatedBrokers } from './simulated-brokers.ts';
 
@@ -114,5 +114,5 @@ it(
     expect(await cluster.read('orders')).toEqual(['first of orders', 'second of orders']);
     expect(cluster.troubles).toEqual([]);
   },
-  seedsTimeoutMs,
+  simulationTimeoutMs,
 );

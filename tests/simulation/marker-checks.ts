@@ -9,7 +9,7 @@ import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import {
-  parseRecordName,
+  parseRecordIdPrefix,
   type HistoryEvent,
   type TransactionEvent,
 } from '../../main/rehearsal/delivery-checks/history.ts';
@@ -114,7 +114,7 @@ function checkTransactionBoundaries(
       continue;
     }
     for (const { value } of readBatchRecords(batch)) {
-      const record = parseRecordName(value?.toString('latin1') ?? '');
+      const record = parseRecordIdPrefix(value?.toString('latin1') ?? '');
       if (record === null) continue;
       const event = transactions.get(`${record.producer}#${record.number}`);
       const text = `${record.producer}#${record.number}`;

@@ -6,7 +6,7 @@ import { predictOutage } from '../../main/contract/outage/predict-outage.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { randomOutageScenario } from './outage-layout.ts';
 import { OutageSimulation } from './outage-trial.ts';
-import { seedsTimeoutMs } from './seed-tests.ts';
+import { simulationTimeoutMs } from './seed-tests.ts';
 
 /**
  * The seeds that run by default. In seed 2, consumer groups stop because of an unavailable coordinator and because of
@@ -46,5 +46,5 @@ it.each(seeds)(
       quorumLost: prediction.quorumLost,
     });
   },
-  seedsTimeoutMs,
+  simulationTimeoutMs,
 );

@@ -4,9 +4,9 @@ import { addPartitionsToTxnApi } from '../../main/wire/protocol/messages/add-par
 import { alterPartitionApi } from '../../main/wire/protocol/messages/alter-partition.ts';
 import { assignReplicasToDirsApi } from '../../main/wire/protocol/messages/assign-replicas-to-dirs.ts';
 import { writeTxnMarkersApi } from '../../main/wire/protocol/messages/write-txn-markers.ts';
-import type { InterBrokerRequestTrigger } from './fault-plan.ts';
+import type { InterBrokerFaultTrigger } from './fault-plan.ts';
 
-const triggersByApiKey: ReadonlyMap<number, InterBrokerRequestTrigger> = new Map([
+const triggersByApiKey: ReadonlyMap<number, InterBrokerFaultTrigger> = new Map([
   [writeTxnMarkersApi.key, 'WriteTxnMarkers.sent'],
   [alterPartitionApi.key, 'AlterPartition.sent'],
   [addPartitionsToTxnApi.key, 'AddPartitionsToTxn.sent'],
@@ -20,6 +20,6 @@ const triggersByApiKey: ReadonlyMap<number, InterBrokerRequestTrigger> = new Map
  */
 const keyPosition = 4;
 
-export function detectFaultTriggerInFrame(bytes: Buffer): InterBrokerRequestTrigger | null {
+export function findFaultTriggerForRequest(bytes: Buffer): InterBrokerFaultTrigger | null {
   return bytes.length < keyPosition + 2 ? null : (triggersByApiKey.get(bytes.readInt16BE(keyPosition)) ?? null);
 }

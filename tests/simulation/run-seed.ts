@@ -2,16 +2,20 @@
 // deterministic: the same random seed and plan always produce the same sequence of events.
 
 import { coordinatorPartition } from '../../main/wire/protocol/partitioning.ts';
-import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../main/wire/records/compression/compression.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { checkHistory } from '../../main/rehearsal/delivery-checks/check-history.ts';
-import type { ClientHistory, HistoryCounts, UncleanShutdown } from '../../main/rehearsal/delivery-checks/history.ts';
+import type {
+  ClientHistory,
+  DeliveryCheckCounts,
+  UncleanShutdown,
+} from '../../main/rehearsal/delivery-checks/history.ts';
 import { isLossPermitted, mayHaveLostRecords } from '../../main/rehearsal/delivery-checks/loss-excuse.ts';
 import {
   ClientFleet,
   copiersGroupName,
-  transactionalCopyTopics,
+  transactionalCopierTopics,
   firstClientNodeId,
   classicGroupName,
   kip848GroupTopics,
@@ -27,17 +31,17 @@ import { SimulationJournal } from './journal.ts';
 import { isReplicaOffline, primaryLogDirectory, secondaryLogDirectory } from './log-directories.ts';
 import { checkTransactionMarkers } from './marker-checks.ts';
 import { PartitionStateHistory } from './metadata-facts.ts';
-import { detectFaultTriggerInFrame } from './request-triggers.ts';
+import { findFaultTriggerForRequest } from './request-triggers.ts';
 import { QuorumTracker } from './quorum-tracker.ts';
 import { offsetsPartitionCount, SimulatedBrokers } from './simulated-brokers.ts';
 import { compareReplicas, readLogEndOffsetsOnDisk, ClusterInvariantChecks } from './world-checks.ts';
 
 export type InvariantViolation = { readonly rule: string; readonly message: string };
 
-export type SeedRunOutcome = {
+export type SimulationOutcome = {
   readonly seed: number;
   readonly violations: readonly InvariantViolation[];
-  readonly counts: HistoryCounts;
+  readonly counts: DeliveryCheckCounts;
   /**
    * The number of idempotent batches that a broker rejected with a non-retriable error, such as
    * OUT_OF_ORDER_SEQUENCE_NUMBER.
@@ -51,7 +55,7 @@ export type SeedRunOutcome = {
   readonly journal: SimulationJournal;
 };
 
-export type SeedRunOptions = {
+export type SimulationOptions = {
   readonly seed: number;
   /** Overrides the plan generated from the seed, for example with a shrunk one. */
   readonly plan?: FaultPlan;
@@ -93,7 +97,7 @@ const slowMoves = { 'replica.alter.log.dirs.io.max.bytes.per.second': '12000' };
 /** Trims the metadata log so quickly that a node may need a snapshot after only a short downtime. */
 const shortMetadataRetention = { 'metadata.max.retention.bytes': '3000' };
 
-export function runSeed(options: SeedRunOptions): Promise<SeedRunOutcome> {
+export function runSimulation(options: SimulationOptions): Promise<SimulationOutcome> {
   return new SeedRun(options).run();
 }
 
@@ -116,7 +120,7 @@ class SeedRun {
   /** The offset up to which committed metadata records have been copied from disk for the final checks. */
   #collectedTo = 0;
 
-  constructor({ seed, plan = planFaults(seed), isTraced = false }: SeedRunOptions) {
+  constructor({ seed, plan = planFaults(seed), isTraced = false }: SimulationOptions) {
     this.#seed = seed;
     this.#plan = plan;
     this.#journal = new SimulationJournal(isTraced);
@@ -195,7 +199,7 @@ class SeedRun {
       this.#checks.onAcknowledged(leader, partition, startMs, inSyncMin);
     };
     world.network.onData = (from, to, bytes) => {
-      const sent = detectFaultTriggerInFrame(bytes);
+      const sent = findFaultTriggerForRequest(bytes);
       if (sent !== null && from < firstClientNodeId && to < firstClientNodeId) this.#faults.onTrigger(from, sent, to);
     };
     this.#history.onEnding = (coordinator) => this.#faults.onTrigger(coordinator, 'transaction.ending');
@@ -216,11 +220,11 @@ class SeedRun {
     });
   }
 
-  async run(): Promise<SeedRunOutcome> {
+  async run(): Promise<SimulationOutcome> {
     const world = this.#world;
     // Load the compression codecs before the run. On Node before 22.15, the zstd codec is loaded asynchronously, and
     // the virtual clock would not wait for it.
-    await prepareCompression();
+    await loadCompressionCodec();
     try {
       for (const id of this.#brokers.ids) this.#brokers.ensureStarted(id);
       await this.#settle('start', () => this.#clients.begin(), startMsMax);
@@ -271,7 +275,7 @@ class SeedRun {
         await this.#waitUntilRecovered();
         this.#clients.setPaused(false);
         const facts = { ...this.#history.history, ...this.#readMetadata() };
-        const isCopyingLost = transactionalCopyTopics.some((topic) => mayHaveLostRecords(topic, facts));
+        const isCopyingLost = transactionalCopierTopics.some((topic) => mayHaveLostRecords(topic, facts));
         await this.#clients.until(() => this.#clients.hasProgressedSince(progress, isCopyingLost));
       },
       recoveryMsMax,
@@ -409,7 +413,7 @@ class SeedRun {
     // not expect those workloads to finish.
     const facts = { ...this.#history.history, ...this.#readMetadata() };
     const mayHave = (topic: string): boolean => mayHaveLostRecords(topic, facts);
-    const isCopyingLost = transactionalCopyTopics.some(mayHave);
+    const isCopyingLost = transactionalCopierTopics.some(mayHave);
     const lost = {
       isCopyingLost,
       isReadingLost: kip848GroupTopics.some(mayHave),

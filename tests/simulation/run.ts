@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { NodeStoppedError } from '../../main/runtime/simulated/node-life.ts';
 import { describeFault, planFaults, type FaultPlan } from './fault-plan.ts';
 import { regressionSeeds } from './found-seeds.ts';
-import { runSeed, type SeedRunOutcome } from './run-seed.ts';
+import { runSimulation, type SimulationOutcome } from './run-seed.ts';
 import { shrinkFaultPlan } from './shrink.ts';
 
 const { values } = parseArgs({
@@ -29,13 +29,13 @@ process.on('unhandledRejection', (error) => {
   strayErrors.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
 });
 
-function withStrayErrors(outcome: SeedRunOutcome): SeedRunOutcome {
+function withStrayErrors(outcome: SimulationOutcome): SimulationOutcome {
   const stray = strayErrors.splice(0).map((message) => ({ rule: 'unhandled-rejection', message }));
   return stray.length === 0 ? outcome : { ...outcome, violations: [...outcome.violations, ...stray] };
 }
 
-const run = async (seed: number, plan?: FaultPlan, isTraced = false): Promise<SeedRunOutcome> =>
-  withStrayErrors(await runSeed({ seed, isTraced, ...(plan === undefined ? {} : { plan }) }));
+const run = async (seed: number, plan?: FaultPlan, isTraced = false): Promise<SimulationOutcome> =>
+  withStrayErrors(await runSimulation({ seed, isTraced, ...(plan === undefined ? {} : { plan }) }));
 
 function printPlan(plan: FaultPlan): void {
   plan.episodes.forEach((episode, index) => {
@@ -62,7 +62,7 @@ async function runOne(seed: number): Promise<number> {
   return outcome.violations.length;
 }
 
-function failsAlike(outcome: SeedRunOutcome, rules: ReadonlySet<string>): boolean {
+function failsAlike(outcome: SimulationOutcome, rules: ReadonlySet<string>): boolean {
   return outcome.violations.some((violation) => rules.has(violation.rule));
 }
 

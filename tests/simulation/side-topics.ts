@@ -15,7 +15,7 @@ export type OptionalTopic = {
   readonly isMovedBetweenDirectories: boolean;
 };
 
-export const trimmedTopicName = 'trimmed';
+export const deleteRecordsTopicName = 'trimmed';
 export const ledgerTopicName = 'ledger';
 const smallSegments = { name: 'internal.segment.bytes', value: '2048' };
 const plain = { isCompacted: false, isTrimmed: false, isUnclean: false, isMovedBetweenDirectories: false };
@@ -32,7 +32,7 @@ const usual: readonly OptionalTopic[] = [
     ...plain,
     isCompacted: true,
   },
-  { name: trimmedTopicName, configs: [smallSegments], ...plain, isTrimmed: true },
+  { name: deleteRecordsTopicName, configs: [smallSegments], ...plain, isTrimmed: true },
   {
     name: 'loose',
     configs: [

@@ -1,7 +1,7 @@
 // Test certificates, generated once per process: two CAs, broker certificates and client certificates.
 
 import {
-  createAuthority,
+  createCertificateAuthority,
   issueCertificate,
   type CertificateWithKey,
 } from '../../main/cluster/security/certificates.ts';
@@ -27,8 +27,8 @@ export function getTestCertificates(): Promise<TestCertificates> {
 async function make(): Promise<TestCertificates> {
   const startsMs = Date.now() - dayMs;
   const valid = { startsMs, endsMs: startsMs + 30 * dayMs };
-  const authority = await createAuthority('CN=Test authority', valid);
-  const other = await createAuthority('CN=Other authority', valid);
+  const authority = await createCertificateAuthority('CN=Test authority', valid);
+  const other = await createCertificateAuthority('CN=Other authority', valid);
   const ofBroker = { subject: 'CN=broker', hosts: ['localhost', '127.0.0.1'] };
   const ofClient = { subject: 'CN=alice,OU=Ops,O=Acme', hosts: [] };
   return {

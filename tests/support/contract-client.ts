@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
 import { EngineApiClient as Client } from '../../main/contract/client.ts';
-import type { HostMessage } from '../../main/contract/contract.ts';
+import type { MessageFromEngine } from '../../main/contract/contract.ts';
 
 export class WebSocketApiClient extends Client {
   readonly close: () => void;
@@ -14,7 +14,7 @@ export class WebSocketApiClient extends Client {
       ({ code, message }) => new Error(`${code}: ${message}`),
     );
     this.close = () => socket.close();
-    socket.on('message', (data: Buffer) => this.receive(JSON.parse(data.toString()) as HostMessage));
+    socket.on('message', (data: Buffer) => this.receive(JSON.parse(data.toString()) as MessageFromEngine));
     socket.on('error', (error) => this.rejectPending(error));
   }
 

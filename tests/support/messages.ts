@@ -3,10 +3,10 @@
 
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { MessageEndpointHandlers } from '../../main/cluster/messages/messages.ts';
-import { unlimitedPreviewBytes } from '../../main/contract/endpoints/messages.ts';
+import { previewBytesForWholeRecord } from '../../main/contract/endpoints/messages.ts';
 import type { RecordWithoutPosition } from '../../main/serde/records/record-text.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { messageToRecord } from '../../renderer/features/messages/message-parts.ts';
+import { toRawRecord } from '../../renderer/features/messages/message-parts.ts';
 import type { TestCluster } from './cluster.ts';
 
 export type MessageHandlers = ReturnType<MessageEndpointHandlers['handlers']>;
@@ -36,9 +36,9 @@ export async function readPartition(
   let positions = [...begin.positions];
   for (let atEnd = false; !atEnd;) {
     const query = { topic, positions, until: [], isolation, text: '', expression: '', control: false };
-    const limits = { limit: 1000, scanMax: 20_000, waitMs: 0, previewBytes: unlimitedPreviewBytes };
+    const limits = { limit: 1000, scanMax: 20_000, waitMs: 0, previewBytes: previewBytesForWholeRecord };
     const response = await messages['messages.read']({ ...query, ...limits });
-    found.push(...response.messages.toSorted((a, b) => a.offset - b.offset).map(messageToRecord));
+    found.push(...response.messages.toSorted((a, b) => a.offset - b.offset).map(toRawRecord));
     positions = [...response.positions];
     ({ atEnd } = response);
   }

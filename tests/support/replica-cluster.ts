@@ -10,12 +10,12 @@ import { createFetchHandler } from '../../main/broker/handlers/fetch.ts';
 import { createListOffsetsHandler } from '../../main/broker/handlers/list-offsets.ts';
 import { createOffsetForLeaderEpochHandler } from '../../main/broker/handlers/offset-for-leader-epoch.ts';
 import { createProduceHandler } from '../../main/broker/handlers/produce.ts';
-import { TransactionVerification } from '../../main/broker/transaction-verification.ts';
+import { TransactionVerifier } from '../../main/broker/transaction-verification.ts';
 import { defaultLogConfig, type LogConfig } from '../../main/broker/log/log-config.ts';
 import { LogDirectories } from '../../main/broker/log/log-directories.ts';
 import { formatLogDirectory, LogDirectory } from '../../main/broker/log/log-directory.ts';
 import { NodeConnections } from '../../main/wire/net/node-connections.ts';
-import { route } from '../../main/wire/net/route.ts';
+import { defineRoute } from '../../main/wire/net/route.ts';
 import { RpcServer } from '../../main/wire/net/server.ts';
 import { deleteRecordsApi } from '../../main/wire/protocol/messages/delete-records.ts';
 import { describeLogDirsApi } from '../../main/wire/protocol/messages/describe-log-dirs.ts';
@@ -114,7 +114,7 @@ export class ReplicaNode {
     const counters = { produceRequests: 0, failedProduceRequests: 0, fetchRequests: 0 };
     const { replicas } = this;
     // Transaction verification always fails, because this cluster has no transaction coordinator.
-    const transactionVerification = new TransactionVerification({
+    const transactionVerification = new TransactionVerifier({
       clock,
       coordinatorOf: () => null,
       retryBackoffMs: 20,
@@ -129,17 +129,17 @@ export class ReplicaNode {
       listener: 'client',
       onProblem: ({ error }) => cluster.problems.push(error),
       routes: [
-        route(
+        defineRoute(
           produceApi,
           { isPipelined: true },
           createProduceHandler({ clock, replicas, transactionVerification, counters }),
         ),
-        route(fetchApi, { isPipelined: true }, createFetchHandler({ replicas, counters, access: null })),
-        route(listOffsetsApi, {}, createListOffsetsHandler({ replicas })),
-        route(offsetForLeaderEpochApi, {}, createOffsetForLeaderEpochHandler({ replicas })),
-        route(deleteRecordsApi, {}, createDeleteRecordsHandler({ replicas })),
-        route(describeLogDirsApi, {}, createDescribeLogDirsHandler({ replicas })),
-        route(describeProducersApi, {}, createDescribeProducersHandler({ replicas, hasTopic: () => true })),
+        defineRoute(fetchApi, { isPipelined: true }, createFetchHandler({ replicas, counters, access: null })),
+        defineRoute(listOffsetsApi, {}, createListOffsetsHandler({ replicas })),
+        defineRoute(offsetForLeaderEpochApi, {}, createOffsetForLeaderEpochHandler({ replicas })),
+        defineRoute(deleteRecordsApi, {}, createDeleteRecordsHandler({ replicas })),
+        defineRoute(describeLogDirsApi, {}, createDescribeLogDirsHandler({ replicas })),
+        defineRoute(describeProducersApi, {}, createDescribeProducersHandler({ replicas, hasTopic: () => true })),
       ],
     });
     void server.listen();

@@ -13,7 +13,7 @@ export function resolveReportPath(name: string): string {
 }
 
 /** Returns the line that states the command, date and machine that produced a report's results. */
-export function formatProvenanceLine(command: string): string {
+export function formatMeasurementDetails(command: string): string {
   const day = new Date().toISOString().slice(0, 10);
   return `\`${command}\`, ${day}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}.`;
 }
@@ -24,6 +24,6 @@ export function writeFiguresToReport(name: string, command: string, figures: str
   const text = readFileSync(path, 'utf8');
   const [begin, end] = [text.indexOf(marks.begin), text.indexOf(marks.end)];
   if (begin < 0 || end < begin) throw new Error(`${path} has no marks for its figures`);
-  const results = `${marks.begin}\n\n${formatProvenanceLine(command)}\n\n${figures}\n\n`;
+  const results = `${marks.begin}\n\n${formatMeasurementDetails(command)}\n\n${figures}\n\n`;
   writeFileSync(path, text.slice(0, begin) + results + text.slice(end));
 }

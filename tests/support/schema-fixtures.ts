@@ -12,7 +12,7 @@ const upTo = (count: number): readonly number[] => Array.from({ length: count },
  * Builds a schema with a chain of `length` types. Each type has `width` fields of the next type, and the last type
  * refers to itself.
  */
-export function buildChainedTypesSchema(kind: 'AVRO' | 'PROTOBUF' | 'JSON', length: number, width = 1): string {
+export function buildSchemaWithReferenceChain(kind: 'AVRO' | 'PROTOBUF' | 'JSON', length: number, width = 1): string {
   const next = (index: number): string => `T${Math.min(index + 1, length - 1)}`;
   if (kind === 'PROTOBUF') {
     const fields = (index: number) => upTo(width).map((field) => `${next(index)} f${field} = ${field + 1};`);

@@ -16,7 +16,7 @@ import { nodeNetwork } from '../../main/runtime/node/node-network.ts';
 import type { Clock, Network } from '../../main/runtime/runtime.ts';
 import { createApiVersionsHandler } from '../../main/wire/net/api-versions-handler.ts';
 import type { Handler } from '../../main/wire/net/handler.ts';
-import { route } from '../../main/wire/net/route.ts';
+import { defineRoute } from '../../main/wire/net/route.ts';
 import type { ConnectionProblem } from '../../main/wire/net/server-connection.ts';
 import { RpcServer, type ServerLimits } from '../../main/wire/net/server.ts';
 
@@ -56,7 +56,7 @@ export async function startTestServer(
     mutedUntilMs,
     onProblem: (problem) => problems.push(problem),
     routes: [
-      route(
+      defineRoute(
         apiVersionsApi,
         {},
         createApiVersionsHandler({
@@ -64,9 +64,9 @@ export async function startTestServer(
           features: () => sampleApiVersionsFeatures,
         }),
       ),
-      route(heartbeatApi, {}, handlers.heartbeat ?? (() => ({}))),
-      route(produceApi, { isPipelined: true }, handlers.produce ?? (() => null)),
-      route(metadataApi, {}, () => ({ controllerId: 7 })),
+      defineRoute(heartbeatApi, {}, handlers.heartbeat ?? (() => ({}))),
+      defineRoute(produceApi, { isPipelined: true }, handlers.produce ?? (() => null)),
+      defineRoute(metadataApi, {}, () => ({ controllerId: 7 })),
     ],
   });
   await server.listen();

@@ -1,7 +1,7 @@
 // `highwater cluster compare`: lists the differences between two clusters, which it only reads.
 
 import { statSync } from 'node:fs';
-import { describeComparison, describeCloneNote } from '../../../main/contract/clone-text.ts';
+import { describeComparison, describeCloneDifference } from '../../../main/contract/clone-text.ts';
 import type { ClusterComparison } from '../../../main/contract/comparison-views.ts';
 import { readAndCompareClusters } from '../../../main/host/clone/compare-clusters.ts';
 import type { EndpointRequestFunction } from '../../../main/host/clone/read-source.ts';
@@ -10,7 +10,7 @@ import { withCluster } from '../open-cluster.ts';
 import { stringOption } from '../options.ts';
 import { formatTable } from '../output/table.ts';
 import type { ParsedArguments } from '../parse-options.ts';
-import { targetOptions } from '../shared-options.ts';
+import { clusterSelectionOptions } from '../shared-options.ts';
 import { listSavedClusters } from '../target/saved-clusters.ts';
 import { selectTarget, type ClusterTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
@@ -40,7 +40,7 @@ function selectTargets(parsed: ParsedArguments): readonly [ClusterTarget, Cluste
   const [one = '', other] = parsed.positionals;
   const secondRegistry = stringOption(parsed, 'second-registry');
   if (other === undefined) return [selectTarget(parsed), namedTarget(one, secondRegistry)];
-  const option = Object.keys(targetOptions).find((name) => name in parsed.values);
+  const option = Object.keys(clusterSelectionOptions).find((name) => name in parsed.values);
   if (option !== undefined) throw new UsageError(`--${option} selects the first cluster, so name only the second`);
   return [namedTarget(one, stringOption(parsed, 'registry')), namedTarget(other, secondRegistry)];
 }
@@ -53,7 +53,7 @@ function namedTarget(name: string, registryUrl: string | undefined): ClusterTarg
  * Decides whether a CLUSTER argument is a saved name, an address, a data directory or a configuration file, and returns
  * the matching option name, such as `bootstrap`.
  */
-function optionFor(name: string): keyof typeof targetOptions {
+function optionFor(name: string): keyof typeof clusterSelectionOptions {
   if (listSavedClusters().clusters.some((cluster) => cluster.name === name)) return 'cluster';
   if (/:\d+$/.test(name)) return 'bootstrap';
   const entry = statSync(name, { throwIfNoEntry: false });
@@ -68,7 +68,7 @@ function formatComparison(comparison: ClusterComparison, names: ClusterNames): s
     first,
     second,
   ]);
-  const gaps = comparison.notCompared.map((gap) => `  ${gap.cluster} cluster: ${describeCloneNote(gap)}`);
+  const gaps = comparison.notCompared.map((gap) => `  ${gap.cluster} cluster: ${describeCloneDifference(gap)}`);
   return [
     `first   ${names.first}`,
     `second  ${names.second}`,

@@ -7,13 +7,13 @@ import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { formatAclCells, aclColumns, createAclFilter, parseAclOptions } from '../admin/acl-options.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
-import { confirmChange, printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { formatTable } from '../output/table.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { selectTarget } from '../target/select-target.ts';
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('acl', commands.acl, args);
   const action = { list, add, remove }[subcommand];
   const options = { readOnly: subcommand === 'list', needsView: false };

@@ -14,16 +14,16 @@ import {
   prepareClusters,
   printProjectWarnings,
   getVersionsAndPid,
-  formatReadyJson,
-  formatReadyText,
+  formatClusterReadyJson,
+  formatClusterReadyText,
   createShutdownSignal,
-  withJsonErrorLine,
+  withJsonErrorReporting,
 } from './up.ts';
 
 const demoMessagesPerSecond = 200;
 
 export function run(args: string[]): Promise<number> {
-  return withJsonErrorLine(args, () => runApp(parseArguments(args, commands.app)));
+  return withJsonErrorReporting(args, () => runApp(parseArguments(args, commands.app)));
 }
 
 async function runApp(parsed: ParsedArguments): Promise<number> {
@@ -72,8 +72,8 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
       printProjectWarnings(engine);
       console.log(
         asJson
-          ? formatReadyJson(engine, readyMs, ui.url)
-          : formatReadyText(engine, readyMs, ui.url, isEphemeral(parsed)),
+          ? formatClusterReadyJson(engine, readyMs, ui.url)
+          : formatClusterReadyText(engine, readyMs, ui.url, isEphemeral(parsed)),
       );
       // Skip the demo workload if a project file was applied, because the demo would add its own topics to the
       // project's cluster.

@@ -9,9 +9,9 @@ import {
   type OutageTarget,
 } from '../../../main/contract/outage/outage-targets.ts';
 import type { OutageToRehearse } from '../../../main/contract/rehearsal-views.ts';
-import { uncheckedDataIds } from '../../../main/host/risks/check-report.ts';
+import { healthCheckDataGapIds } from '../../../main/host/risks/check-report.ts';
 import {
-  computeCheckVerdict,
+  computeHealthCheckVerdict,
   computeOutageVerdict,
   summarizeCheck,
   summarizeOutage,
@@ -20,7 +20,7 @@ import {
 import { renderCheckReportHtml, renderOutageReportHtml } from '../../../main/host/risks/html-report.ts';
 import { parseDurationMs } from '../../../main/rehearsal/drills/drill-values.ts';
 import { commands } from '../command-table.ts';
-import { printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
 import { choiceOption, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import { formatHealthCheckSummary, formatOutage } from '../output/check.ts';
@@ -33,7 +33,7 @@ import { didYouMean, UsageError } from '../usage.ts';
 const exitCodes: Readonly<Record<HealthCheckVerdict, number>> = { passed: 0, failed: 1, incomplete: 3 };
 const incompleteNote = 'highwater: --fail-on cannot pass, because some data could not be read';
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.check);
   rejectCombinedOptions(parsed, 'without', 'observe');
   rejectCombinedOptions(parsed, 'without', 'ignore');
@@ -58,7 +58,7 @@ export async function run(args: string[], io = createProcessConsole()): Promise<
       return finish(outage, formatOutage(name, outage), () => renderOutageReportHtml(name, outage), verdict);
     }
     const summary = summarizeCheck(await client.request('health.check', { observeMs }));
-    const verdict = failOn === undefined ? null : computeCheckVerdict(summary, failOn, ignored);
+    const verdict = failOn === undefined ? null : computeHealthCheckVerdict(summary, failOn, ignored);
     return finish(
       summary,
       formatHealthCheckSummary(name, summary),
@@ -98,12 +98,12 @@ async function rehearse(subject: OutageToRehearse, parsed: ParsedArguments, io: 
     }),
   );
   // Import lazily: this module loads the code that runs local brokers, which is needed only with --rehearse.
-  const { planOutageRehearsals, runRehearsals } = await import('../rehearse-outage.ts');
+  const { planOutageRehearsals, runOutageRehearsals } = await import('../rehearse-outage.ts');
   const plans = planOutageRehearsals(report, subject, parsed.values['with-fix'] === true);
   const outage = summarizeOutage(report.shape, plans.original.without.map(parseTarget));
   const isJson = parsed.values['json'] === true;
   if (!isJson) io.print(formatOutage(name, outage));
-  const { passed, json } = await runRehearsals(plans, { io, isJson, reportPath: stringOption(parsed, 'report') });
+  const { passed, json } = await runOutageRehearsals(plans, { io, isJson, reportPath: stringOption(parsed, 'report') });
   const verdict = 'fail-on' in parsed.values ? computeOutageVerdict(outage) : null;
   if (isJson) printResult(io, parsed, { ...outage, verdict, ...json }, '');
   if (verdict === 'incomplete') io.note(incompleteNote);
@@ -119,7 +119,7 @@ function parseTarget(text: string): OutageTarget {
 function ignoredIds(parsed: ParsedArguments): readonly string[] {
   const ids = repeatedOptionValues(parsed, 'ignore');
   if (ids.length > 0 && !('fail-on' in parsed.values)) throw new UsageError('--ignore needs --fail-on');
-  const known = [...Object.keys(healthCheckNames), ...uncheckedDataIds];
+  const known = [...Object.keys(healthCheckNames), ...healthCheckDataGapIds];
   const unknown = ids.find((id) => !known.includes(id.split(':')[0] ?? ''));
   if (unknown === undefined) return ids;
   throw new UsageError(

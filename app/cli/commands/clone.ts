@@ -18,7 +18,7 @@ import {
   canResumeClone,
   discardUnfinishedClone,
   readUnfinishedClone,
-  requireCloneDestination,
+  requireUsableCloneDirectory,
 } from '../../../main/host/clone/unfinished-clone.ts';
 import { renderConvertedProject } from '../../../main/host/project/convert/project-text.ts';
 import { loadProject } from '../../../main/host/project/load-project.ts';
@@ -26,7 +26,7 @@ import { findFreePortRange } from '../../../main/host/workspaces/port-ranges.ts'
 import { listWorkspacePorts } from '../../../main/host/workspaces/workspace-store.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { confirmChange, printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { withCluster } from '../open-cluster.ts';
 import { brokerScript, positiveIntegerOption, stringOption } from '../options.ts';
@@ -35,19 +35,19 @@ import { buildProjectFileHeader } from '../output/project-header.ts';
 import { quotePath } from '../output/quote-path.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
-import { parseRecordOptions } from '../records/clone-options.ts';
+import { parseCloneRecordOptions } from '../records/clone-options.ts';
 import { listSavedClusters } from '../target/saved-clusters.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 
 const lastFirstPort = 65_535 - schemaRegistryPortOffset;
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.clone);
   const { to, save, port, records, selection } = parseCloneOptions(parsed);
   const { disk } = nodeRuntime();
   const directory = to === undefined ? null : new ClusterDirectory(resolve(to), disk);
-  if (directory !== null) requireCloneDestination(disk, directory);
+  if (directory !== null) requireUsableCloneDirectory(disk, directory);
   if (save !== undefined && lstatSync(save, { throwIfNoEntry: false }) !== undefined) {
     throw new ClusterError('FILE_EXISTS', `${save} already exists`, 'choose another file for --save');
   }
@@ -84,7 +84,7 @@ function parseCloneOptions(parsed: ParsedArguments) {
   if (empty !== undefined) throw new UsageError(`--${empty} needs a value, but it is empty`);
   const [to, save] = [stringOption(parsed, 'to'), stringOption(parsed, 'save')];
   if (to === undefined && save === undefined) throw new UsageError('clone needs --to DIR, --save FILE or both');
-  const records = parseRecordOptions(parsed);
+  const records = parseCloneRecordOptions(parsed);
   if (records !== null && to === undefined) throw new UsageError('a project file holds no records: add --to DIR');
   const [port, brokersMax] = [positiveIntegerOption(parsed, 'port'), positiveIntegerOption(parsed, 'max-brokers')];
   if ((port ?? 0) > lastFirstPort) throw new UsageError(`--port must be at most ${lastFirstPort}`);
@@ -143,7 +143,7 @@ async function buildInterruptibly(
 ): Promise<CloneReport> {
   const runtime = nodeRuntime();
   // Check the destination again, because files may have been added to it while the user was reading the preview.
-  requireCloneDestination(runtime.disk, directory);
+  requireUsableCloneDirectory(runtime.disk, directory);
   const existed = runtime.disk.exists(directory.path);
   const cancellation = new AbortController();
   const end = listenForShutdownSignals();

@@ -3,11 +3,11 @@
 import { formatCell } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
-import { printResult, createProcessConsole } from '../console.ts';
+import { printResult, createStdioConsole } from '../console.ts';
 import { formatTable } from '../output/table.ts';
 import { summarizeSavedCluster, listSavedClusters } from '../target/saved-clusters.ts';
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('cluster', commands.cluster, args);
   if (subcommand === 'compare') return (await import('../admin/compare-clusters.ts')).runCompareCommand(parsed, io);
   const { clusters, damaged } = listSavedClusters();

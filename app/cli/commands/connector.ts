@@ -8,7 +8,7 @@ import { parseConnectorConfig } from '../../../main/contract/connector-config-te
 import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { connectorCommand } from '../connector-command.ts';
-import { confirmChange, printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { integerOption } from '../options.ts';
 import { formatConnectorDetails, formatConnectors } from '../output/connectors.ts';
 import type { ParsedArguments } from '../parse-options.ts';
@@ -17,7 +17,7 @@ import { UsageError } from '../usage.ts';
 
 type Context = { readonly io: CommandConsole; readonly parsed: ParsedArguments; readonly target: KafkaConnectTarget };
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('connector', connectorCommand, args);
   const target = selectKafkaConnectTarget(parsed);
   if (target.isReadOnly && subcommand !== 'list' && subcommand !== 'describe') {

@@ -8,10 +8,10 @@ import {
   noReadWarnings,
   describeThrottling,
 } from '../../../main/contract/read-obstacles.ts';
-import { mergeUndecodedCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
+import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
 import { formatCount, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { commands } from '../command-table.ts';
-import { createProcessConsole, type CommandConsole } from '../console.ts';
+import { createStdioConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
 import { partitionsOption, positiveIntegerOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { escapeControlCharacters } from '../output/terminal.ts';
@@ -23,7 +23,7 @@ import { offsetsByPartition, resolveReadRange, type ReadRange } from '../../../m
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.consume);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('consume needs the name of one topic');
@@ -124,7 +124,7 @@ class ReadReport {
 
   add(read: RecordLinesResponse): void {
     this.count += read.count;
-    this.#undecoded = mergeUndecodedCounts(this.#undecoded, read.undecoded);
+    this.#undecoded = mergeDecodeFailureCounts(this.#undecoded, read.undecoded);
     this.#readWarnings = accumulateTopicReadWarnings(this.#readWarnings, read);
     this.#tombstones += read.tombstones;
     this.#failed += read.failed;

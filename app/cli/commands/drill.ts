@@ -11,13 +11,13 @@ import type { DrillPlan } from '../../../main/rehearsal/drills/drill-plan.ts';
 import { chooseIncident } from '../../../main/rehearsal/drills/choose-incident.ts';
 import { renderHtmlReport } from '../../../main/rehearsal/drills/report/html-report.ts';
 import { renderJunitReport } from '../../../main/rehearsal/drills/report/junit-report.ts';
-import { loadReplayPlayerScript } from '../../../main/rehearsal/drills/report/replay.ts';
-import { parseRunFile, serializeRun } from '../../../main/rehearsal/drills/run-file.ts';
+import { loadReportAnimationScript } from '../../../main/rehearsal/drills/report/replay.ts';
+import { parseSavedRun, serializeRun } from '../../../main/rehearsal/drills/run-file.ts';
 import { formatDrillRunLog, verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
-import { IncidentPrompt } from '../on-call-prompt.ts';
+import { InteractiveIncidentPrompt } from '../on-call-prompt.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, drillDirectory, integerOption, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
@@ -112,7 +112,7 @@ async function incident(subject: string | undefined, parsed: ParsedArguments): P
   }
   const dataDir = makeTemporaryDirectory('highwater-incident-');
   const end = listenForShutdownSignals();
-  const prompt = new IncidentPrompt((line) => console.log(line));
+  const prompt = new InteractiveIncidentPrompt((line) => console.log(line));
   console.log('Starting a cluster and its clients …');
   const record = await runDrillOnFreshCluster({
     plan,
@@ -138,7 +138,7 @@ function replay(path: string, parsed: ParsedArguments): number {
   } catch (error) {
     throw new ClusterError('UNREADABLE', `${path} can't be read`, 'drill run --journal FILE writes one', error);
   }
-  const record = parseRunFile(content, path);
+  const record = parseSavedRun(content, path);
   console.log(parsed.values['json'] === true ? JSON.stringify(summaryOf(record)) : formatDrillRunLog(record));
   writeReports(record, parsed);
   return 0;
@@ -152,7 +152,7 @@ function summaryOf(record: DrillRunRecord) {
 
 function writeReports(record: DrillRunRecord, parsed: ParsedArguments): void {
   const files: [string, () => string][] = [
-    ['report', () => renderHtmlReport(record, loadReplayPlayerScript(nodeRuntime().disk, drillDirectory))],
+    ['report', () => renderHtmlReport(record, loadReportAnimationScript(nodeRuntime().disk, drillDirectory))],
     ['junit', () => renderJunitReport([record])],
     ['journal', () => serializeRun(record)],
   ];

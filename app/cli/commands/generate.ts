@@ -7,7 +7,7 @@ import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/co
 import type { RecordPart } from '../../../main/serde/decoders/schema-reference.ts';
 import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { runMessageGenerator } from '../../../main/serde/generator/generation-run.ts';
-import { keySkews } from '../../../main/serde/generator/key-skews.ts';
+import { keyDistributions } from '../../../main/serde/generator/key-skews.ts';
 import { templateExample } from '../../../main/serde/generator/text-template.ts';
 import {
   detectSchemaLanguage,
@@ -18,7 +18,7 @@ import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
-import { printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { choiceOption, positiveIntegerOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { listSubjects } from '../../../main/contract/schema-id-check.ts';
@@ -30,7 +30,7 @@ type Result = { written: number; failed: number; problem: string | null; tookMs:
 
 const exampleValues = { kind: 'template', template: templateExample } as const;
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.generate);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('generate needs the name of one topic');
@@ -59,7 +59,7 @@ function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
   return {
     key: field === undefined ? { kind: 'number' } : { kind: 'field', field },
     keyCount: positiveIntegerOption(parsed, 'keys') ?? 1000,
-    skew: choiceOption(parsed, 'skew', keySkews) ?? 'even',
+    skew: choiceOption(parsed, 'skew', keyDistributions) ?? 'even',
     seed: stringOption(parsed, 'seed') ?? '1',
   };
 }

@@ -1,7 +1,7 @@
 // `highwater group`: lists, describes, resets and deletes groups.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import type { OffsetTarget } from '../../../main/contract/endpoints/groups.ts';
+import type { OffsetResetTarget } from '../../../main/contract/endpoints/groups.ts';
 import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
 import { listLagWarnings, getGroupPosition } from '../../../main/contract/lag-views.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
@@ -13,7 +13,7 @@ import { formatDurationCell, formatExpiryCell } from '../admin/lag-cells.ts';
 import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
-import { confirmChange, printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { partitionsOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { formatTable } from '../output/table.ts';
@@ -23,7 +23,7 @@ import { fetchRunningClusterView } from '../running.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('group', commands.group, args);
   const action = { list, describe, reset, delete: remove }[subcommand];
   const readOnly = subcommand === 'list' || subcommand === 'describe';
@@ -137,7 +137,7 @@ function groupText(group: GroupDescription): string {
   ].join('\n\n');
 }
 
-function offsetTarget(parsed: ParsedArguments): OffsetTarget {
+function offsetTarget(parsed: ParsedArguments): OffsetResetTarget {
   rejectCombinedOptions(parsed, 'to', 'shift');
   const [position, shift] = [parsePositionOption(parsed, 'to'), stringOption(parsed, 'shift')];
   if (position === undefined) {

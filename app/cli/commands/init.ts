@@ -2,7 +2,7 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import { convertFiles } from '../../../main/host/project/convert/convert-files.ts';
+import { convertFilesToProjectFile } from '../../../main/host/project/convert/convert-files.ts';
 import { renderConvertedProject, renderStarterProject } from '../../../main/host/project/convert/project-text.ts';
 import { loadProject } from '../../../main/host/project/load-project.ts';
 import { readTextFile } from '../../../main/host/project/read-project.ts';
@@ -39,7 +39,7 @@ export function run(args: string[]): Promise<number> {
   }
   const { disk } = nodeRuntime();
   const sources = sourcePaths.map((where) => ({ where, text: readTextFile(disk, where) }));
-  const conversion = sources.length === 0 ? null : convertFiles(sources);
+  const conversion = sources.length === 0 ? null : convertFilesToProjectFile(sources);
   const header = buildProjectFileHeader(out);
   const text = conversion === null ? renderStarterProject(header) : renderConvertedProject(header, conversion);
   const { cluster, topics } = loadProject({ where: out, text, read: (path) => disk.readFile(path) });

@@ -6,10 +6,10 @@ import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { recordIdKinds } from '../../../main/contract/program-settings.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { choosePartitionCount, runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
-import { generateDrillForFirstFinding } from '../../../main/rehearsal/probe/found-drill.ts';
+import { generateDrillForFirstBug } from '../../../main/rehearsal/probe/found-drill.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { renderProbeReportHtml } from '../../../main/rehearsal/probe/report-html.ts';
-import { probeReportText, formatTrialResultLine } from '../../../main/rehearsal/probe/report-text.ts';
+import { probeReportText, formatFaultResultLine } from '../../../main/rehearsal/probe/report-text.ts';
 import { probeOutcome } from '../../../main/rehearsal/timeline/probe-words.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { commands } from '../command-table.ts';
@@ -40,13 +40,13 @@ export async function run(args: string[]): Promise<number> {
     dataDir: makeTemporaryDirectory('highwater-probe-'),
     brokerScript,
     onStart: (probe) => void end.whenRequested.then(() => probe.abort()),
-    ...(isJson ? {} : { onResult: (result) => console.log(formatTrialResultLine(result)) }),
+    ...(isJson ? {} : { onResult: (result) => console.log(formatFaultResultLine(result)) }),
     ...(parsed.values['output'] === true
       ? { onOutput: (instance, line) => console.error(`${instance}: ${line}`) }
       : {}),
   });
   end.release();
-  const found = generateDrillForFirstFinding(report, plan, partitions);
+  const found = generateDrillForFirstBug(report, plan, partitions);
   // Print the report before writing files, so that an unwritable path cannot lose minutes of work.
   console.log(isJson ? JSON.stringify(report, null, 1) : `\n${probeReportText(report)}`);
   const [save, html] = [stringOption(parsed, 'save'), stringOption(parsed, 'report')];

@@ -6,30 +6,26 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { formatCount, formatList, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import type { FileAnalysis, ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
-import { isRecordFieldName, wholeLineColumn, wholeRowColumn } from '../../../main/serde/import/import-format.ts';
-import {
-  extractDecodedJson,
-  type DecodedKeyValueJson,
-  rowToRecord,
-} from '../../../main/serde/import/import-records.ts';
+import { isRecordFieldName, wholeLineColumn, rowAsJsonColumn } from '../../../main/serde/import/import-format.ts';
+import { extractDecodedJson, type DecodedRecordJson, rowToRecord } from '../../../main/serde/import/import-records.ts';
 import { UnreadableFile } from '../../../main/serde/import/unreadable-file.ts';
-import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
+import type { RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { commands } from '../command-table.ts';
-import { printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
 import { choiceOption, integerOption, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { withInputRows, type InputRowsToProduce } from '../records/input-rows.ts';
 import { requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
 import { RecordWriter, type RecordWriteResult } from '../records/record-writer.ts';
-import { checkTimestampRetention } from '../records/retention-check.ts';
+import { checkForExpiredTimestamps } from '../records/retention-check.ts';
 import { TopicSchemas } from '../records/topic-schemas.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
 
-type Write = (record: PackedRecord, line: number | null, decoded: DecodedKeyValueJson) => Promise<void>;
+type Write = (record: RecordToProduce, line: number | null, decoded: DecodedRecordJson) => Promise<void>;
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.produce);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('produce needs the name of one topic');
@@ -84,7 +80,7 @@ export async function run(args: string[], io = createProcessConsole()): Promise<
     }
     await writer.finish();
     if (writer.result.written > 0 && oldestTimestamp < Infinity) {
-      const warning = await checkTimestampRetention(client, topic, oldestTimestamp);
+      const warning = await checkForExpiredTimestamps(client, topic, oldestTimestamp);
       if (warning !== null) io.note(`highwater: ${warning}`);
     }
     summarize();
@@ -131,7 +127,7 @@ async function writeRows(
  * Returns the input columns that are not mapped to any part of the record, ignoring metadata columns such as `offset`.
  */
 function omittedColumns({ columns, mapping }: FileAnalysis): readonly string[] {
-  const pseudoColumns = [wholeLineColumn, wholeRowColumn];
+  const pseudoColumns = [wholeLineColumn, rowAsJsonColumn];
   if (mapping.value !== null && pseudoColumns.includes(mapping.value)) return [];
   const used = new Set([...Object.values(mapping), ...pseudoColumns]);
   return columns.filter((column) => !used.has(column) && !isRecordFieldName(column));
@@ -168,7 +164,7 @@ function requireColumns(parsed: ParsedArguments, columns: ReadonlySet<string>): 
  * Builds the single record that --value, --value-file or --tombstone specifies. Returns null if none of these options
  * was given.
  */
-function singleRecord(parsed: ParsedArguments): PackedRecord | null {
+function singleRecord(parsed: ParsedArguments): RecordToProduce | null {
   const record = { key: null, value: null, headers: [], partition: null, timestamp: null };
   const [text, file] = [stringOption(parsed, 'value'), stringOption(parsed, 'value-file')];
   if (text !== undefined) return { ...record, value: Buffer.from(text) };
@@ -201,7 +197,7 @@ function importChoices(parsed: ParsedArguments, io: CommandConsole): ImportChoic
 }
 
 /** Returns a function that applies --key, --header and --partition to a record. */
-function recordOverrides(parsed: ParsedArguments): (record: PackedRecord) => PackedRecord {
+function recordOverrides(parsed: ParsedArguments): (record: RecordToProduce) => RecordToProduce {
   rejectCombinedOptions(parsed, 'key', 'key-column');
   const keyText = stringOption(parsed, 'key');
   const key = keyText === undefined ? undefined : Buffer.from(keyText);

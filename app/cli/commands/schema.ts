@@ -14,7 +14,7 @@ import {
 import { formatCell } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
-import { printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { choiceOption, positiveIntegerOption, rejectCombinedOptions, repeatedOptionValues } from '../options.ts';
 import { formatTable } from '../output/table.ts';
@@ -25,7 +25,7 @@ import { UsageError } from '../usage.ts';
 const subjectsPerRequest = 200;
 const kinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('schema', commands.schema, args);
   const action = { list, get, register, check }[subcommand];
   return withCluster(selectTarget(parsed), { readOnly: subcommand !== 'register', needsView: false }, (opened) => {

@@ -12,7 +12,7 @@ import { describeTopic, requireTopic } from '../admin/describe-topic.ts';
 import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
-import { confirmChange, printResult, createProcessConsole, type CommandConsole } from '../console.ts';
+import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { parseConfigOptions, positiveIntegerOption } from '../options.ts';
 import { formatTable } from '../output/table.ts';
@@ -23,7 +23,7 @@ import { UsageError } from '../usage.ts';
 /** How long `create` waits for the new topic's leaders, so that the next command of a script can use the topic. */
 const leadersTimeoutMs = 10_000;
 
-export async function run(args: string[], io = createProcessConsole()): Promise<number> {
+export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('topic', commands.topic, args);
   const action = { list, describe, create, alter: alterTopic, delete: remove }[subcommand];
   const readOnly = subcommand === 'list' || subcommand === 'describe';

@@ -23,19 +23,19 @@ import { brokerScript, parseConfigOptions, resolveDataDir, rendererDir, resolveW
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { formatProjectReportLines } from '../output/project.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
-import { formatPlaintextWarningLines, formatSecuredListenerLines } from '../output/secured.ts';
+import { formatPlaintextPortNoticeLines, formatSecuredListenerLines } from '../output/secured.ts';
 import { formatExternalListenerLines } from '../output/external.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 
 export function run(args: string[]): Promise<number> {
-  return withJsonErrorLine(args, () => runCluster(parseArguments(args, commands.up)));
+  return withJsonErrorReporting(args, () => runCluster(parseArguments(args, commands.up)));
 }
 
 /**
  * Runs `action`. If it fails and --json was given, also prints the error as a JSON line on stdout. The human-readable
  * message still goes to stderr.
  */
-export async function withJsonErrorLine(args: string[], action: () => Promise<number>): Promise<number> {
+export async function withJsonErrorReporting(args: string[], action: () => Promise<number>): Promise<number> {
   try {
     return await action();
   } catch (error) {
@@ -72,7 +72,9 @@ async function runCluster(parsed: ParsedArguments): Promise<number> {
       const uiUrl = ui?.url ?? null;
       printProjectWarnings(engine);
       console.log(
-        asJson ? formatReadyJson(engine, readyMs, uiUrl) : formatReadyText(engine, readyMs, uiUrl, isEphemeral(parsed)),
+        asJson
+          ? formatClusterReadyJson(engine, readyMs, uiUrl)
+          : formatClusterReadyText(engine, readyMs, uiUrl, isEphemeral(parsed)),
       );
       await end.whenRequested;
     }
@@ -138,7 +140,7 @@ export function getVersionsAndPid(): { version: string; kafkaVersion: string; su
  * Returns the JSON line that --json prints when the cluster is ready. Other programs parse it, so its fields must stay
  * stable.
  */
-export function formatReadyJson(engine: Engine, readyMs: number, uiUrl: string | null): string {
+export function formatClusterReadyJson(engine: Engine, readyMs: number, uiUrl: string | null): string {
   const view = engine.view();
   return JSON.stringify({
     ...getVersionsAndPid(),
@@ -164,7 +166,7 @@ export function formatReadyJson(engine: Engine, readyMs: number, uiUrl: string |
   });
 }
 
-export function formatReadyText(
+export function formatClusterReadyText(
   engine: Engine,
   readyMs: number,
   uiUrl: string | null,
@@ -180,7 +182,7 @@ export function formatReadyText(
     ...(view.securedSchemaRegistryUrl && view.securedSchemaRegistryUrl !== view.schemaRegistryUrl
       ? [`  secured    ${view.securedSchemaRegistryUrl} (schemas)`]
       : []),
-    ...formatPlaintextWarningLines(view.secured),
+    ...formatPlaintextPortNoticeLines(view.secured),
     ...formatExternalListenerLines(engine.supervisor.topology),
     `  data       ${view.dataDir}${view.ephemeral ? ' (deleted on shutdown)' : wasEphemeralRequested ? ' (kept: it already held a cluster)' : ''}`,
     `  metrics    ${view.brokers.map((broker) => metricsUrl(broker.metricsPort) ?? `none for broker ${broker.id}`).join(' ')}`,

@@ -14,8 +14,12 @@ import {
   noReadWarnings,
   describeThrottling,
 } from '../../../main/contract/read-obstacles.ts';
-import { mergeUndecodedCounts, type DecodeFailureCount, sumUndecodedCounts } from '../../../main/contract/undecoded.ts';
-import { displayHeaderName } from '../../../main/core/header-name.ts';
+import {
+  mergeDecodeFailureCounts,
+  type DecodeFailureCount,
+  sumDecodeFailureCounts,
+} from '../../../main/contract/undecoded.ts';
+import { formatHeaderName } from '../../../main/core/header-name.ts';
 import { formatIsoTime } from '../../../main/core/iso-time.ts';
 import { decodeAs } from '../../../main/serde/decoders/decoders.ts';
 import { parseTime } from '../records/log-position.ts';
@@ -98,7 +102,7 @@ export async function findRecords(
     if (found.failedReason !== undefined) {
       failed = { count: (failed?.count ?? 0) + found.failed, reason: failed?.reason ?? found.failedReason };
     }
-    undecoded = mergeUndecodedCounts(undecoded, found.undecoded);
+    undecoded = mergeDecodeFailureCounts(undecoded, found.undecoded);
     for (const { partition, message } of found.problems) unread.push(`Partition ${partition}: ${message}.`);
     readWarnings = accumulateTopicReadWarnings(readWarnings, found);
     positions = found.positions;
@@ -142,7 +146,7 @@ export async function readMessages(request: EngineTransport['request'], query: R
     records: messages.map(recordOf),
     scanned,
     matched: messages.length,
-    undecoded: { count: sumUndecodedCounts(undecoded), reasons: undecoded },
+    undecoded: { count: sumDecodeFailureCounts(undecoded), reasons: undecoded },
     atEnd,
     ...(failed === undefined ? {} : { failed }),
     ...(unread.length === 0 ? {} : { unread }),
@@ -163,7 +167,7 @@ function recordOf({ partition, offset, timestamp, decoded, headers, isWhole }: M
     ...caveatsOf('key', decoded.key),
     ...caveatsOf('value', decoded.value),
     ...(isWhole ? {} : { truncated: true }),
-    headers: headers.map(({ key, value }) => ({ key: displayHeaderName(key), value: value && headerText(value) })),
+    headers: headers.map(({ key, value }) => ({ key: formatHeaderName(key), value: value && headerText(value) })),
   };
 }
 

@@ -1,13 +1,13 @@
 // Formats the results of `highwater check` for a terminal. Long lists are shortened here, and are complete in the
 // output of `--json` and `--report`.
 
-import type { Finding, HealthCheckDataGap } from '../../../main/contract/findings.ts';
-import type { CheckSummary, OutageSummary } from '../../../main/host/risks/check-summary.ts';
+import type { HealthFinding, HealthCheckDataGap } from '../../../main/contract/findings.ts';
+import type { HealthCheckSummary, OutageSummary } from '../../../main/host/risks/check-summary.ts';
 import {
-  formatClusterCounts,
+  formatClusterResourceCounts,
   incompleteChecksText,
-  listUnmentionedAffectedGroups,
-  listOutageSections,
+  listGroupsMissingFromDetails,
+  listOutageReportSections,
   outageTableHeadings,
   outageTableRows,
   formatPassedChecks,
@@ -21,11 +21,11 @@ const namesMax = 20;
 const commandCharactersMax = 1500;
 const complete = 'see --json or --report';
 
-export function formatHealthCheckSummary(cluster: string, summary: CheckSummary): string {
+export function formatHealthCheckSummary(cluster: string, summary: HealthCheckSummary): string {
   const { findings, notChecked } = summary;
   const hasCommands = findings.some(({ fix }) => fix.commands.length > 0);
   return [
-    `${cluster}: ${formatClusterCounts(summary)}`,
+    `${cluster}: ${formatClusterResourceCounts(summary)}`,
     ...findings.map(formatFinding),
     ...notChecked.map(formatNotChecked),
     formatTable(
@@ -43,7 +43,7 @@ export function formatOutage(cluster: string, summary: OutageSummary): string {
   const sentences = [...describePrediction(summary), ...summary.unknown.reasons];
   return [
     `${cluster} without ${summary.without.join(', ')}`,
-    ...listOutageSections(summary).map(
+    ...listOutageReportSections(summary).map(
       ([heading, names]) => `${heading} (${formatCount(names.length)}):\n  ${nameList(names)}`,
     ),
     ...(sentences.length === 0 ? [] : [sentences.join('\n')]),
@@ -55,9 +55,9 @@ function nameList(names: readonly string[]): string {
   return names.slice(0, namesMax).join(', ') + (rest > 0 ? ` and ${formatCount(rest)} more (${complete})` : '');
 }
 
-function formatFinding(finding: Finding): string {
+function formatFinding(finding: HealthFinding): string {
   const { id, level, title, consequence, details, fix } = finding;
-  const groups = listUnmentionedAffectedGroups(finding);
+  const groups = listGroupsMissingFromDetails(finding);
   const hidden = details.length - detailsMax;
   // Print the shell commands of the suggested fix either completely or not at all, because a truncated command would be
   // wrong.

@@ -1,18 +1,18 @@
 // Formats the preview and the report of `highwater clone`.
 
 import {
-  headingsByCloneNoteKind,
+  cloneDifferenceHeadings,
   describeCloneContents,
-  describeCloneNote,
+  describeCloneDifference,
 } from '../../../main/contract/clone-text.ts';
-import type { CloneDeviation, CloneReport, CloneSummary } from '../../../main/contract/clone-views.ts';
+import type { CloneDifference, CloneReport, CloneSummary } from '../../../main/contract/clone-views.ts';
 import type { CloneRecordCopyOptions } from '../../../main/host/clone/build-clone.ts';
 import { formatCount, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { quotePath } from './quote-path.ts';
 
-export function formatCloneNoteLines(notes: readonly CloneDeviation[]): string[] {
-  return Object.entries(headingsByCloneNoteKind).flatMap(([kind, heading]) => {
-    const lines = notes.filter((note) => note.kind === kind).map((note) => `  ${describeCloneNote(note)}`);
+export function formatCloneNoteLines(notes: readonly CloneDifference[]): string[] {
+  return Object.entries(cloneDifferenceHeadings).flatMap(([kind, heading]) => {
+    const lines = notes.filter((note) => note.kind === kind).map((note) => `  ${describeCloneDifference(note)}`);
     return lines.length === 0 ? [] : [`${heading}:`, ...lines];
   });
 }

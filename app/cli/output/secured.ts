@@ -8,7 +8,7 @@ const soonDays = 30;
 /**
  * Returns a warning that the plaintext port gives every local account full access, or a note that the port is closed.
  */
-export function formatPlaintextWarningLines(secured: SecuredListenerView | null): string[] {
+export function formatPlaintextPortNoticeLines(secured: SecuredListenerView | null): string[] {
   return secured?.isOnlyWay === true
     ? ['  plaintext  closed: only Highwater itself can use that port']
     : [

@@ -4,7 +4,11 @@ import { generateMaskingSecret } from '../../../main/cluster/copy/mask-secret.ts
 import { compileFilter, FilterError } from '../../../main/cluster/messages/filter-expression.ts';
 import { defaultCloneMegabytesPerSecond } from '../../../main/contract/clone-views.ts';
 import type { CloneRecordCopyOptions } from '../../../main/host/clone/build-clone.ts';
-import { findMaskRulesProblem, maskSecretLengthMin, type MaskRules } from '../../../main/serde/masking/mask-rules.ts';
+import {
+  findMaskRulesProblem,
+  maskingSecretLengthMin,
+  type MaskRules,
+} from '../../../main/serde/masking/mask-rules.ts';
 import { readEnvironmentVariable, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { readTextFile } from '../target/connect-target.ts';
@@ -18,7 +22,7 @@ const needingRecords = ['mask', 'mask-all', 'mask-all-except', 'secret-file', 'r
  * Parses the options that select and mask the records to clone. Returns null if no records are requested. Throws
  * UsageError if the options are invalid.
  */
-export function parseRecordOptions(parsed: ParsedArguments): CloneRecordCopyOptions | null {
+export function parseCloneRecordOptions(parsed: ParsedArguments): CloneRecordCopyOptions | null {
   if (!selecting.some((name) => name in parsed.values)) {
     const stray = needingRecords.find((name) => name in parsed.values);
     if (stray !== undefined) throw new UsageError(`--${stray} needs records: add --records N, --since or --filter`);
@@ -93,6 +97,6 @@ function parseMaskRules(parsed: ParsedArguments): MaskRules | null {
 function readSecret(parsed: ParsedArguments): string | null {
   const file = stringOption(parsed, 'secret-file');
   const secret = file === undefined ? readEnvironmentVariable('HIGHWATER_MASK_SECRET') : readTextFile(file).trim();
-  if (secret === undefined || secret.length >= maskSecretLengthMin) return secret ?? null;
-  throw new UsageError(`the masking secret needs at least ${maskSecretLengthMin} characters`);
+  if (secret === undefined || secret.length >= maskingSecretLengthMin) return secret ?? null;
+  throw new UsageError(`the masking secret needs at least ${maskingSecretLengthMin} characters`);
 }

@@ -4,7 +4,7 @@
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { unknownOutcomeCodes, type PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { RecordPacker, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
+import { RecordPacker, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 
 export type RecordWriteResult = {
   written: number;
@@ -52,7 +52,7 @@ export class RecordWriter {
   }
 
   /** Queues a record, and waits if the queue is full. */
-  async add(record: PackedRecord, line: number | null): Promise<void> {
+  async add(record: RecordToProduce, line: number | null): Promise<void> {
     this.#packer.add(record);
     this.#lines.push(line);
     if (this.#packer.count < requestRecordsMax && this.#packer.sizeInBytes < requestBytesMax) return;

@@ -1,7 +1,7 @@
 // Warns when `produce` writes records whose timestamps are already past the topic's retention.
 
 import type { EngineTransport } from '../../../main/contract/contract.ts';
-import { getRetentionMsIfExpired } from '../../../main/contract/retention-configs.ts';
+import { findExceededRetentionMs } from '../../../main/contract/retention-configs.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatPeriod } from '../../../main/rehearsal/timeline/format.ts';
 
@@ -9,14 +9,14 @@ import { formatPeriod } from '../../../main/rehearsal/timeline/format.ts';
  * Returns a warning if the oldest timestamp that was produced is already past the topic's retention, or if the
  * retention is unknown. Returns null otherwise.
  */
-export async function checkTimestampRetention(
+export async function checkForExpiredTimestamps(
   client: EngineTransport,
   topic: string,
   oldestTimestamp: number,
 ): Promise<string | null> {
   try {
     const { configs } = await client.request('topic.configs', { topic });
-    const retentionMs = getRetentionMsIfExpired(configs, oldestTimestamp, Date.now());
+    const retentionMs = findExceededRetentionMs(configs, oldestTimestamp, Date.now());
     if (retentionMs === null) return null;
     return (
       `some timestamps are older than the retention of ${topic} (${formatPeriod(retentionMs)}), so the next ` +

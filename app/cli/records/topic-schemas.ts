@@ -2,18 +2,18 @@
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
-import { listSubjects, SchemaIdCheck } from '../../../main/contract/schema-id-check.ts';
+import { listSubjects, RecordSchemaIdValidator } from '../../../main/contract/schema-id-check.ts';
 import { decodeUtf8 } from '../../../main/core/bytes.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import {
   findSchemaHeader,
   schemaHeaderNames,
-  schemaReferenceOf,
+  findSchemaIdOrGuid,
   type RecordPart,
 } from '../../../main/serde/decoders/schema-reference.ts';
-import type { DecodedKeyValueJson } from '../../../main/serde/import/import-records.ts';
+import type { DecodedRecordJson } from '../../../main/serde/import/import-records.ts';
 import { isJson } from '../../../main/serde/json/exact-json.ts';
-import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
+import type { RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
 import { createMessageWriter, encodeJsonText } from '../../../main/serde/schemas/message-writer.ts';
 
@@ -53,13 +53,13 @@ const passThroughAdvice = '--no-schema writes the bytes unchanged';
 export class TopicSchemas {
   /** The subjects with which at least one key or value has been encoded. */
   readonly usedSubjects = new Set<string>();
-  readonly #check: SchemaIdCheck;
+  readonly #check: RecordSchemaIdValidator;
   readonly #topic: string;
   readonly #encoders: ReadonlyMap<RecordPart, SchemaEncoder>;
   readonly #reencodes: boolean;
 
   private constructor(
-    check: SchemaIdCheck,
+    check: RecordSchemaIdValidator,
     topic: string,
     encoders: ReadonlyMap<RecordPart, SchemaEncoder>,
     reencodes: boolean,
@@ -97,7 +97,7 @@ export class TopicSchemas {
       throw new ClusterError('NO_SCHEMA', text, 'add one with: highwater schema register SUBJECT FILE');
     }
     if (subjects.length === 0) return null;
-    return new TopicSchemas(new SchemaIdCheck(request, topic, subjects), topic, encoders, options.reencodes);
+    return new TopicSchemas(new RecordSchemaIdValidator(request, topic, subjects), topic, encoders, options.reencodes);
   }
 
   get subjects(): readonly string[] {
@@ -108,14 +108,14 @@ export class TopicSchemas {
    * Encodes the record's key and value with the topic's schemas. A key or value that already has a schema id is only
    * checked, unless `reencodes` is set. Returns the resulting record, or an error message.
    */
-  async encode(record: PackedRecord, decoded: DecodedKeyValueJson): Promise<PackedRecord | string> {
+  async encode(record: RecordToProduce, decoded: DecodedRecordJson): Promise<RecordToProduce | string> {
     let result = record;
     for (const part of recordParts) {
       const [bytes, encode, json] = [record[part], this.#encoders.get(part), decoded[part]];
       if (bytes === null || (encode === undefined && json === null)) continue;
       const subject = `${this.#topic}-${part}`;
       const header = findSchemaHeader(part, record.headers);
-      const reference = schemaReferenceOf(bytes, header);
+      const reference = findSchemaIdOrGuid(bytes, header);
       const isReencoded = this.#reencodes && encode !== undefined;
       if (reference !== null && !isReencoded) {
         const problem = await this.#check.problemOf(record, part, json);

@@ -48,7 +48,7 @@ function imageWith(topics: readonly string[], acls: readonly string[]): Metadata
   return { ...image, acls: aclsImage(acls) };
 }
 
-export type TestAccessOptions = {
+export type TestAccessControlOptions = {
   readonly acls?: readonly string[];
   readonly topics?: readonly string[];
   readonly superUsers?: string;
@@ -59,7 +59,7 @@ export type TestAccessOptions = {
  * Creates an `AccessControl` whose default super user is `User:root`. Waits until it is ready, unless the test passes
  * its own `whenReady`.
  */
-export async function createTestAccessControl(given: TestAccessOptions = {}): Promise<AccessControl> {
+export async function createTestAccessControl(given: TestAccessControlOptions = {}): Promise<AccessControl> {
   const image = imageWith(given.topics ?? [], given.acls ?? []);
   const settings = new BrokerSettings({
     'node.id': '1',

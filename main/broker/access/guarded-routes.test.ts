@@ -6,7 +6,7 @@ import { apis } from '../../wire/protocol/api-keys.ts';
 import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import { createTestAccessControl } from './access.test-kit.ts';
-import { getApiAuthorizationMode, serveAuthorized } from './guarded-routes.ts';
+import { getApiAuthorizationMode, authorizeAndServeRequest } from './guarded-routes.ts';
 import { aliceRequester, sendAsAlice, clusterDenied } from './guards/guards.test-kit.ts';
 
 describe('getApiAuthorizationMode', () => {
@@ -31,9 +31,16 @@ it('a request waits until the ACLs are loaded, unless it comes from a super user
     whenReady,
   });
   const call = (principal: string) =>
-    serveAuthorized(access, 'client', listGroupsApi.key, { ...aliceRequester, principal, apiVersion: 4 }, {}, () => ({
-      groups: [],
-    }));
+    authorizeAndServeRequest(
+      access,
+      'client',
+      listGroupsApi.key,
+      { ...aliceRequester, principal, apiVersion: 4 },
+      {},
+      () => ({
+        groups: [],
+      }),
+    );
   expect(call('User:root')).toEqual({ groups: [] });
   const waiting = call('User:alice');
   expect(waiting).toBeInstanceOf(Promise);

@@ -8,10 +8,15 @@ import type { Route } from '../../wire/net/route.ts';
 import type { AccessControl } from './access.ts';
 import { controllerGuards } from './guards/controller.ts';
 import { groupGuards } from './guards/groups.ts';
-import type { HandlerResult, GuardContext, AuthorizationGuard, ApiGuardEntry } from './guards/guard.ts';
-import { clientAndControllerDescribeGuards, controllerMetadataGuards, metadataGuards } from './guards/metadata.ts';
+import type {
+  HandlerResult,
+  AuthorizationContext,
+  AuthorizationGuard,
+  ApiWithAuthorizationGuard,
+} from './guards/guard.ts';
+import { sharedDescribeApiGuards, controllerMetadataGuards, metadataGuards } from './guards/metadata.ts';
 import { offsetGuards } from './guards/offsets.ts';
-import { recordApiGuards } from './guards/records.ts';
+import { partitionDataGuards } from './guards/records.ts';
 import { shareGroupGuards } from './guards/shares.ts';
 import { streamsGuards } from './guards/streams.ts';
 import { tokenCreationGuards, delegationTokenGuards } from './guards/tokens.ts';
@@ -20,15 +25,15 @@ import { transactionGuards } from './guards/transactions.ts';
 
 type GuardTable = ReadonlyMap<number, AuthorizationGuard<unknown, unknown>>;
 
-function table(...entries: readonly (readonly ApiGuardEntry[])[]): GuardTable {
+function table(...entries: readonly (readonly ApiWithAuthorizationGuard[])[]): GuardTable {
   return new Map(entries.flat().map(({ api, guard }) => [api.key, guard]));
 }
 
 const guards: Readonly<Record<ListenerKind, GuardTable>> = {
   client: table(
-    recordApiGuards,
+    partitionDataGuards,
     metadataGuards,
-    clientAndControllerDescribeGuards,
+    sharedDescribeApiGuards,
     groupGuards,
     offsetGuards,
     transactionGuards,
@@ -37,7 +42,7 @@ const guards: Readonly<Record<ListenerKind, GuardTable>> = {
     delegationTokenGuards,
   ),
   controller: table(
-    clientAndControllerDescribeGuards,
+    sharedDescribeApiGuards,
     controllerMetadataGuards,
     topicGuards,
     controllerGuards,
@@ -94,7 +99,9 @@ function guardedRoute(route: Route, access: AccessControl, listener: ListenerKin
   return {
     ...route,
     handler: (context, request) =>
-      serveAuthorized(access, listener, route.api.key, context, request, (allowed) => handler(context, allowed)),
+      authorizeAndServeRequest(access, listener, route.api.key, context, request, (allowed) =>
+        handler(context, allowed),
+      ),
   };
 }
 
@@ -103,11 +110,11 @@ function guardedRoute(route: Route, access: AccessControl, listener: ListenerKin
  * the items (such as topics) that the client may access. Super users skip the check. Requests from other users wait
  * until the ACLs have been loaded.
  */
-export function serveAuthorized(
+export function authorizeAndServeRequest(
   access: AccessControl,
   listener: ListenerKind,
   apiKey: number,
-  requester: GuardContext,
+  requester: AuthorizationContext,
   request: unknown,
   serve: (request: unknown) => HandlerResult<unknown>,
 ): HandlerResult<unknown> {

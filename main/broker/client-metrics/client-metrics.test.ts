@@ -11,7 +11,7 @@ import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/increme
 import { listConfigResourcesApi } from '../../wire/protocol/messages/list-config-resources.ts';
 import { pushTelemetryApi } from '../../wire/protocol/messages/push-telemetry.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
-import { compress, prepareCompression } from '../../wire/records/compression/compression.ts';
+import { compress, loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { compressionIdOf, type CompressionType } from '../../wire/records/compression-type.ts';
 import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
 import { telemetryReceiverName } from './client-metrics.ts';
@@ -93,7 +93,7 @@ function push(
   });
 }
 
-beforeAll(() => prepareCompression('zstd'));
+beforeAll(() => loadCompressionCodec('zstd'));
 
 describe('client telemetry', () => {
   it('is advertised only when a receiver is configured, as in Kafka', async () => {

@@ -6,7 +6,7 @@
 // they are not listed.
 
 import { crc32c } from '../../wire/records/crc32c.ts';
-import { decompress, isCompressionReady, prepareCompression } from '../../wire/records/compression/compression.ts';
+import { decompress, isCompressionReady, loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { compressionTypeFromId, type CompressionType } from '../../wire/records/compression-type.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -156,7 +156,7 @@ export class ClientMetrics {
     if (isCompressionReady(type)) return this.#export(instance, type, request.metrics);
     // Copy the payload, because the connection may reuse the request's buffer while the codec loads.
     const owned = Buffer.from(request.metrics);
-    return prepareCompression(type).then(() => this.#export(instance, type, owned));
+    return loadCompressionCodec(type).then(() => this.#export(instance, type, owned));
   }
 
   #validatePush(instance: Instance, request: PushTelemetryRequest): number {

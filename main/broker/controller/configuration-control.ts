@@ -1,7 +1,7 @@
 // Validates config changes to topics, brokers, groups and client metrics subscriptions, and returns the metadata
 // records to write. Each resource succeeds or fails as a whole, with Kafka's error messages.
 
-import { isTrueSetting } from '../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import { compileTopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterConfigsRequest, AlterConfigsResponse } from '../../wire/protocol/messages/alter-configs.ts';
@@ -43,7 +43,7 @@ import {
   type ControllerResult,
   type RequestItemError,
 } from './decision.ts';
-import { buildElrRestoreRecord } from './partition-change.ts';
+import { buildRecordToRestoreElr } from './partition-change.ts';
 import { findTopicNameError } from './topic-names.ts';
 
 const minInSync = 'min.insync.replicas';
@@ -117,7 +117,7 @@ function clearElrRecords({ image }: ControllerDecisionContext, topicName: string
   for (const topic of image.topics.byName.values()) {
     if (topicName !== '' && topic.name !== topicName) continue;
     for (const [partitionId, partition] of topic.partitions) {
-      const kept = buildElrRestoreRecord({ topicId: topic.id, partitionId }, partition);
+      const kept = buildRecordToRestoreElr({ topicId: topic.id, partitionId }, partition);
       if (kept !== null) records.push(kept);
     }
   }
@@ -176,7 +176,7 @@ function validateTopic(view: ControllerDecisionContext, topic: string, values: R
     );
   }
   if (
-    isTrueSetting(values.get('remote.storage.enable')) &&
+    isBooleanSettingTrue(values.get('remote.storage.enable')) &&
     !view.settings.boolean('remote.log.storage.system.enable')
   ) {
     throw invalidConfig(

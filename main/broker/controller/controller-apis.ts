@@ -43,15 +43,15 @@ import { alterPartitionReassignments, listPartitionReassignments } from './reass
 import {
   createDelegationToken,
   expireDelegationToken,
-  emptyCreateTokenResponse,
-  noTokenTimestamp,
+  emptyTokenCreationResponse,
+  unsetTokenTimestamp,
   renewDelegationToken,
 } from './delegation-token-control.ts';
 import { alterUserScramCredentials } from './scram-control.ts';
 import { createPartitions, createTopics, deleteTopics } from './topic-control.ts';
 
 /** The sender of a request. For a forwarded request this is the original client, not the forwarding broker. */
-export type ControllerRequesterIdentity = Requester & QuotaClientIdentity;
+export type RequestSenderIdentity = Requester & QuotaClientIdentity;
 
 export type ControllerApi<Request = unknown, Response = unknown> = {
   readonly api: Api<Request, Response>;
@@ -62,7 +62,7 @@ export type ControllerApi<Request = unknown, Response = unknown> = {
     controller: QuorumController,
     request: Request,
     apiVersion: number,
-    client: ControllerRequesterIdentity,
+    client: RequestSenderIdentity,
   ): Promise<Response>;
   /** Builds the error response for a request that failed as a whole. */
   failed(request: Request, error: RequestItemError, apiVersion: number): Encodable<Response>;
@@ -185,16 +185,16 @@ function requesterApi<Q, P>(
 
 const forTokens: readonly ControllerApi[] = [
   requesterApi(createDelegationTokenApi, createDelegationToken, (_request, { errorCode }) => ({
-    ...emptyCreateTokenResponse,
+    ...emptyTokenCreationResponse,
     errorCode,
   })),
   requesterApi(renewDelegationTokenApi, renewDelegationToken, (_request, { errorCode }) => ({
     errorCode,
-    expiryTimestampMs: noTokenTimestamp,
+    expiryTimestampMs: unsetTokenTimestamp,
   })),
   requesterApi(expireDelegationTokenApi, expireDelegationToken, (_request, { errorCode }) => ({
     errorCode,
-    expiryTimestampMs: noTokenTimestamp,
+    expiryTimestampMs: unsetTokenTimestamp,
   })),
 ];
 

@@ -4,10 +4,10 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { AccessControl } from '../access/access.ts';
-import { serveAuthorized, wrapRoutesWithAuthorization } from '../access/guarded-routes.ts';
+import { authorizeAndServeRequest, wrapRoutesWithAuthorization } from '../access/guarded-routes.ts';
 import { addressFromBytes } from '../../core/ip-address.ts';
 import { anonymousPrincipal, type RequestContext, type Requester } from '../../wire/net/handler.ts';
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { encodeResponse, readRequestHeader } from '../../wire/protocol/headers.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { defaultPrincipalData } from '../../wire/protocol/messages/embedded-messages.ts';
@@ -17,7 +17,7 @@ import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { includesVersion } from '../../wire/protocol/versions.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { controllerApis, type ControllerApi } from './controller-apis.ts';
-import { ApiError, toItemError, type RequestItemError } from './decision.ts';
+import { ApiError, toRequestItemError, type RequestItemError } from './decision.ts';
 import type { QuorumController } from './quorum-controller.ts';
 
 const principalVersionBytes = 2;
@@ -32,11 +32,11 @@ export function createControllerRoutes(
   alsoForwarded: readonly Route[] = [],
 ): Route[] {
   const routes = controllerApis.map((served) =>
-    route(served.api, { listeners: ['controller'] }, (context, request) =>
+    defineRoute(served.api, { listeners: ['controller'] }, (context, request) =>
       serveRequest(controller, served, request, context),
     ),
   );
-  const envelope = route(envelopeApi, { listeners: ['controller'] }, (context: RequestContext, request) =>
+  const envelope = defineRoute(envelopeApi, { listeners: ['controller'] }, (context: RequestContext, request) =>
     serveEnvelope({ controller, access, alsoForwarded }, context, request),
   );
   return wrapRoutesWithAuthorization([...routes, envelope], access, 'controller');
@@ -47,7 +47,7 @@ export function createControllerRoutes(
  * and becomes UNKNOWN_SERVER_ERROR.
  */
 function errorOf(error: unknown): RequestItemError {
-  if (error instanceof ApiError) return toItemError(error);
+  if (error instanceof ApiError) return toRequestItemError(error);
   return { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR, errorMessage: errorMessage(error) };
 }
 
@@ -139,7 +139,7 @@ async function serveEnvelope(
       const guardContext = { ...client, apiVersion };
       response = await (access === null
         ? serve(request)
-        : serveAuthorized(access, 'controller', api.key, guardContext, request, serve));
+        : authorizeAndServeRequest(access, 'controller', api.key, guardContext, request, serve));
     } catch (error) {
       const failure = errorOf(error);
       if (failure.errorCode === ErrorCode.NOT_CONTROLLER) return envelopeError(ErrorCode.NOT_CONTROLLER);

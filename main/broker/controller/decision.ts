@@ -71,7 +71,10 @@ export type RequestItemError = { readonly errorCode: number; readonly errorMessa
 
 export const noError: RequestItemError = { errorCode: ErrorCode.NONE, errorMessage: null };
 
-export const toItemError = ({ code, errorMessage }: ApiError): RequestItemError => ({ errorCode: code, errorMessage });
+export const toRequestItemError = ({ code, errorMessage }: ApiError): RequestItemError => ({
+  errorCode: code,
+  errorMessage,
+});
 
 /**
  * Runs `action` for one item of a request, such as a topic. Returns `noError` on success, or the code and message of
@@ -82,7 +85,7 @@ export function runAndCatchApiError(action: () => void): RequestItemError {
     action();
     return noError;
   } catch (error) {
-    if (error instanceof ApiError) return toItemError(error);
+    if (error instanceof ApiError) return toRequestItemError(error);
     throw error;
   }
 }

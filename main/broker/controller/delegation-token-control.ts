@@ -33,17 +33,17 @@ const metadataVersionMin = 14;
 const userType = 'User';
 /** From this API version on, a token can be created for another owner, and the response includes the requester. */
 const requesterVersionMin = 3;
-export const noTokenTimestamp = -1;
+export const unsetTokenTimestamp = -1;
 
 /** The response fields for a request that created no token. */
-export const emptyCreateTokenResponse: Omit<CreateDelegationTokenResponse, 'errorCode'> = {
+export const emptyTokenCreationResponse: Omit<CreateDelegationTokenResponse, 'errorCode'> = {
   principalType: '',
   principalName: '',
   tokenRequesterPrincipalType: '',
   tokenRequesterPrincipalName: '',
-  issueTimestampMs: noTokenTimestamp,
-  expiryTimestampMs: noTokenTimestamp,
-  maxTimestampMs: noTokenTimestamp,
+  issueTimestampMs: unsetTokenTimestamp,
+  expiryTimestampMs: unsetTokenTimestamp,
+  maxTimestampMs: unsetTokenTimestamp,
   tokenId: '',
   hmac: Buffer.alloc(0),
   throttleTimeMs: 0,
@@ -58,7 +58,7 @@ export function createDelegationToken(
   const { settings, wallMs, random } = view;
   const owner = requestedTokenOwner(request, client);
   const named = {
-    ...emptyCreateTokenResponse,
+    ...emptyTokenCreationResponse,
     principalType: principalType(owner),
     principalName: principalName(owner),
     ...(apiVersion >= requesterVersionMin
@@ -177,7 +177,7 @@ function tokenErrorResult(errorCode: number): ControllerResult<Change> {
   // other error.
   return {
     records: [],
-    response: { errorCode, expiryTimestampMs: isRequestAllowed ? 0 : noTokenTimestamp, throttleTimeMs: 0 },
+    response: { errorCode, expiryTimestampMs: isRequestAllowed ? 0 : unsetTokenTimestamp, throttleTimeMs: 0 },
   };
 }
 

@@ -1,7 +1,7 @@
 // Metadata lookups used throughout the controller, such as whether a replica can lead, or a topic's effective
 // `min.insync.replicas`.
 
-import { isTrueSetting } from '../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import { configValues, ConfigResourceType, elrFeature, featureLevel } from '../metadata/settings-image.ts';
 import { isBrokerActive } from '../metadata/cluster-image.ts';
 import { brokerConfigValue } from '../metadata/configs/config-schema.ts';
@@ -61,5 +61,5 @@ export function effectiveMinInSyncReplicas(view: ControllerDecisionContext, topi
 }
 
 export function isUncleanElectionEnabled(view: ControllerDecisionContext, topic: string): boolean {
-  return isTrueSetting(topicSetting(view, topic, 'unclean.leader.election.enable'));
+  return isBooleanSettingTrue(topicSetting(view, topic, 'unclean.leader.election.enable'));
 }

@@ -92,7 +92,7 @@ export function buildPartitionChangeRecord(options: PartitionChangeOptions): Met
 }
 
 /** Returns a record that restores the ELR after a ClearElrRecord, or null if the partition does not need it. */
-export function buildElrRestoreRecord(
+export function buildRecordToRestoreElr(
   partitionKey: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {

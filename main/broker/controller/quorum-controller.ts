@@ -18,7 +18,7 @@ import type {
 } from '../../wire/protocol/messages/broker-registration.ts';
 import { BatchTooLargeError, NotLeaderError, type LeaderAndEpoch } from '../raft/contract.ts';
 import type { Clock, Random } from '../../runtime/runtime.ts';
-import { metadataTransactionsLevel } from '../metadata/features.ts';
+import { firstMetadataVersionWithTransactions } from '../metadata/features.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { QuotaClientIdentity } from '../metadata/client-quota-limits.ts';
@@ -420,7 +420,7 @@ function activationRecords(
         0,
       );
     const all = [...first, ...(levelOf(elrFeature) > 0 ? generateClusterMinIsrRecords(view) : [])];
-    if (levelOf(metadataVersionFeature) < metadataTransactionsLevel) return all;
+    if (levelOf(metadataVersionFeature) < firstMetadataVersionWithTransactions) return all;
     return [
       { name: 'BeginTransactionRecord', version: 0, value: { name: 'Bootstrap records' } },
       ...all,

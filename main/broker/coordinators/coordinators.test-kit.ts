@@ -123,7 +123,7 @@ export class InMemoryPartition {
   }
 }
 
-export class InMemoryPartitionHost implements CoordinatorPartitionAccess {
+export class InMemoryPartitionAccess implements CoordinatorPartitionAccess {
   readonly #partitions = new Map<number, InMemoryPartition>();
 
   partition(index: number): InMemoryPartition {
@@ -172,7 +172,7 @@ export type SyncGroupResult = Encodable<SyncGroupResponse>;
 /** A group coordinator with a single offsets partition, so that it owns every group. */
 export class GroupHarness {
   readonly world: SimulatedWorld;
-  readonly host = new InMemoryPartitionHost();
+  readonly host = new InMemoryPartitionAccess();
   readonly events: JournalEntry[] = [];
   readonly loadErrors: unknown[] = [];
   isLeadershipCertain = true;

@@ -42,7 +42,7 @@ export type ErrorInjection<Request, Response> = {
   readonly fetchSession: (sessionId: number, epoch: number) => readonly FetchSessionPartition[] | null;
 };
 
-export type ErrorRule<Request = unknown, Response = unknown> = (
+export type ErrorInjectionRule<Request = unknown, Response = unknown> = (
   injection: ErrorInjection<Request, Response>,
 ) => HandlerResult<Response>;
 
@@ -52,9 +52,9 @@ export type ErrorRule<Request = unknown, Response = unknown> = (
  */
 export function defineErrorInjectionRule<Request, Response>(
   _api: Api<Request, Response>,
-  apply: ErrorRule<Request, Response>,
-): ErrorRule {
-  return apply as unknown as ErrorRule;
+  apply: ErrorInjectionRule<Request, Response>,
+): ErrorInjectionRule {
+  return apply as unknown as ErrorInjectionRule;
 }
 
 /**
@@ -70,7 +70,7 @@ export function failWholeRequest<Request, Response>(
 }
 
 /** Injects an error for APIs whose response has a single, top-level error code. */
-export const topLevelErrorRule: ErrorRule = (injection) => failWholeRequest(injection, injection.error);
+export const topLevelErrorRule: ErrorInjectionRule = (injection) => failWholeRequest(injection, injection.error);
 
 /**
  * Builds a rule that fails the whole request with the error response that `respond` builds. Use it where a top-level
@@ -79,7 +79,7 @@ export const topLevelErrorRule: ErrorRule = (injection) => failWholeRequest(inje
 export function createWholeRequestErrorRule<Request, Response>(
   api: Api<Request, Response>,
   respond: (request: Request, error: InjectedError, version: number) => Encodable<Response>,
-): ErrorRule {
+): ErrorInjectionRule {
   return defineErrorInjectionRule(api, (injection) => {
     const { request, error, context, serve } = injection;
     const response = respond(request, error, context.apiVersion);
@@ -96,7 +96,7 @@ type ElementOf<List> = List extends readonly (infer Element)[] ? Element : never
  * Fails the selected topics of a request and serves the others. `requestKey` and `responseKey` name the lists of
  * topics, and `fail` builds the response entry for one failed topic.
  */
-export function failTopics<Request, Response, Q extends ListKey<Request>, P extends ListKey<Response>>(
+export function injectTopicErrors<Request, Response, Q extends ListKey<Request>, P extends ListKey<Response>>(
   injection: ErrorInjection<Request, Response>,
   [requestKey, responseKey]: readonly [Q, P],
   fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Encodable<ElementOf<Response[P]>>,
@@ -129,15 +129,15 @@ export function createPerTopicErrorRule<
   api: Api<Request, Response>,
   keys: readonly [Q, P],
   fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Encodable<ElementOf<Response[P]>>,
-): ErrorRule {
-  return defineErrorInjectionRule(api, (injection) => failTopics(injection, keys, fail));
+): ErrorInjectionRule {
+  return defineErrorInjectionRule(api, (injection) => injectTopicErrors(injection, keys, fail));
 }
 
 /**
  * Injects an error into a response that the handler has already built: each selected topic is replaced with
  * `fail(topic)`.
  */
-export function replaceTopicsWithErrors<Topic extends TopicReference>(
+export function injectErrorsIntoResponseTopics<Topic extends TopicReference>(
   { selects, claim }: Pick<ErrorInjection<unknown, unknown>, 'selects' | 'claim'>,
   topics: readonly Topic[] | undefined,
   fail: (topic: Topic) => Topic,

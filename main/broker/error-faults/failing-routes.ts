@@ -10,7 +10,7 @@ import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts'
 import type { BrokerErrorResponseFault } from '../../runtime/faulty/broker-faults.ts';
 import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
 import type { InjectedErrorRegistry } from './error-faults.ts';
-import type { ErrorRule, ErrorInjection, TopicReference } from './error-rule.ts';
+import type { ErrorInjectionRule, ErrorInjection, TopicReference } from './error-rule.ts';
 import { perTopicErrorRules } from './topic-rules.ts';
 import { wholeRequestErrorRules } from './whole-rules.ts';
 
@@ -21,7 +21,10 @@ export type ErrorInjectionOptions = {
   readonly fetchSession: ErrorInjection<unknown, unknown>['fetchSession'];
 };
 
-const rules: Readonly<Record<string, ErrorRule | undefined>> = { ...perTopicErrorRules, ...wholeRequestErrorRules };
+const rules: Readonly<Record<string, ErrorInjectionRule | undefined>> = {
+  ...perTopicErrorRules,
+  ...wholeRequestErrorRules,
+};
 const topicResourceType = 2;
 /** The first AddPartitionsToTxn version that only brokers send. */
 const brokerAddPartitionsFrom = 4;
@@ -42,7 +45,7 @@ export function wrapRoutesWithErrorInjection(routes: readonly Route[], options: 
 
 function serveWithFaults(
   { api, handler }: Route,
-  rule: ErrorRule,
+  rule: ErrorInjectionRule,
   { faults, topicName, fetchSession }: ErrorInjectionOptions,
   original: RequestContext,
   originalRequest: unknown,

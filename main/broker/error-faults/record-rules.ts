@@ -10,9 +10,9 @@ import { shareAcknowledgeApi } from '../../wire/protocol/messages/share-acknowle
 import { shareFetchApi } from '../../wire/protocol/messages/share-fetch.ts';
 import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
 import {
-  failTopics,
+  injectTopicErrors,
   failWholeRequest,
-  replaceTopicsWithErrors,
+  injectErrorsIntoResponseTopics,
   defineErrorInjectionRule,
   type FetchSessionPartition,
   type ErrorInjection,
@@ -21,7 +21,7 @@ import {
 export const produceRequestErrorRule = defineErrorInjectionRule(produceApi, (injection) => {
   let isFailed = false;
   const claim = (): boolean => (isFailed = injection.claim());
-  const result = failTopics({ ...injection, claim }, ['topicData', 'responses'], (topic, error) => ({
+  const result = injectTopicErrors({ ...injection, claim }, ['topicData', 'responses'], (topic, error) => ({
     name: topic.name,
     topicId: topic.topicId,
     partitionResponses: topic.partitionData.map(({ index }) => ({ index, baseOffset: -1, ...error })),
@@ -124,7 +124,7 @@ export const shareFetchErrorRule = defineErrorInjectionRule(shareFetchApi, (inje
   if (!isCarriedOut) return failShareTopics(injection);
   return mapResponse(serve(request), (response) => ({
     ...response,
-    responses: replaceTopicsWithErrors(injection, response.responses, ({ topicId, partitions = [] }) => ({
+    responses: injectErrorsIntoResponseTopics(injection, response.responses, ({ topicId, partitions = [] }) => ({
       topicId,
       partitions: partitions.map(({ partitionIndex, acknowledgeErrorCode }) => ({
         partitionIndex,
@@ -142,7 +142,7 @@ export const shareAcknowledgeErrorRule = defineErrorInjectionRule(shareAcknowled
   if (!isCarriedOut) return failShareTopics(injection);
   return mapResponse(serve(request), (response) => ({
     ...response,
-    responses: replaceTopicsWithErrors(injection, response.responses, ({ topicId, partitions = [] }) => ({
+    responses: injectErrorsIntoResponseTopics(injection, response.responses, ({ topicId, partitions = [] }) => ({
       topicId,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...error })),
     })),

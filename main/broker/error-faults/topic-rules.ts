@@ -1,6 +1,6 @@
 // Injects errors for the APIs whose responses have an error code for each topic or partition.
 
-import type { ApiWithTopicErrors } from '../../core/error-fault-apis.ts';
+import type { ApiWithPerTopicErrors } from '../../core/error-fault-apis.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../wire/protocol/messages/add-partitions-to-txn.ts';
 import { alterConfigsApi } from '../../wire/protocol/messages/alter-configs.ts';
@@ -28,12 +28,12 @@ import { txnOffsetCommitApi } from '../../wire/protocol/messages/txn-offset-comm
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { mapResponse } from '../access/guards/guard.ts';
 import {
-  failTopics,
+  injectTopicErrors,
   failWholeRequest,
-  replaceTopicsWithErrors,
+  injectErrorsIntoResponseTopics,
   defineErrorInjectionRule,
   createPerTopicErrorRule,
-  type ErrorRule,
+  type ErrorInjectionRule,
   type InjectedError,
 } from './error-rule.ts';
 import {
@@ -76,7 +76,7 @@ const metadataRule = defineErrorInjectionRule(metadataApi, (injection) => {
   if (failed.length === 0) {
     return mapResponse(serve(request), (response) => ({
       ...response,
-      topics: replaceTopicsWithErrors(injection, response.topics, ({ name, topicId }) => ({
+      topics: injectErrorsIntoResponseTopics(injection, response.topics, ({ name, topicId }) => ({
         name,
         topicId,
         errorCode,
@@ -123,10 +123,10 @@ const offsetFetchRule = defineErrorInjectionRule(offsetFetchApi, (injection) => 
   });
   return mapResponse(serve(request), (response) => ({
     ...response,
-    topics: replaceTopicsWithErrors(injection, response.topics, fail),
+    topics: injectErrorsIntoResponseTopics(injection, response.topics, fail),
     groups: response.groups?.map((group) => ({
       ...group,
-      topics: replaceTopicsWithErrors(injection, group.topics, fail),
+      topics: injectErrorsIntoResponseTopics(injection, group.topics, fail),
     })),
   }));
 });
@@ -143,7 +143,11 @@ const deleteTopicsRule = defineErrorInjectionRule(deleteTopicsApi, (injection) =
     serve: ({ topics }) => serve({ ...request, topicNames: topics.map(({ name }) => name ?? '') }),
   };
   const current = context.apiVersion >= deleteTopicsByIdFrom ? injection : byName;
-  return failTopics(current, ['topics', 'responses'], ({ name, topicId }, error) => ({ name, topicId, ...error }));
+  return injectTopicErrors(current, ['topics', 'responses'], ({ name, topicId }, error) => ({
+    name,
+    topicId,
+    ...error,
+  }));
 });
 
 const alterReplicaLogDirsRule = defineErrorInjectionRule(alterReplicaLogDirsApi, (injection) => {
@@ -171,7 +175,7 @@ const describeShareGroupOffsetsRule = defineErrorInjectionRule(describeShareGrou
     ...response,
     groups: response.groups?.map((group) => ({
       ...group,
-      topics: replaceTopicsWithErrors(injection, group.topics, (topic) => ({
+      topics: injectErrorsIntoResponseTopics(injection, group.topics, (topic) => ({
         ...topic,
         partitions: failPartitions(topic.partitions, { ...error, startOffset: -1 }),
       })),
@@ -185,13 +189,13 @@ const electLeadersRule = defineErrorInjectionRule(electLeadersApi, (injection) =
   // which ElectLeaders supports from version 1 on.
   if (failsWholeRequest && request.topicPartitions === null && context.apiVersion > 0)
     return failWholeRequest(injection, error);
-  return failTopics(injection, ['topicPartitions', 'replicaElectionResults'], ({ topic, partitions }) => ({
+  return injectTopicErrors(injection, ['topicPartitions', 'replicaElectionResults'], ({ topic, partitions }) => ({
     topic,
     partitionResult: partitions.map((partitionId) => ({ partitionId, ...error })),
   }));
 });
 
-export const perTopicErrorRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>> = {
+export const perTopicErrorRules: Readonly<Record<ApiWithPerTopicErrors, ErrorInjectionRule>> = {
   Produce: produceRequestErrorRule,
   Fetch: fetchErrorRule,
   ShareFetch: shareFetchErrorRule,
@@ -245,7 +249,7 @@ export const perTopicErrorRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>>
   DescribeTopicPartitions: defineErrorInjectionRule(describeTopicPartitionsApi, (injection) =>
     mapResponse(injection.serve(injection.request), (response) => ({
       ...response,
-      topics: replaceTopicsWithErrors(injection, response.topics, ({ name, topicId }) => ({
+      topics: injectErrorsIntoResponseTopics(injection, response.topics, ({ name, topicId }) => ({
         name,
         topicId,
         ...injection.error,

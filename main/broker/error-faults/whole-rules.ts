@@ -23,7 +23,7 @@ import {
   createWholeRequestErrorRule,
   defineErrorInjectionRule,
   topLevelErrorRule,
-  type ErrorRule,
+  type ErrorInjectionRule,
   type InjectedError,
 } from './error-rule.ts';
 
@@ -35,7 +35,7 @@ function failGroups(groupIds: readonly string[], error: InjectedError) {
   return groupIds.map((groupId) => ({ groupId, ...error }));
 }
 
-export const wholeRequestErrorRules: Readonly<Record<ApiWithoutPerTopicErrors, ErrorRule>> = {
+export const wholeRequestErrorRules: Readonly<Record<ApiWithoutPerTopicErrors, ErrorInjectionRule>> = {
   Heartbeat: topLevelErrorRule,
   SyncGroup: topLevelErrorRule,
   LeaveGroup: topLevelErrorRule,

@@ -2,7 +2,7 @@
 
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
 import type { ListenerKind } from '../../wire/net/handler.ts';
-import { route, type AdvertisedVersions, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type AdvertisedVersions, type Route } from '../../wire/net/route.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
 import { supportedFeatures } from '../metadata/features.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -18,7 +18,7 @@ export function apiVersionsRoute(
     minVersion: feature.minSupportedVersion,
     maxVersion: feature.maxSupportedVersion,
   }));
-  return route(
+  return defineRoute(
     apiVersionsApi,
     { listeners: [listener] },
     createApiVersionsHandler({

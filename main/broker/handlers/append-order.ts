@@ -5,7 +5,7 @@
  * A Produce request that has started appending its batches. `appended` settles once all the batches are in the log. It
  * is undefined if they were all appended synchronously.
  */
-export type InFlightProduceAppend<Response> = {
+export type InFlightProduceRequest<Response> = {
   readonly response: Response | Promise<Response>;
   readonly appended: Promise<void> | undefined;
 };
@@ -18,7 +18,7 @@ export class ProduceRequestQueue<Response> {
    * Calls `begin` to start a request's appends, as soon as the connection's earlier requests have finished theirs.
    * Returns the request's response.
    */
-  enqueue(connectionId: string, begin: () => InFlightProduceAppend<Response>): Response | Promise<Response> {
+  enqueue(connectionId: string, begin: () => InFlightProduceRequest<Response>): Response | Promise<Response> {
     const before = this.#unfinished.get(connectionId);
     const { response, appended } = before === undefined ? begin() : toInFlightAppend(before.then(begin));
     if (appended !== undefined) this.#queue(connectionId, appended);
@@ -36,7 +36,7 @@ export class ProduceRequestQueue<Response> {
 }
 
 export function toInFlightAppend<Response>(
-  queued: Promise<InFlightProduceAppend<Response>>,
-): InFlightProduceAppend<Response> {
+  queued: Promise<InFlightProduceRequest<Response>>,
+): InFlightProduceRequest<Response> {
   return { response: queued.then(({ response }) => response), appended: queued.then(({ appended }) => appended) };
 }

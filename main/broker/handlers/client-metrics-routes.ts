@@ -1,6 +1,6 @@
 // Routes for GetTelemetrySubscriptions and PushTelemetry, version 0 (KIP-714).
 
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { getTelemetrySubscriptionsApi } from '../../wire/protocol/messages/get-telemetry-subscriptions.ts';
 import { pushTelemetryApi } from '../../wire/protocol/messages/push-telemetry.ts';
 import type { ClientMetrics } from '../client-metrics/client-metrics.ts';
@@ -9,9 +9,9 @@ const onClient = { listeners: ['client'] } as const;
 
 export function clientMetricsRoutes(clientMetrics: ClientMetrics): Route[] {
   return [
-    route(getTelemetrySubscriptionsApi, onClient, (context, request) =>
+    defineRoute(getTelemetrySubscriptionsApi, onClient, (context, request) =>
       clientMetrics.getSubscriptions(context, request),
     ),
-    route(pushTelemetryApi, onClient, (context, request) => clientMetrics.push(context, request)),
+    defineRoute(pushTelemetryApi, onClient, (context, request) => clientMetrics.push(context, request)),
   ];
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { LoggerRegistry } from '../../core/loggers.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
-import { route } from '../../wire/net/route.ts';
+import { defineRoute } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import { createTestAccessControl } from '../access/access.test-kit.ts';
@@ -30,7 +30,7 @@ it('a logger level change on the controller listener waits until the ACLs are lo
     whenReady: new Promise<void>((resolve) => (ready = resolve)),
   });
   const loggers = new LoggerRegistry(['broker'], { broker: 'INFO' }, () => undefined);
-  const served = route(incrementalAlterConfigsApi, { listeners: ['controller'] }, () => ({ responses: [] }));
+  const served = defineRoute(incrementalAlterConfigsApi, { listeners: ['controller'] }, () => ({ responses: [] }));
   const { handler } = applyLoggerLevelChangesLocally(served, { access, loggers, nodeId: 1 });
   const configs = [{ name: 'broker', value: 'DEBUG', configOperation: 0 }];
   const resources = [{ resourceType: ConfigResourceType.BROKER_LOGGER, resourceName: '1', configs }];

@@ -9,7 +9,7 @@ import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
 import type { LoggerRegistry } from '../../core/loggers.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { encodeRequest } from '../../wire/protocol/headers.ts';
 import { alterConfigsApi } from '../../wire/protocol/messages/alter-configs.ts';
@@ -45,7 +45,7 @@ const deleteOperation = 1;
 
 export function configChangeRoutes(options: ConfigChangeRoutesOptions): Route[] {
   return [incrementalAlterConfigsApi as Api, alterConfigsApi as Api].map((api) =>
-    route(api, { listeners: ['client'] }, (context, request) =>
+    defineRoute(api, { listeners: ['client'] }, (context, request) =>
       change(options, api as unknown as Api<Request, Response>, context, request as Request),
     ),
   );

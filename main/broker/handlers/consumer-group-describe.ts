@@ -12,7 +12,7 @@ import type {
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { withAuthorizedGroupOperations } from './authorized-operations.ts';
 import { servesConsumerGroups, type GroupProtocolSettings } from './group-protocols.ts';
-import { deduplicateIfManyRepeats } from './repeated-names.ts';
+import { limitDuplicateNames } from './repeated-names.ts';
 
 export function createConsumerGroupDescribeHandler({
   groups,
@@ -27,7 +27,7 @@ export function createConsumerGroupDescribeHandler({
       return { groups: request.groupIds.map((groupId) => ({ groupId, errorCode })) };
     }
     const described = await Promise.all(
-      deduplicateIfManyRepeats(request.groupIds).map((groupId) => groups.describeConsumerGroup(groupId)),
+      limitDuplicateNames(request.groupIds).map((groupId) => groups.describeConsumerGroup(groupId)),
     );
     return {
       groups: described.map((group) => withAuthorizedGroupOperations(group, request.includeAuthorizedOperations)),

@@ -3,7 +3,7 @@
 
 import { assertDefined } from '../../core/assert.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { readResponseHeader } from '../../wire/protocol/headers.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';
@@ -44,7 +44,9 @@ export function forwardingRoutes(channel: ControllerChannel): Route[] {
   return forwardedApis
     .filter(({ api }) => !locallyValidatedApis.has(api.key))
     .map(({ api }) =>
-      route(api, { listeners: ['client'] }, (context, request) => forwardToController(channel, api, context, request)),
+      defineRoute(api, { listeners: ['client'] }, (context, request) =>
+        forwardToController(channel, api, context, request),
+      ),
     );
 }
 

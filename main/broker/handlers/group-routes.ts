@@ -2,7 +2,7 @@
 
 import type { AccessControl } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { consumerGroupDescribeApi } from '../../wire/protocol/messages/consumer-group-describe.ts';
 import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { deleteGroupsApi } from '../../wire/protocol/messages/delete-groups.ts';
@@ -53,20 +53,20 @@ export function createGroupApiRoutes(dependencies: GroupRoutesDependencies): Rou
   const { groups } = dependencies;
   const groupPartition = (groupId: string): number => groups.partitionFor(groupId);
   return [
-    route(findCoordinatorApi, onClient, createFindCoordinatorHandler({ ...dependencies, groupPartition })),
-    route(joinGroupApi, onClient, createJoinGroupHandler(dependencies)),
-    route(syncGroupApi, onClient, createSyncGroupHandler(dependencies)),
-    route(heartbeatApi, onClient, createHeartbeatHandler(dependencies)),
-    route(leaveGroupApi, onClient, createLeaveGroupHandler(dependencies)),
-    route(consumerGroupHeartbeatApi, onClient, createConsumerGroupHeartbeatHandler(dependencies)),
-    route(consumerGroupDescribeApi, onClient, createConsumerGroupDescribeHandler(dependencies)),
-    route(streamsGroupHeartbeatApi, onClient, createStreamsGroupHeartbeatHandler(dependencies)),
-    route(streamsGroupDescribeApi, onClient, createStreamsGroupDescribeHandler(dependencies)),
-    route(offsetCommitApi, onClient, createOffsetCommitHandler(dependencies)),
-    route(offsetFetchApi, onClient, createOffsetFetchHandler(dependencies)),
-    route(offsetDeleteApi, onClient, createOffsetDeleteHandler(dependencies)),
-    route(listGroupsApi, onClient, createListGroupsHandler(dependencies)),
-    route(describeGroupsApi, onClient, createDescribeGroupsHandler(dependencies)),
-    route(deleteGroupsApi, onClient, createDeleteGroupsHandler(dependencies)),
+    defineRoute(findCoordinatorApi, onClient, createFindCoordinatorHandler({ ...dependencies, groupPartition })),
+    defineRoute(joinGroupApi, onClient, createJoinGroupHandler(dependencies)),
+    defineRoute(syncGroupApi, onClient, createSyncGroupHandler(dependencies)),
+    defineRoute(heartbeatApi, onClient, createHeartbeatHandler(dependencies)),
+    defineRoute(leaveGroupApi, onClient, createLeaveGroupHandler(dependencies)),
+    defineRoute(consumerGroupHeartbeatApi, onClient, createConsumerGroupHeartbeatHandler(dependencies)),
+    defineRoute(consumerGroupDescribeApi, onClient, createConsumerGroupDescribeHandler(dependencies)),
+    defineRoute(streamsGroupHeartbeatApi, onClient, createStreamsGroupHeartbeatHandler(dependencies)),
+    defineRoute(streamsGroupDescribeApi, onClient, createStreamsGroupDescribeHandler(dependencies)),
+    defineRoute(offsetCommitApi, onClient, createOffsetCommitHandler(dependencies)),
+    defineRoute(offsetFetchApi, onClient, createOffsetFetchHandler(dependencies)),
+    defineRoute(offsetDeleteApi, onClient, createOffsetDeleteHandler(dependencies)),
+    defineRoute(listGroupsApi, onClient, createListGroupsHandler(dependencies)),
+    defineRoute(describeGroupsApi, onClient, createDescribeGroupsHandler(dependencies)),
+    defineRoute(deleteGroupsApi, onClient, createDeleteGroupsHandler(dependencies)),
   ];
 }

@@ -2,7 +2,7 @@
 // routes.
 
 import type { AccessControl } from '../access/access.ts';
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { alterReplicaLogDirsApi } from '../../wire/protocol/messages/alter-replica-log-dirs.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
 import { describeAclsApi } from '../../wire/protocol/messages/describe-acls.ts';
@@ -36,7 +36,7 @@ import type { ResolvedListeners } from '../listeners/listener-config.ts';
 import type { ProducerIdAllocator } from '../registration/producer-ids.ts';
 import type { ShareGroupServices } from '../share-services.ts';
 import type { TlsStores } from '../listeners/tls-stores.ts';
-import type { TransactionVerification } from '../transaction-verification.ts';
+import type { TransactionVerifier } from '../transaction-verification.ts';
 import { clientMetricsRoutes } from './client-metrics-routes.ts';
 import { createAlterReplicaLogDirsHandler } from './alter-replica-log-dirs.ts';
 import { configChangeRoutes } from './config-changes.ts';
@@ -60,7 +60,7 @@ import { createMetadataHandler } from './metadata.ts';
 import { createOffsetForLeaderEpochHandler } from './offset-for-leader-epoch.ts';
 import { createProduceHandler } from './produce.ts';
 import { securityRoutes } from './security.ts';
-import { shareRoutes } from './share-routes.ts';
+import { createShareGroupRoutes } from './share-routes.ts';
 import { transactionRoutes } from './transaction-routes.ts';
 
 export type HandlerDependencies = {
@@ -69,7 +69,7 @@ export type HandlerDependencies = {
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
-  readonly transactionVerification: TransactionVerification;
+  readonly transactionVerification: TransactionVerifier;
   readonly shares: ShareGroupServices;
   readonly clock: Clock;
   readonly loggers: BrokerLoggers;
@@ -99,9 +99,9 @@ export function clientRoutes(dependencies: HandlerDependencies): Route[] {
     ...configChangeRoutes(dependencies),
     describeAcls(dependencies),
     ...securityRoutes(),
-    route(describeDelegationTokenApi, onClient, createDescribeDelegationTokenHandler(dependencies)),
+    defineRoute(describeDelegationTokenApi, onClient, createDescribeDelegationTokenHandler(dependencies)),
     ...transactionRoutes(dependencies),
-    ...shareRoutes(dependencies),
+    ...createShareGroupRoutes(dependencies),
     ...clientMetricsRoutes(dependencies.clientMetrics),
     ...createGroupApiRoutes({
       access: dependencies.access,
@@ -123,38 +123,38 @@ function dataRoutes(dependencies: HandlerDependencies): Route[] {
   return [
     // Produce requests are pipelined: a connection's next request is read before the previous response is sent. That is
     // safe, because the Produce handler keeps the appends in request order.
-    route(produceApi, { ...onClient, isPipelined: true }, createProduceHandler(dependencies)),
-    route(fetchApi, { ...onClient, isPipelined: true }, createFetchHandler(dependencies)),
-    route(listOffsetsApi, onClient, createListOffsetsHandler(dependencies)),
-    route(offsetForLeaderEpochApi, onClient, createOffsetForLeaderEpochHandler(dependencies)),
-    route(deleteRecordsApi, onClient, createDeleteRecordsHandler(dependencies)),
-    route(alterReplicaLogDirsApi, onClient, createAlterReplicaLogDirsHandler(dependencies)),
-    route(describeLogDirsApi, onClient, createDescribeLogDirsHandler(dependencies)),
-    route(describeProducersApi, onClient, createDescribeProducersHandler({ replicas, hasTopic })),
-    route(initProducerIdApi, onClient, createInitProducerIdHandler(dependencies)),
+    defineRoute(produceApi, { ...onClient, isPipelined: true }, createProduceHandler(dependencies)),
+    defineRoute(fetchApi, { ...onClient, isPipelined: true }, createFetchHandler(dependencies)),
+    defineRoute(listOffsetsApi, onClient, createListOffsetsHandler(dependencies)),
+    defineRoute(offsetForLeaderEpochApi, onClient, createOffsetForLeaderEpochHandler(dependencies)),
+    defineRoute(deleteRecordsApi, onClient, createDeleteRecordsHandler(dependencies)),
+    defineRoute(alterReplicaLogDirsApi, onClient, createAlterReplicaLogDirsHandler(dependencies)),
+    defineRoute(describeLogDirsApi, onClient, createDescribeLogDirsHandler(dependencies)),
+    defineRoute(describeProducersApi, onClient, createDescribeProducersHandler({ replicas, hasTopic })),
+    defineRoute(initProducerIdApi, onClient, createInitProducerIdHandler(dependencies)),
   ];
 }
 
 function metadataRoutes(dependencies: HandlerDependencies): Route[] {
   const { image, settings, clusterId, nodeId, activeController, autoTopicCreation } = dependencies;
   return [
-    route(
+    defineRoute(
       metadataApi,
       onClient,
       createMetadataHandler({ image, settings, clusterId, nodeId, activeController, autoTopicCreation }),
     ),
-    route(describeTopicPartitionsApi, onClient, createDescribeTopicPartitionsHandler({ image, settings })),
-    route(describeClusterApi, onClient, describeCluster(dependencies)),
-    route(describeConfigsApi, onClient, createDescribeConfigsHandler(dependencies)),
-    route(describeClientQuotasApi, onClient, createDescribeClientQuotasHandler({ image })),
-    route(describeUserScramCredentialsApi, onClient, createDescribeUserScramCredentialsHandler({ image })),
-    route(listConfigResourcesApi, onClient, createListConfigResourcesHandler({ image })),
+    defineRoute(describeTopicPartitionsApi, onClient, createDescribeTopicPartitionsHandler({ image, settings })),
+    defineRoute(describeClusterApi, onClient, describeCluster(dependencies)),
+    defineRoute(describeConfigsApi, onClient, createDescribeConfigsHandler(dependencies)),
+    defineRoute(describeClientQuotasApi, onClient, createDescribeClientQuotasHandler({ image })),
+    defineRoute(describeUserScramCredentialsApi, onClient, createDescribeUserScramCredentialsHandler({ image })),
+    defineRoute(listConfigResourcesApi, onClient, createListConfigResourcesHandler({ image })),
   ];
 }
 
 /** The DescribeAcls route, served on the client and controller listeners. */
 function describeAcls({ image, access }: HandlerDependencies): Route {
-  return route(describeAclsApi, {}, createDescribeAclsHandler({ image, isAuthorizerOn: access !== null }));
+  return defineRoute(describeAclsApi, {}, createDescribeAclsHandler({ image, isAuthorizerOn: access !== null }));
 }
 
 function describeCluster({ image, clusterId, listeners, activeController }: HandlerDependencies) {
@@ -172,9 +172,9 @@ function describeCluster({ image, clusterId, listeners, activeController }: Hand
  */
 export function controllerListenerRoutes(dependencies: HandlerDependencies): Route[] {
   return [
-    route(describeClusterApi, { listeners: ['controller'] }, describeCluster(dependencies)),
-    route(describeConfigsApi, { listeners: ['controller'] }, createDescribeConfigsHandler(dependencies)),
-    route(
+    defineRoute(describeClusterApi, { listeners: ['controller'] }, describeCluster(dependencies)),
+    defineRoute(describeConfigsApi, { listeners: ['controller'] }, createDescribeConfigsHandler(dependencies)),
+    defineRoute(
       describeUserScramCredentialsApi,
       { listeners: ['controller'] },
       createDescribeUserScramCredentialsHandler(dependencies),

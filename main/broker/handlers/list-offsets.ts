@@ -9,7 +9,7 @@ import type { TimestampAndOffset } from '../log/log-types.ts';
 import type { ListOffsetsRequest, ListOffsetsResponse } from '../../wire/protocol/messages/list-offsets.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import type { Partition } from '../replication/partition.ts';
@@ -86,7 +86,7 @@ export function createListOffsetsHandler(
     } catch (error) {
       // A search by timestamp may need a compression codec that is not loaded yet. Load the codec and retry.
       if (!(error instanceof CodecNotLoadedError)) throw error;
-      return prepareCompression(error.codec).then(() => listOffsets(context, request));
+      return loadCompressionCodec(error.codec).then(() => listOffsets(context, request));
     }
   };
 }

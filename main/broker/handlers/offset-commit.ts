@@ -31,7 +31,7 @@ export function createOffsetCommitHandler({
     const result = groups.commitOffsets(request, known, context.apiVersion);
     const merge = (response: Encodable<OffsetCommitResponse>): Encodable<OffsetCommitResponse> => ({
       ...response,
-      topics: mergeCommitTopicResults(refused, response.topics ?? []),
+      topics: mergeOffsetCommitResults(refused, response.topics ?? []),
     });
     return result instanceof Promise ? result.then(merge) : merge(result);
   };
@@ -70,7 +70,7 @@ type CommittedTopic = {
 };
 
 /** Merges rejected and committed partitions, so that a topic with both appears only once in the response. */
-export function mergeCommitTopicResults<Topic extends CommittedTopic>(
+export function mergeOffsetCommitResults<Topic extends CommittedTopic>(
   refused: readonly Topic[],
   committed: readonly Topic[],
 ): Topic[] {

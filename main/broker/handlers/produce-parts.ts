@@ -132,7 +132,7 @@ function findPartition(
  * Whether the zstd codec must be loaded first, either to validate a compressed batch or because the topic compresses
  * with zstd.
  */
-export function needsCodecLoad(replicas: ReplicaManager, context: RequestContext, request: ProduceRequest): boolean {
+export function mustLoadZstdCodec(replicas: ReplicaManager, context: RequestContext, request: ProduceRequest): boolean {
   if (isCompressionReady('zstd')) return false;
   return request.topicData.some(({ name, topicId, partitionData }) =>
     partitionData.some(({ index, records }) => {

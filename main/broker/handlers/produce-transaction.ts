@@ -9,7 +9,7 @@ import { failedAppendOutcome } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
 import {
   toProduceVerificationError,
-  type TransactionVerification,
+  type TransactionVerifier,
   type PartitionVerificationResult,
 } from '../transaction-verification.ts';
 import type { ProducePartitionEntry, ProduceTopicEntry } from './produce-parts.ts';
@@ -27,7 +27,7 @@ const addsFrom = 12;
  * promise if the check must wait for the transaction coordinator.
  */
 export function verifyTransaction(
-  verification: TransactionVerification,
+  verification: TransactionVerifier,
   { apiVersion }: RequestContext,
   { transactionalId }: ProduceRequest,
   topics: readonly ProduceTopicEntry[],

@@ -13,13 +13,13 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import type { AppendOutcome, PartitionAppendRequest, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import type { TransactionVerification } from '../transaction-verification.ts';
-import { ProduceRequestQueue, toInFlightAppend, type InFlightProduceAppend } from './append-order.ts';
+import type { TransactionVerifier } from '../transaction-verification.ts';
+import { ProduceRequestQueue, toInFlightAppend, type InFlightProduceRequest } from './append-order.ts';
 import { LeaderHints } from './leader-hints.ts';
-import { needsCodecLoad, splitProduceRequest, type ProduceTopicEntry } from './produce-parts.ts';
+import { mustLoadZstdCodec, splitProduceRequest, type ProduceTopicEntry } from './produce-parts.ts';
 import { verifyTransaction } from './produce-transaction.ts';
 
 export type ProduceCounters = { produceRequests: number; failedProduceRequests: number };
@@ -27,7 +27,7 @@ export type ProduceCounters = { produceRequests: number; failedProduceRequests: 
 export type ProduceDependencies = {
   readonly clock: Clock;
   readonly replicas: ReplicaManager;
-  readonly transactionVerification: TransactionVerification;
+  readonly transactionVerification: TransactionVerifier;
   readonly counters: ProduceCounters;
 };
 
@@ -59,10 +59,10 @@ export function createProduceHandler(
    */
   let preparing: Promise<void> | null = null;
   return (context, request) => {
-    const needed = preparing === null && needsCodecLoad(replicas, context, request);
+    const needed = preparing === null && mustLoadZstdCodec(replicas, context, request);
     if (preparing === null && !needed) return serve(context, request);
     if (preparing === null) {
-      const done = prepareCompression('zstd').finally(() => {
+      const done = loadCompressionCodec('zstd').finally(() => {
         if (preparing === done) preparing = null;
       });
       preparing = done;
@@ -78,7 +78,7 @@ class ProduceRequests {
     this.#dependencies = dependencies;
   }
 
-  begin(context: RequestContext, request: ProduceRequest): InFlightProduceAppend<Response> {
+  begin(context: RequestContext, request: ProduceRequest): InFlightProduceRequest<Response> {
     const { replicas, counters, transactionVerification } = this.#dependencies;
     counters.produceRequests++;
     const topics = splitProduceRequest(replicas, context, request);
@@ -91,7 +91,7 @@ class ProduceRequests {
     context: RequestContext,
     request: ProduceRequest,
     topics: ProduceTopicEntry[],
-  ): InFlightProduceAppend<Response> {
+  ): InFlightProduceRequest<Response> {
     const targets: PartitionAppendRequest[] = [];
     for (const topic of topics) for (const part of topic.parts) if (part.target !== null) targets.push(part.target);
     const appendOptions = { acks: request.acks, timeoutMs: Math.max(0, request.timeoutMs), origin: 'client' } as const;
@@ -111,7 +111,7 @@ class ProduceRequests {
     topics: ProduceTopicEntry[],
     targets: readonly PartitionAppendRequest[],
     appendOptions: AppendOptions,
-  ): InFlightProduceAppend<Response> {
+  ): InFlightProduceRequest<Response> {
     const { clock, replicas } = this.#dependencies;
     const parts: ReturnType<ReplicaManager['appendRecords']>[] = [];
     const steps = function* (): Generator {

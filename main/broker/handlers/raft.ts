@@ -15,7 +15,7 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import type { RaftRequestHandlers } from '../raft/requests.ts';
 
 const onController = { listeners: ['controller'] } as const;
@@ -24,14 +24,16 @@ const onController = { listeners: ['controller'] } as const;
 export function raftRoutes(node: { readonly requests: RaftRequestHandlers }): Route[] {
   const { requests } = node;
   return [
-    route(voteApi, onController, (_context, request) => requests.vote(request)),
-    route(beginQuorumEpochApi, onController, (_context, request) => requests.beginQuorumEpoch(request)),
-    route(endQuorumEpochApi, onController, (_context, request) => requests.endQuorumEpoch(request)),
-    route(fetchApi, onController, (_context, request) => requests.fetch(request)),
-    route(fetchSnapshotApi, onController, (_context, request) => requests.fetchSnapshot(request)),
-    route(describeQuorumApi, onController, ({ apiVersion }, request) => requests.describeQuorum(request, apiVersion)),
-    route(updateRaftVoterApi, onController, (_context, request) => requests.updateRaftVoter(request)),
-    route(addRaftVoterApi, onController, (_context, request) => requests.addRaftVoter(request)),
-    route(removeRaftVoterApi, onController, (_context, request) => requests.removeRaftVoter(request)),
+    defineRoute(voteApi, onController, (_context, request) => requests.vote(request)),
+    defineRoute(beginQuorumEpochApi, onController, (_context, request) => requests.beginQuorumEpoch(request)),
+    defineRoute(endQuorumEpochApi, onController, (_context, request) => requests.endQuorumEpoch(request)),
+    defineRoute(fetchApi, onController, (_context, request) => requests.fetch(request)),
+    defineRoute(fetchSnapshotApi, onController, (_context, request) => requests.fetchSnapshot(request)),
+    defineRoute(describeQuorumApi, onController, ({ apiVersion }, request) =>
+      requests.describeQuorum(request, apiVersion),
+    ),
+    defineRoute(updateRaftVoterApi, onController, (_context, request) => requests.updateRaftVoter(request)),
+    defineRoute(addRaftVoterApi, onController, (_context, request) => requests.addRaftVoter(request)),
+    defineRoute(removeRaftVoterApi, onController, (_context, request) => requests.removeRaftVoter(request)),
   ];
 }

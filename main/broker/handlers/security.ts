@@ -2,7 +2,7 @@
 // already completed it. A real SASL exchange is handled by the authenticators in main/wire/net/sasl and never reaches
 // these routes.
 
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeDelegationTokenApi } from '../../wire/protocol/messages/describe-delegation-token.ts';
 import { saslAuthenticateApi } from '../../wire/protocol/messages/sasl-authenticate.ts';
@@ -21,10 +21,10 @@ const noTokens = { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
  */
 export function securityRoutes(): Route[] {
   return [
-    route(saslHandshakeApi, {}, () => ({ errorCode: ErrorCode.ILLEGAL_SASL_STATE })),
-    route(saslAuthenticateApi, {}, () => alreadyDone),
+    defineRoute(saslHandshakeApi, {}, () => ({ errorCode: ErrorCode.ILLEGAL_SASL_STATE })),
+    defineRoute(saslAuthenticateApi, {}, () => alreadyDone),
     // On the controller listener, DescribeDelegationToken gets a fixed response. The client listener has a real handler
     // for this API.
-    route(describeDelegationTokenApi, { listeners: ['controller'] }, () => noTokens),
+    defineRoute(describeDelegationTokenApi, { listeners: ['controller'] }, () => noTokens),
   ];
 }

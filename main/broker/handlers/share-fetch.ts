@@ -10,7 +10,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import type { ShareTopicAuthorizer } from '../share-delivery/share-requests.ts';
+import type { TopicAuthorizer } from '../share-delivery/share-requests.ts';
 import type { ShareGroupServices } from '../share-services.ts';
 import { servesShareGroups } from './group-protocols.ts';
 import { needsLeaderHint, LeaderHints } from './leader-hints.ts';
@@ -40,7 +40,7 @@ export function createShareFetchHandler({
  * Builds a function that returns the error code for a share group member's access to a topic: an authorization failure,
  * an error injected by a fault, or NONE.
  */
-export function createShareAccessCheck(access: AccessControl | null, context: RequestContext): ShareTopicAuthorizer {
+export function createShareAccessCheck(access: AccessControl | null, context: RequestContext): TopicAuthorizer {
   return (topic) =>
     access === null || access.topic(context, AclOperation.READ, topic)
       ? (context.injectedTopicError?.(topic) ?? ErrorCode.NONE)

@@ -5,7 +5,7 @@ import type { AccessControl } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { ShareGroupService } from '../coordinators/group/share/share-groups.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { alterShareGroupOffsetsApi } from '../../wire/protocol/messages/alter-share-group-offsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../wire/protocol/messages/delete-share-group-offsets.ts';
@@ -27,7 +27,7 @@ import { createShareAcknowledgeHandler } from './share-acknowledge.ts';
 import { createShareFetchHandler } from './share-fetch.ts';
 import { createShareGroupDescribeHandler } from './share-group-describe.ts';
 
-export type ShareRoutesDependencies = {
+export type ShareGroupRoutesDependencies = {
   readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
   readonly shares: ShareGroupServices;
@@ -39,44 +39,44 @@ const onClient = { listeners: ['client'] } as const;
 const unsupported = { errorCode: ErrorCode.UNSUPPORTED_VERSION } as const;
 const unavailable = { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE } as const;
 
-export function shareRoutes(dependencies: ShareRoutesDependencies): Route[] {
+export function createShareGroupRoutes(dependencies: ShareGroupRoutesDependencies): Route[] {
   const { shares } = dependencies;
   const { coordinator } = shares;
   return [
     ...memberRoutes(dependencies),
-    route(shareFetchApi, onClient, createShareFetchHandler(dependencies)),
-    route(shareAcknowledgeApi, onClient, createShareAcknowledgeHandler(dependencies)),
-    route(initializeShareGroupStateApi, onClient, (_context, request) => coordinator.initialize(request)),
-    route(readShareGroupStateApi, onClient, (_context, request) => coordinator.read(request)),
-    route(writeShareGroupStateApi, onClient, (_context, request) => coordinator.write(request)),
-    route(deleteShareGroupStateApi, onClient, (_context, request) => coordinator.delete(request)),
-    route(readShareGroupStateSummaryApi, onClient, (_context, request) => coordinator.readSummary(request)),
+    defineRoute(shareFetchApi, onClient, createShareFetchHandler(dependencies)),
+    defineRoute(shareAcknowledgeApi, onClient, createShareAcknowledgeHandler(dependencies)),
+    defineRoute(initializeShareGroupStateApi, onClient, (_context, request) => coordinator.initialize(request)),
+    defineRoute(readShareGroupStateApi, onClient, (_context, request) => coordinator.read(request)),
+    defineRoute(writeShareGroupStateApi, onClient, (_context, request) => coordinator.write(request)),
+    defineRoute(deleteShareGroupStateApi, onClient, (_context, request) => coordinator.delete(request)),
+    defineRoute(readShareGroupStateSummaryApi, onClient, (_context, request) => coordinator.readSummary(request)),
   ];
 }
 
 /** The routes that the group coordinator serves. */
-function memberRoutes({ groups, image }: ShareRoutesDependencies): Route[] {
+function memberRoutes({ groups, image }: ShareGroupRoutesDependencies): Route[] {
   /** Returns the group coordinator's share groups, or the error to respond with if they are unavailable. */
   const shareGroupsOrError = (): ShareGroupService | typeof unsupported | typeof unavailable =>
     servesShareGroups(image()) ? (groups.shares ?? unavailable) : unsupported;
   return [
-    route(shareGroupHeartbeatApi, onClient, (context, request) => {
+    defineRoute(shareGroupHeartbeatApi, onClient, (context, request) => {
       const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.heartbeat(getClientIdentity(context), request);
     }),
-    route(shareGroupDescribeApi, onClient, createShareGroupDescribeHandler(shareGroupsOrError)),
-    route(describeShareGroupOffsetsApi, onClient, async (_context, request) => {
+    defineRoute(shareGroupDescribeApi, onClient, createShareGroupDescribeHandler(shareGroupsOrError)),
+    defineRoute(describeShareGroupOffsetsApi, onClient, async (_context, request) => {
       const shares = shareGroupsOrError();
       const described = request.groups.map((group) =>
         'errorCode' in shares ? { groupId: group.groupId, ...shares } : shares.describeOffsets(group),
       );
       return { groups: await Promise.all(described) };
     }),
-    route(alterShareGroupOffsetsApi, onClient, (_context, request) => {
+    defineRoute(alterShareGroupOffsetsApi, onClient, (_context, request) => {
       const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.alterOffsets(request);
     }),
-    route(deleteShareGroupOffsetsApi, onClient, (_context, request) => {
+    defineRoute(deleteShareGroupOffsetsApi, onClient, (_context, request) => {
       const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.deleteOffsets(request);
     }),

@@ -3,7 +3,7 @@
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { TransactionCoordinator } from '../coordinators/transaction/transaction-coordinator.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { route, type Route } from '../../wire/net/route.ts';
+import { defineRoute, type Route } from '../../wire/net/route.ts';
 import { addOffsetsToTxnApi } from '../../wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../wire/protocol/messages/add-partitions-to-txn.ts';
 import { describeTransactionsApi } from '../../wire/protocol/messages/describe-transactions.ts';
@@ -13,7 +13,7 @@ import { txnOffsetCommitApi } from '../../wire/protocol/messages/txn-offset-comm
 import { writeTxnMarkersApi } from '../../wire/protocol/messages/write-txn-markers.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { TransactionVerification } from '../transaction-verification.ts';
+import type { TransactionVerifier } from '../transaction-verification.ts';
 import { createAddOffsetsToTxnHandler } from './add-offsets-to-txn.ts';
 import { createAddPartitionsToTxnHandler } from './add-partitions-to-txn.ts';
 import { createDescribeTransactionsHandler } from './describe-transactions.ts';
@@ -26,7 +26,7 @@ export type TransactionRoutesDependencies = {
   readonly transactions: TransactionCoordinator;
   readonly groups: GroupCoordinator;
   readonly replicas: ReplicaManager;
-  readonly transactionVerification: TransactionVerification;
+  readonly transactionVerification: TransactionVerifier;
   readonly image: () => MetadataImage;
   readonly clock: Clock;
   /** How long a marker append may wait for replication (`request.timeout.ms`). */
@@ -37,12 +37,12 @@ const onClient = { listeners: ['client'] } as const;
 
 export function transactionRoutes(dependencies: TransactionRoutesDependencies): Route[] {
   return [
-    route(addPartitionsToTxnApi, onClient, createAddPartitionsToTxnHandler(dependencies)),
-    route(addOffsetsToTxnApi, onClient, createAddOffsetsToTxnHandler(dependencies)),
-    route(endTxnApi, onClient, createEndTxnHandler(dependencies)),
-    route(txnOffsetCommitApi, onClient, createTxnOffsetCommitHandler(dependencies)),
-    route(writeTxnMarkersApi, onClient, createWriteTxnMarkersHandler(dependencies)),
-    route(describeTransactionsApi, onClient, createDescribeTransactionsHandler(dependencies)),
-    route(listTransactionsApi, onClient, createListTransactionsHandler(dependencies)),
+    defineRoute(addPartitionsToTxnApi, onClient, createAddPartitionsToTxnHandler(dependencies)),
+    defineRoute(addOffsetsToTxnApi, onClient, createAddOffsetsToTxnHandler(dependencies)),
+    defineRoute(endTxnApi, onClient, createEndTxnHandler(dependencies)),
+    defineRoute(txnOffsetCommitApi, onClient, createTxnOffsetCommitHandler(dependencies)),
+    defineRoute(writeTxnMarkersApi, onClient, createWriteTxnMarkersHandler(dependencies)),
+    defineRoute(describeTransactionsApi, onClient, createDescribeTransactionsHandler(dependencies)),
+    defineRoute(listTransactionsApi, onClient, createListTransactionsHandler(dependencies)),
   ];
 }

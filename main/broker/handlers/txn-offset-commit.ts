@@ -15,13 +15,13 @@ import type {
 } from '../../wire/protocol/messages/txn-offset-commit.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import { mergeCommitTopicResults } from './offset-commit.ts';
-import type { TransactionVerificationMode, TransactionVerification } from '../transaction-verification.ts';
+import { mergeOffsetCommitResults } from './offset-commit.ts';
+import type { TransactionVerificationMode, TransactionVerifier } from '../transaction-verification.ts';
 
 export type TxnOffsetCommitDependencies = {
   readonly groups: GroupCoordinator;
   readonly replicas: ReplicaManager;
-  readonly transactionVerification: TransactionVerification;
+  readonly transactionVerification: TransactionVerifier;
   readonly image: () => MetadataImage;
 };
 
@@ -49,7 +49,7 @@ export function createTxnOffsetCommitHandler(
         errorCode: errorCodeForVersion(row.errorCode ?? ErrorCode.NONE, apiVersion),
       })),
     }));
-    return { topics: mergeCommitTopicResults(refused, committed) };
+    return { topics: mergeOffsetCommitResults(refused, committed) };
   };
 }
 

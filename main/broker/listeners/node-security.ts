@@ -10,7 +10,7 @@ import { logIn } from '../../wire/net/sasl/sasl-client.ts';
 import type { ListenerTls } from '../../wire/net/tls/listener-tls.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ResolvedListeners, NodeListener } from './listener-config.ts';
-import { readPeerCredentials, createSaslAuthentication, type PeerMechanismSetting } from './sasl-startup.ts';
+import { readPeerCredentials, createSaslAuthentication, type InterNodeSaslMechanismSetting } from './sasl-startup.ts';
 import { TlsStores } from './tls-stores.ts';
 
 export type NodeSecurityOptions = {
@@ -59,7 +59,7 @@ export class NodeSecurity {
     };
   }
 
-  #peerAuthentication(listener: NodeListener, mechanismSetting: PeerMechanismSetting): PeerAuthentication {
+  #peerAuthentication(listener: NodeListener, mechanismSetting: InterNodeSaslMechanismSetting): PeerAuthentication {
     const { settings, runtime } = this.#options;
     const tls = () => this.stores.of(listener)?.client ?? null;
     if (!usesSasl(listener)) return { security: { tls, logIn: null }, principal: this.#nameByCertificate(listener) };

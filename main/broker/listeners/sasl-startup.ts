@@ -118,7 +118,8 @@ function plainUsers(settings: BrokerSettings, listener: ListenerAddress): Readon
 }
 
 /** The settings that select the SASL mechanism for connections to other brokers and to controllers. */
-export type PeerMechanismSetting = 'sasl.mechanism.inter.broker.protocol' | 'sasl.mechanism.controller.protocol';
+export type InterNodeSaslMechanismSetting =
+  'sasl.mechanism.inter.broker.protocol' | 'sasl.mechanism.controller.protocol';
 
 /**
  * Returns the SASL credentials with which this node logs in to other nodes. As in Kafka, they are the `username` and
@@ -127,7 +128,7 @@ export type PeerMechanismSetting = 'sasl.mechanism.inter.broker.protocol' | 'sas
  */
 export function readPeerCredentials(
   startup: Pick<SaslSetupOptions, 'settings' | 'listener'>,
-  setting: PeerMechanismSetting,
+  setting: InterNodeSaslMechanismSetting,
 ): PasswordCredentials {
   const { settings, listener } = startup;
   const mechanism = settings.text(setting) ?? '';

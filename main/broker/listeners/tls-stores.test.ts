@@ -5,7 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getTestCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
-import { createAuthority, issueCertificate, type CertificateWithKey } from '../../cluster/security/certificates.ts';
+import {
+  createCertificateAuthority,
+  issueCertificate,
+  type CertificateWithKey,
+} from '../../cluster/security/certificates.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import { resolveListeners } from './listener-config.ts';
@@ -116,7 +120,7 @@ describe('TlsStores', () => {
 
   it('rejects changes to the inter-broker listener that would break trust between nodes', async () => {
     const now = Date.now();
-    const authority = await createAuthority('CN=New', { startsMs: now - dayMs, endsMs: now + dayMs });
+    const authority = await createCertificateAuthority('CN=New', { startsMs: now - dayMs, endsMs: now + dayMs });
     const foreign = file('foreign.pem', await renewed('CN=broker', hosts, authority));
     expect(stores().validate(at('outside', foreign))).toBeNull();
     expect(stores().validate(at('inside', foreign))).toBe('the other nodes would not trust the new certificate');

@@ -2,7 +2,7 @@
 // can replace them at run time, and setting the same path again reloads the file. As in Kafka, the broker validates
 // such a change before forwarding it to the controller.
 
-import { isTrueSetting } from '../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
 import { readCertificateSubject } from '../../wire/net/tls/distinguished-name.ts';
@@ -105,7 +105,7 @@ export class TlsStores {
     before: TlsContext,
     after: TlsContext,
   ): string | null {
-    const allows = (setting: string): boolean => isTrueSetting(readListenerSetting(settings, listener, setting));
+    const allows = (setting: string): boolean => isBooleanSettingTrue(readListenerSetting(settings, listener, setting));
     const [old, next] = [before, after].map(({ certificate }) => readCertificateSubject(certificate));
     if (!allows('ssl.allow.dn.changes') && old?.toLowerCase() !== next?.toLowerCase()) {
       return `Keystore DistinguishedName does not match:  existing={alias=kafka, DN=${old}}, new={alias=kafka, DN=${next}}`;

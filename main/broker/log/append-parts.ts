@@ -8,7 +8,7 @@ import type { AppendResult } from './log-types.ts';
  * Splits the records at batch boundaries into parts of at most `bytesMax`, and appends each part. A batch larger than
  * `bytesMax` forms its own part. Stops at the first part for which `append` returns null.
  */
-export function appendInParts(
+export function appendInSizeLimitedParts(
   records: Buffer,
   bytesMax: number,
   append: (part: Buffer) => AppendResult | null,

@@ -76,7 +76,7 @@ export function toAppendResult(validated: ValidatedAppend, logStartOffset: Offse
 }
 
 /** The result for a duplicate batch, with the offsets and timestamp of the original append. */
-export function appendResultForDuplicate(
+export function toDuplicateAppendResult(
   known: BatchMetadata,
   validated: ValidatedAppend,
   logStartOffset: Offset,

@@ -8,7 +8,15 @@ import { readBatchRecords } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, createManualClock, openTestLog, record, startMs, type ManualClock } from './log.test-kit.ts';
+import {
+  append,
+  batchOf,
+  createManualClock,
+  openTestLog,
+  buildTestRecord,
+  testStartTimeMs,
+  type ManualClock,
+} from './log.test-kit.ts';
 import type { PartitionLog } from './partition-log.ts';
 
 const settings = {
@@ -66,8 +74,8 @@ function fill(log: PartitionLog, batches: number, seed: number): void {
     const isTransactional = producerId > 0;
     const records = Array.from({ length: 1 + random.below(4) }, (_, position) => {
       const key = `k${random.below(12)}`;
-      if (random.below(6) === 0) return { key: Buffer.from(key), value: null, timestamp: startMs + index };
-      return record(`${index}.${position}`.padEnd(random.below(30), '-'), startMs + index, key);
+      if (random.below(6) === 0) return { key: Buffer.from(key), value: null, timestamp: testStartTimeMs + index };
+      return buildTestRecord(`${index}.${position}`.padEnd(random.below(30), '-'), testStartTimeMs + index, key);
     });
     const sequence = open.get(producerId) ?? 0;
     const compression = random.below(3) === 0 ? 'gzip' : 'none';
@@ -86,7 +94,7 @@ function end(log: PartitionLog, producerId: number, type: 'ABORT' | 'COMMIT'): v
     partitionLeaderEpoch: 0,
     producerId,
     producerEpoch: 0,
-    timestampMs: startMs,
+    timestampMs: testStartTimeMs,
     type,
     coordinatorEpoch: 1,
   });
@@ -111,7 +119,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
     fill(log, 80, seed);
     const before = values(log);
     const { logEndOffset, sizeBytes } = log;
-    expect(cleanAll(log, startMs)).toBe(logEndOffset);
+    expect(cleanAll(log, testStartTimeMs)).toBe(logEndOffset);
     const after = values(log);
     expect(after).toEqual(latest(before));
     expect(log.sizeBytes).toBeLessThan(sizeBytes / 2);
@@ -126,8 +134,8 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
     const log = open(newDisk(), createManualClock(), 1_000_000);
     fill(log, 80, seed);
     const before = values(log);
-    cleanAll(log, startMs);
-    append(log, [record('after', startMs, 'new')]);
+    cleanAll(log, testStartTimeMs);
+    append(log, [buildTestRecord('after', testStartTimeMs, 'new')]);
     log.updateHighWatermark(log.logEndOffset);
     const [last, ...others] = values(log).reverse();
     expect(last?.value).toBe('after');
@@ -144,9 +152,9 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
       fill(log, 40, seed);
       log.flush();
       const before = values(log);
-      const range = log.cleaningRange(null, startMs);
+      const range = log.cleaningRange(null, testStartTimeMs);
       if (range === null) throw new Error('there is nothing to clean');
-      const steps = log.clean(range, startMs);
+      const steps = log.clean(range, testStartTimeMs);
       let isDone = false;
       for (let count = 0; count < stopAfter && !isDone; count++) {
         const step = steps.next();
@@ -170,31 +178,34 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
 test('a tombstone is kept for delete.retention.ms after it is first compacted, and then removed', () => {
   const clock = createManualClock();
   const log = open(newDisk(), clock);
-  append(log, [record('old', startMs, 'a')]);
-  append(log, [{ key: Buffer.from('a'), value: null, timestamp: startMs }, record('b', startMs, 'b')]);
+  append(log, [buildTestRecord('old', testStartTimeMs, 'a')]);
+  append(log, [
+    { key: Buffer.from('a'), value: null, timestamp: testStartTimeMs },
+    buildTestRecord('b', testStartTimeMs, 'b'),
+  ]);
   log.roll();
-  const cleanedTo = cleanAll(log, startMs);
+  const cleanedTo = cleanAll(log, testStartTimeMs);
   expect(values(log)).toEqual([
     { offset: 1, key: 'a', value: null },
     { offset: 2, key: 'b', value: 'b' },
   ]);
-  append(log, [record('more', startMs, 'c')]);
+  append(log, [buildTestRecord('more', testStartTimeMs, 'c')]);
   log.roll();
-  const again = cleanAll(log, startMs + 999, cleanedTo);
+  const again = cleanAll(log, testStartTimeMs + 999, cleanedTo);
   expect(values(log).map((each) => each.key)).toEqual(['a', 'b', 'c']);
-  append(log, [record('even more', startMs, 'd')]);
+  append(log, [buildTestRecord('even more', testStartTimeMs, 'd')]);
   log.roll();
-  cleanAll(log, startMs + 1000, again);
+  cleanAll(log, testStartTimeMs + 1000, again);
   expect(values(log).map((each) => each.key)).toEqual(['b', 'c', 'd']);
 });
 
 test("a producer's last batch is kept as an empty batch, which preserves its sequence number", () => {
   const disk = newDisk();
   const log = open(disk);
-  append(log, [record('1', startMs, 'a')], { producerId: 7, producerEpoch: 0, baseSequence: 0 });
-  append(log, [record('2', startMs, 'a')]);
+  append(log, [buildTestRecord('1', testStartTimeMs, 'a')], { producerId: 7, producerEpoch: 0, baseSequence: 0 });
+  append(log, [buildTestRecord('2', testStartTimeMs, 'a')]);
   log.roll();
-  cleanAll(log, startMs);
+  cleanAll(log, testStartTimeMs);
   expect(values(log)).toEqual([{ offset: 1, key: 'a', value: '2' }]);
   const batches = log.read(0, 1000, 'log-end', true).records.flatMap((chunk) => [...iterateBatches(chunk)]);
   expect(batches.map((batch) => [batch.producerId, batch.recordCount])).toEqual([
@@ -205,22 +216,27 @@ test("a producer's last batch is kept as an empty batch, which preserves its seq
 
 test('does not compact the active segment or records above the last stable offset', () => {
   const log = open(newDisk());
-  append(log, [record('1', startMs, 'a')]);
-  append(log, [record('2', startMs, 'a')]);
-  expect(log.cleaningRange(null, startMs)).toBe(null);
+  append(log, [buildTestRecord('1', testStartTimeMs, 'a')]);
+  append(log, [buildTestRecord('2', testStartTimeMs, 'a')]);
+  expect(log.cleaningRange(null, testStartTimeMs)).toBe(null);
   log.roll();
-  append(log, [record('3', startMs, 'a')], { producerId: 1, producerEpoch: 0, baseSequence: 0, isTransactional: true });
+  append(log, [buildTestRecord('3', testStartTimeMs, 'a')], {
+    producerId: 1,
+    producerEpoch: 0,
+    baseSequence: 0,
+    isTransactional: true,
+  });
   log.roll();
-  expect(log.cleaningRange(null, startMs)).toMatchObject({ firstUncleanableOffset: 2, dirtyRatio: 1 });
-  expect(cleanAll(log, startMs)).toBe(2);
+  expect(log.cleaningRange(null, testStartTimeMs)).toMatchObject({ firstUncleanableOffset: 2, dirtyRatio: 1 });
+  expect(cleanAll(log, testStartTimeMs)).toBe(2);
 });
 
 test('truncating the log abandons a compaction in progress', () => {
   const log = open(newDisk());
   fill(log, 40, 3);
-  const range = log.cleaningRange(null, startMs);
+  const range = log.cleaningRange(null, testStartTimeMs);
   if (range === null) throw new Error('there is nothing to clean');
-  const steps = log.clean(range, startMs);
+  const steps = log.clean(range, testStartTimeMs);
   steps.next();
   log.truncateTo(5);
   const rest = values(log);

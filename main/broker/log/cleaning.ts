@@ -28,7 +28,7 @@ import type { Segment } from './segment.ts';
  * A running compaction pass. The generator yields either the number of bytes read and written since the last yield, or
  * a promise that the caller must await before resuming the generator.
  */
-export type CompactionPassGenerator = Generator<number | Promise<void>, number | null, undefined>;
+export type RunningCompactionPass = Generator<number | Promise<void>, number | null, undefined>;
 
 /** The approximate number of bytes that a compaction pass reads between two yields of its generator. */
 const pieceBytes = 256 * 1024;
@@ -55,7 +55,7 @@ export type CleanableLog = {
 };
 
 /** Runs one pass. Returns the new first dirty offset, or null if the pass was abandoned. */
-export function* compactLog(log: CleanableLog, range: CleaningRange): CompactionPassGenerator {
+export function* compactLog(log: CleanableLog, range: CleaningRange): RunningCompactionPass {
   const map = new OffsetMap();
   yield* buildMap(log, range, map);
   if (log.isStale()) return null;

@@ -5,7 +5,7 @@ import { fileInUseRetryMs } from './partition-directory.ts';
 
 type Removal = { readonly path: string; readonly dueMs: number };
 
-export class DeletedLogRemover {
+export class DelayedDirectoryRemover {
   readonly #disk: Disk;
   readonly #clock: Clock;
   readonly #onFailure: (error: unknown) => void;

@@ -13,13 +13,13 @@ import type { PartitionDirectory } from './partition-directory.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import type { Segment } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
-import type { UnsyncedChangeMarkers } from './unsynced-markers.ts';
+import type { UnsyncedChangeMarkerFiles } from './unsynced-markers.ts';
 
 export type RecoveryPointTrackerOptions = {
   readonly segments: SegmentList;
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
-  readonly marks: UnsyncedChangeMarkers;
+  readonly marks: UnsyncedChangeMarkerFiles;
   readonly clock: Clock;
   readonly recoveryPoint: Offset;
 };

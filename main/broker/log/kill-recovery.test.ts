@@ -7,7 +7,7 @@ import { buildEndTransactionMarker } from '../../wire/records/control-records.ts
 import type { Disk, File } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, readLogContents, createManualClock, openTestLog, startMs } from './log.test-kit.ts';
+import { append, readLogContents, createManualClock, openTestLog, testStartTimeMs } from './log.test-kit.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -89,7 +89,7 @@ function work(disk: Disk, seed: number): string[] {
           partitionLeaderEpoch: epoch,
           producerId,
           producerEpoch: 0,
-          timestampMs: startMs,
+          timestampMs: testStartTimeMs,
           type: random.below(2) === 0 ? 'ABORT' : 'COMMIT',
           coordinatorEpoch: 1,
         });
@@ -130,7 +130,7 @@ function stateOf(log: PartitionLog): unknown {
     aborted: log.abortedTransactions(0, log.logEndOffset),
     producers: log.activeProducers().sort((a, b) => a.producerId - b.producerId),
     times: log.segments.map(({ baseOffset, largestTimestamp }) => [baseOffset, largestTimestamp]),
-    byTime: log.offsetForTimestamp(startMs),
+    byTime: log.offsetForTimestamp(testStartTimeMs),
   };
 }
 

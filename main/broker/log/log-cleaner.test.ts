@@ -6,7 +6,7 @@ import type { Disk } from '../../runtime/runtime.ts';
 import { cleanerDefaults, type CleanerSettings } from './log-cleaner.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
-import { append, createManualClock, record, startMs } from './log.test-kit.ts';
+import { append, createManualClock, buildTestRecord, testStartTimeMs } from './log.test-kit.ts';
 
 const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
 
@@ -31,7 +31,7 @@ function openWith(settings: () => CleanerSettings, topicConfig: Record<string, s
   const directory = open();
   const log = directory.createLog('t', toPartitionId(0), topicId);
   for (let index = 0; index < 400; index++) {
-    append(log, [record(`value ${index} ${'x'.repeat(100)}`, startMs, `key ${index % 4}`)]);
+    append(log, [buildTestRecord(`value ${index} ${'x'.repeat(100)}`, testStartTimeMs, `key ${index % 4}`)]);
   }
   log.updateHighWatermark(toOffset(400));
   return { world, disk, open, directory, log, clock };
@@ -44,10 +44,10 @@ async function millisecondsToClean({ world, directory, log, clock }: ReturnType<
     const nextMs = directory.maintain(clock.nowMs);
     // Let pending syncs finish before the cleaner polls again.
     await world.runFor(1);
-    if (nextMs - startMs > 600_000) return Infinity;
+    if (nextMs - testStartTimeMs > 600_000) return Infinity;
     clock.nowMs = Math.max(nextMs, clock.nowMs);
   }
-  return clock.nowMs - startMs;
+  return clock.nowMs - testStartTimeMs;
 }
 
 test("log.cleaner.io.max.bytes.per.second limits the cleaner's reads and writes", async () => {
@@ -70,7 +70,7 @@ test('log.cleaner.enable=false disables both compaction and retention for a comp
   const config = { 'cleanup.policy': 'compact,delete', 'retention.ms': '1000' };
   const { directory, log, clock } = openWith(() => ({ ...cleanerDefaults, isEnabled: false }), config);
   const { sizeBytes } = log;
-  clock.nowMs = startMs + 1_000_000;
+  clock.nowMs = testStartTimeMs + 1_000_000;
   directory.maintain(clock.nowMs);
   expect(log).toMatchObject({ logStartOffset: 0, sizeBytes });
 });
@@ -78,11 +78,11 @@ test('log.cleaner.enable=false disables both compaction and retention for a comp
 test('retention of a compact,delete log runs every log.cleaner.backoff.ms', () => {
   const config = { 'cleanup.policy': 'compact,delete', 'retention.ms': '2000', 'min.cleanable.dirty.ratio': '1' };
   const { directory, log, clock } = openWith(() => ({ ...cleanerDefaults, backoffMs: 5000 }), config);
-  expect(directory.maintain(startMs)).toBeLessThanOrEqual(startMs + 5000);
-  clock.nowMs = startMs + 4000;
+  expect(directory.maintain(testStartTimeMs)).toBeLessThanOrEqual(testStartTimeMs + 5000);
+  clock.nowMs = testStartTimeMs + 4000;
   directory.maintain(clock.nowMs);
   expect(log.logStartOffset).toBe(0);
-  clock.nowMs = startMs + 5000;
+  clock.nowMs = testStartTimeMs + 5000;
   directory.maintain(clock.nowMs);
   expect(log.logStartOffset).toBe(400);
 });

@@ -2,10 +2,10 @@
 // a few chunks per call to `step`. Between compaction passes, the cleaner also applies retention to compacted logs.
 // LogDirectory applies retention to non-compacted logs on a separate schedule.
 
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
-import type { CompactionPassGenerator } from './cleaning.ts';
+import type { RunningCompactionPass } from './cleaning.ts';
 import type { CleaningRange } from './cleaning-range.ts';
 import type { PartitionLog } from './partition-log.ts';
 
@@ -32,7 +32,7 @@ export const cleanerDefaults: CleanerSettings = {
 
 type RunningPass = {
   readonly log: PartitionLog;
-  readonly steps: CompactionPassGenerator;
+  readonly steps: RunningCompactionPass;
   /** The state of the compaction pass: `ready` to continue, `waiting` for a disk sync, or the failure of that sync. */
   state: 'ready' | 'waiting' | { readonly failure: unknown };
 };
@@ -131,7 +131,7 @@ export class LogCleaner {
       if (error instanceof CodecNotLoadedError) {
         // Load the missing compression codec, so that the compaction pass can be retried. If the codec cannot be
         // loaded, mark the log as uncleanable.
-        prepareCompression(error.codec).catch(() => this.#uncleanable.add(log.name));
+        loadCompressionCodec(error.codec).catch(() => this.#uncleanable.add(log.name));
         this.#idleSinceMs = Number.NEGATIVE_INFINITY;
         return bytes;
       }

@@ -1,7 +1,7 @@
 // The settings that a partition log uses, with Kafka's defaults. Most are topic settings: `segment.bytes` becomes
 // `segmentBytes`, for example. The values are validated in main/broker/metadata, so an invalid value here is a bug.
 
-import { isTrueSetting } from '../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import { AssertionFailure } from '../../core/assert.ts';
 import type { CompressionType } from '../../wire/records/compression-type.ts';
 
@@ -138,9 +138,9 @@ export function logConfigFromSettings(
   const timestampType = settings['message.timestamp.type'];
   if (timestampType === 'CreateTime' || timestampType === 'LogAppendTime') config.messageTimestampType = timestampType;
   const unclean = settings['unclean.leader.election.enable'];
-  if (unclean !== undefined) config.uncleanLeaderElectionEnable = isTrueSetting(unclean);
+  if (unclean !== undefined) config.uncleanLeaderElectionEnable = isBooleanSettingTrue(unclean);
   const verification = settings['transaction.partition.verification.enable'];
-  if (verification !== undefined) config.transactionPartitionVerificationEnable = isTrueSetting(verification);
+  if (verification !== undefined) config.transactionPartitionVerificationEnable = isBooleanSettingTrue(verification);
   return config;
 }
 

@@ -5,7 +5,14 @@ import { toOffset, toPartitionId, toTopicId } from '../../core/ids.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, readLogContents, createManualClock, record, startMs, type ManualClock } from './log.test-kit.ts';
+import {
+  append,
+  readLogContents,
+  createManualClock,
+  buildTestRecord,
+  testStartTimeMs,
+  type ManualClock,
+} from './log.test-kit.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory, readMetaProperties, type LogDirectoryOptions } from './log-directory.ts';
 import { LogDirectoryError } from './log-error.ts';
@@ -138,14 +145,14 @@ test("a deleted log's directory is renamed at once and removed after file.delete
   expect(marked().length).toBe(1);
   expect(directory.getLog('t', toPartitionId(0))).toBe(null);
   expect(directory.createLog('t', toPartitionId(0), topicId).logEndOffset).toBe(0);
-  directory.maintain(startMs + 999);
+  directory.maintain(testStartTimeMs + 999);
   expect(marked().length).toBe(1);
-  directory.maintain(startMs + 1000);
+  directory.maintain(testStartTimeMs + 1000);
   expect(marked()).toEqual([]);
   directory.deleteLog('t', toPartitionId(1));
   directory.close(1);
   const again = open(disk, { clock });
-  again.maintain(startMs + 60_000);
+  again.maintain(testStartTimeMs + 60_000);
   expect(marked()).toEqual([]);
 });
 
@@ -233,8 +240,8 @@ test('maintain deletes expired segments and returns the time of its next run', (
   const log = directory.createLog('t', toPartitionId(0), topicId);
   append(log, ['a']);
   log.updateHighWatermark(toOffset(1));
-  expect(directory.maintain(startMs)).toBe(startMs + 1000);
-  clock.nowMs = startMs + 6000;
+  expect(directory.maintain(testStartTimeMs)).toBe(testStartTimeMs + 1000);
+  clock.nowMs = testStartTimeMs + 6000;
   expect(directory.maintain(clock.nowMs)).toBe(clock.nowMs + 100);
   expect(log).toMatchObject({ logStartOffset: 1, sizeBytes: 0 });
 });
@@ -250,11 +257,13 @@ test('periodic maintenance compacts logs and records the progress in cleaner-off
     preallocateIndexes: false,
   });
   const log = directory.createLog('t', toPartitionId(0), topicId);
-  for (let index = 0; index < 40; index++) append(log, [record(`value ${index}`, startMs, `key ${index % 4}`)]);
+  for (let index = 0; index < 40; index++)
+    append(log, [buildTestRecord(`value ${index}`, testStartTimeMs, `key ${index % 4}`)]);
   const before = log.sizeBytes;
   // Call `maintain` until compaction is done. It returns when to call again, which is at least a second away once the
   // cleaner is idle.
-  for (let nextMs = startMs; nextMs < startMs + 1000; await world.runFor(10)) nextMs = directory.maintain(startMs);
+  for (let nextMs = testStartTimeMs; nextMs < testStartTimeMs + 1000; await world.runFor(10))
+    nextMs = directory.maintain(testStartTimeMs);
   expect(log.sizeBytes).toBeLessThan(before / 2);
   expect(readLogContents(log).slice(-4)).toEqual(['36:value 36', '37:value 37', '38:value 38', '39:value 39']);
   const cleanedTo = log.segments.at(-1)?.baseOffset;

@@ -30,7 +30,7 @@ import {
 import { lockDirectory } from './directory-lock.ts';
 import { FilePool } from './file-pool.ts';
 import { cleanerDefaults, LogCleaner, type CleanerSettings } from './log-cleaner.ts';
-import { DeletedLogRemover } from './deleted-logs.ts';
+import { DelayedDirectoryRemover } from './deleted-logs.ts';
 import { verifyDirectoryIdentity } from './directory-format.ts';
 import { ShutdownMarkers } from './shutdown-markers.ts';
 import { DeferredWriteQueue } from './deferred-writes.ts';
@@ -116,7 +116,7 @@ export class LogDirectory {
   readonly #futures = new Map<string, PartitionLog>();
   readonly #highWatermarks: Map<string, number>;
   readonly #cleaner: LogCleaner;
-  readonly #deletedLogs: DeletedLogRemover;
+  readonly #deletedLogs: DelayedDirectoryRemover;
   readonly #highWatermarkFile: OffsetCheckpoint<PartitionLog>;
   readonly #recoveryPointFile: OffsetCheckpoint<PartitionLog>;
   readonly #logStartFile: OffsetCheckpoint<PartitionLog>;
@@ -146,7 +146,7 @@ export class LogDirectory {
     this.#lock = lock;
     this.meta = verifyDirectoryIdentity(options);
     this.#shutdownMarkers = new ShutdownMarkers(disk, path);
-    this.#deletedLogs = new DeletedLogRemover(disk, clock, (error) => this.#noteFailure(error));
+    this.#deletedLogs = new DelayedDirectoryRemover(disk, clock, (error) => this.#noteFailure(error));
     this.#topicIds = new TopicIdFile(disk, path);
     const shared = options.environment ?? {
       pool: new FilePool(disk, options.openFilesMax),

@@ -4,7 +4,7 @@ import type { Offset, PartitionId, TopicId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
 import type { LogConfig } from './log-config.ts';
 import type { DeferredWriteQueue } from './deferred-writes.ts';
-import type { SegmentEnvironment } from './segment.ts';
+import type { SharedSegmentResources } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';
 import type { TopicIdFile } from './topic-id-file.ts';
 
@@ -12,7 +12,7 @@ import type { TopicIdFile } from './topic-id-file.ts';
  * Resources shared between partition logs, such as the file pool and the cache of recent batches. All except `topicIds`
  * can also be shared across log directories.
  */
-export type SharedLogResources = SegmentEnvironment & {
+export type SharedLogResources = SharedSegmentResources & {
   readonly tailCache: TailCache;
   readonly deferredWrites: DeferredWriteQueue;
   readonly journal?: Journal;

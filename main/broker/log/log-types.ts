@@ -41,7 +41,7 @@ export type AppendResult = {
 };
 
 /** The upper bound of a read: the log end offset, the high watermark or the last stable offset. */
-export type ReadLimit = 'log-end' | 'high-watermark' | 'last-stable';
+export type ReadUpperBound = 'log-end' | 'high-watermark' | 'last-stable';
 
 export type AbortedTransaction = {
   readonly producerId: number;

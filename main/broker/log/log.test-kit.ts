@@ -9,16 +9,16 @@ import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { FilePool } from './file-pool.ts';
 import { DeferredWriteQueue } from './deferred-writes.ts';
 import { logConfigFromSettings } from './log-config.ts';
-import type { AppendResult, ReadLimit } from './log-types.ts';
+import type { AppendResult, ReadUpperBound } from './log-types.ts';
 import type { SharedLogResources } from './log-environment.ts';
 import { PartitionLog } from './partition-log.ts';
 import { TailCache } from './tail-cache.ts';
 
-export const startMs = 1_750_000_000_000;
+export const testStartTimeMs = 1_750_000_000_000;
 
 export type ManualClock = Clock & { nowMs: number };
 
-export function createManualClock(nowMs: number = startMs): ManualClock {
+export function createManualClock(nowMs: number = testStartTimeMs): ManualClock {
   const never = { cancel: (): undefined => undefined };
   return {
     nowMs,
@@ -46,7 +46,7 @@ export type TestLogOptions = {
   readonly journal?: Journal;
 };
 
-export function testLogEnvironment(options: TestLogOptions): SharedLogResources {
+export function createTestLogResources(options: TestLogOptions): SharedLogResources {
   return {
     pool: new FilePool(options.disk, options.openFilesMax ?? 16),
     clock: options.clock ?? createManualClock(),
@@ -62,7 +62,7 @@ export function testLogEnvironment(options: TestLogOptions): SharedLogResources 
 export function openTestLog(options: TestLogOptions): PartitionLog {
   const settings = { 'segment.index.bytes': '4096', 'transaction.partition.verification.enable': 'false' };
   return PartitionLog.open({
-    environment: testLogEnvironment(options),
+    environment: createTestLogResources(options),
     directory: '/data/t-0',
     topic: 't',
     partition: toPartitionId(0),
@@ -75,12 +75,16 @@ export function openTestLog(options: TestLogOptions): PartitionLog {
   });
 }
 
-export function record(value: string, timestamp: number = startMs, key: string | null = null): NewRecord {
+export function buildTestRecord(
+  value: string,
+  timestamp: number = testStartTimeMs,
+  key: string | null = null,
+): NewRecord {
   return { key: key === null ? null : Buffer.from(key), value: Buffer.from(value), timestamp };
 }
 
 export function batchOf(values: readonly (string | NewRecord)[], options: BatchOptions = {}): Buffer {
-  const records = values.map((value) => (typeof value === 'string' ? record(value) : value));
+  const records = values.map((value) => (typeof value === 'string' ? buildTestRecord(value) : value));
   // Copy the batch, because the builder returns a slice of a larger buffer.
   return Buffer.from(buildBatch(options, records));
 }
@@ -104,7 +108,7 @@ export function readLogContents(
   log: PartitionLog,
   from: number = log.logStartOffset,
   maxBytes = 1000,
-  limit: ReadLimit = 'log-end',
+  limit: ReadUpperBound = 'log-end',
 ): string[] {
   const found: string[] = [];
   let offset = from;

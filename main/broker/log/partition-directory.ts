@@ -31,7 +31,7 @@ import type { TopicIdFile } from './topic-id-file.ts';
  * An object that creates some of its files later, when `completeFiles` is called. For example, a new segment creates
  * its index files this way.
  */
-export type DeferredFileOwner = { completeFiles(): void };
+export type LazyFileCreator = { completeFiles(): void };
 
 /** The delay before retrying the removal of a file that another program has open. */
 export const fileInUseRetryMs = 60_000;
@@ -81,7 +81,7 @@ export class PartitionDirectory implements DeferredWriter {
    */
   #deferredEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
-  #deferredFileCreator: DeferredFileOwner | null = null;
+  #deferredFileCreator: LazyFileCreator | null = null;
   #removals: readonly Removal[] = none;
   /** The metadata files (partition.metadata and leader-epoch-checkpoint) that existed when the log was opened. */
   #preexistingFiles: readonly MetadataFileName[] = none;
@@ -233,7 +233,7 @@ export class PartitionDirectory implements DeferredWriter {
    * Defers creating the index files. Thousands of logs may be created at once, and their first appends should not wait
    * for these files.
    */
-  completeLater(files: DeferredFileOwner): void {
+  completeLater(files: LazyFileCreator): void {
     if (this.#deferredFileCreator !== null) return;
     this.#deferredFileCreator = files;
     this.#deferredWrites.add(this);

@@ -8,7 +8,15 @@ import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, readLogContents, createManualClock, openTestLog, record, startMs } from './log.test-kit.ts';
+import {
+  append,
+  batchOf,
+  readLogContents,
+  createManualClock,
+  openTestLog,
+  buildTestRecord,
+  testStartTimeMs,
+} from './log.test-kit.ts';
 import { LogError, OffsetOutOfRangeError, UnexpectedAppendOffsetError } from './log-error.ts';
 import type { PartitionLog } from './partition-log.ts';
 
@@ -91,7 +99,7 @@ describe('reading', () => {
       partitionLeaderEpoch: 0,
       producerId: 4,
       producerEpoch: 0,
-      timestampMs: startMs,
+      timestampMs: testStartTimeMs,
       type: 'ABORT',
       coordinatorEpoch: 1,
     });
@@ -197,13 +205,14 @@ describe('appendAsFollower', () => {
 
 describe('retention', () => {
   test('deletes whole segments older than retention.ms, and removes their files after file.delete.delay.ms', () => {
-    const clock = createManualClock(startMs);
+    const clock = createManualClock(testStartTimeMs);
     const disk = newDisk();
     const settings = { ...smallSegments, 'retention.ms': '1000', 'file.delete.delay.ms': '500' };
     const log = openTestLog({ disk, clock, settings });
-    for (let index = 0; index < 30; index++) append(log, [record('v'.repeat(40), startMs + index * 100)]);
+    for (let index = 0; index < 30; index++)
+      append(log, [buildTestRecord('v'.repeat(40), testStartTimeMs + index * 100)]);
     const before = log.segments.length;
-    clock.nowMs = startMs + 2500;
+    clock.nowMs = testStartTimeMs + 2500;
     expect(log.deleteOldSegments(clock.nowMs)).toBeGreaterThan(0);
     const firstKept = log.segments[0];
     expect(firstKept?.largestTimestamp).toBeGreaterThanOrEqual(clock.nowMs - 1000);
@@ -218,7 +227,7 @@ describe('retention', () => {
   });
 
   test('rolls a new segment before deleting the last one, so that offsets do not restart at 0', () => {
-    const clock = createManualClock(startMs);
+    const clock = createManualClock(testStartTimeMs);
     const log = openTestLog({ disk: newDisk(), clock, settings: { 'retention.ms': '1000' } });
     append(log, ['a', 'b']);
     clock.nowMs += 5000;
@@ -233,9 +242,9 @@ describe('retention', () => {
     fill(log, 40);
     const size = log.sizeBytes;
     log.updateHighWatermark(0);
-    expect(log.deleteOldSegments(startMs)).toBe(0);
+    expect(log.deleteOldSegments(testStartTimeMs)).toBe(0);
     log.updateHighWatermark(log.logEndOffset);
-    expect(log.deleteOldSegments(startMs)).toBeGreaterThan(0);
+    expect(log.deleteOldSegments(testStartTimeMs)).toBeGreaterThan(0);
     expect(log.sizeBytes).toBeGreaterThanOrEqual(1500);
     expect(log.sizeBytes).toBeLessThan(size);
   });
@@ -248,7 +257,7 @@ describe('retention', () => {
     expect(log.logStartOffsetToCheckpoint).toBe(25);
     expect(readLogContents(log)).toEqual(expected.slice(25));
     expect(errorOf(() => log.incrementLogStartOffset(1e6)).errorCode).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
-    expect(log.deleteOldSegments(startMs)).toBeGreaterThan(0);
+    expect(log.deleteOldSegments(testStartTimeMs)).toBeGreaterThan(0);
     log.close();
     const again = openTestLog({ disk, settings: smallSegments, logStartOffset: 25 });
     expect(readLogContents(again)).toEqual(expected.slice(25));
@@ -258,25 +267,26 @@ describe('retention', () => {
 describe('timestamps', () => {
   test('offsetForTimestamp finds the first record at or after the timestamp in any segment', () => {
     const log = openTestLog({ disk: newDisk(), settings: smallSegments });
-    for (let index = 0; index < 40; index++) append(log, [record('v'.repeat(30), startMs + index * 10)]);
+    for (let index = 0; index < 40; index++)
+      append(log, [buildTestRecord('v'.repeat(30), testStartTimeMs + index * 10)]);
     for (const index of [0, 1, 13, 39]) {
-      expect(log.offsetForTimestamp(startMs + index * 10 - 5)).toMatchObject({
+      expect(log.offsetForTimestamp(testStartTimeMs + index * 10 - 5)).toMatchObject({
         offset: index,
-        timestamp: startMs + index * 10,
+        timestamp: testStartTimeMs + index * 10,
       });
     }
-    expect(log.offsetForTimestamp(startMs + 1000)).toBe(null);
-    expect(log.offsetForTimestamp('max-timestamp')).toMatchObject({ offset: 39, timestamp: startMs + 390 });
+    expect(log.offsetForTimestamp(testStartTimeMs + 1000)).toBe(null);
+    expect(log.offsetForTimestamp('max-timestamp')).toMatchObject({ offset: 39, timestamp: testStartTimeMs + 390 });
     expect(log.offsetForTimestamp('latest')).toEqual({ timestamp: -1, offset: 40, leaderEpoch: 0 });
     expect(log.offsetForTimestamp('earliest')).toEqual({ timestamp: -1, offset: 0, leaderEpoch: 0 });
   });
 
   test('idle producers expire unless they have an open transaction', () => {
-    const clock = createManualClock(startMs);
+    const clock = createManualClock(testStartTimeMs);
     const log = openTestLog({ disk: newDisk(), clock, settings: { 'producer.id.expiration.ms': '1000' } });
     append(log, ['a'], { producerId: 1, producerEpoch: 0, baseSequence: 0 });
     append(log, ['b'], { producerId: 2, producerEpoch: 0, baseSequence: 0, isTransactional: true });
-    log.removeExpiredProducers(startMs + 2000);
+    log.removeExpiredProducers(testStartTimeMs + 2000);
     expect(log.activeProducers().map((producer) => producer.producerId)).toEqual([2]);
   });
 });

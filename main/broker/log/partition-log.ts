@@ -28,15 +28,15 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { forEachBatch, type RecordBatch } from '../../wire/records/record-batch.ts';
 import type { ValidatedAppend } from '../../wire/records/validation.ts';
 import { DiskError } from '../../runtime/runtime.ts';
-import { appendInParts } from './append-parts.ts';
+import { appendInSizeLimitedParts } from './append-parts.ts';
 import {
-  appendResultForDuplicate,
+  toDuplicateAppendResult,
   emptyAppendResult,
   toAppendResult,
   validateAsFollower,
   validateAsLeader,
 } from './append-validation.ts';
-import { compactLog, type CleanableLog, type CompactionPassGenerator } from './cleaning.ts';
+import { compactLog, type CleanableLog, type RunningCompactionPass } from './cleaning.ts';
 import { computeCleaningRange, type CleaningRange } from './cleaning-range.ts';
 import { RecoveryPointTracker } from './durability.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
@@ -50,7 +50,7 @@ import type {
   AppendResult,
   EpochEndOffset,
   EpochEntry,
-  ReadLimit,
+  ReadUpperBound,
   ReadResult,
   SegmentSummary,
   TimestampAndOffset,
@@ -230,7 +230,7 @@ export class PartitionLog implements BackgroundErrorListener {
     const validated = validateAsLeader(records, options, appendContext);
     if (validated.recordCount === 0) return emptyAppendResult(this.#logEndOffset, this.#logStartOffset);
     const duplicate = this.#append(validated, options.origin, options);
-    if (duplicate !== null) return appendResultForDuplicate(duplicate, validated, this.#logStartOffset);
+    if (duplicate !== null) return toDuplicateAppendResult(duplicate, validated, this.#logStartOffset);
     return toAppendResult(validated, this.#logStartOffset);
   }
 
@@ -260,7 +260,7 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   #appendAsFollower(records: Buffer, leaderEpoch: LeaderEpoch | null): AppendResult | null {
-    return appendInParts(records, this.#config.segmentBytes, (part) => {
+    return appendInSizeLimitedParts(records, this.#config.segmentBytes, (part) => {
       const appendContext = { name: this.name, config: this.#config, logEndOffset: this.#logEndOffset, nowMs: 0 };
       const validated = validateAsFollower(part, leaderEpoch, appendContext);
       if (validated.records.length === 0) return null;
@@ -273,7 +273,7 @@ export class PartitionLog implements BackgroundErrorListener {
    * Reads whole batches, starting with the one that contains `startOffset`. Returns no records if `startOffset` has
    * reached `limit`. Throws OffsetOutOfRangeError if `startOffset` is outside the log.
    */
-  read(startOffset: number, maxBytes: number, limit: ReadLimit, minOneBatch: boolean): ReadResult {
+  read(startOffset: number, maxBytes: number, limit: ReadUpperBound, minOneBatch: boolean): ReadResult {
     assert(!this.#isClosed, `${this.name} is closed`);
     if (startOffset > this.#logEndOffset || startOffset < this.#logStartOffset) {
       throw new OffsetOutOfRangeError(this.name, startOffset, this.#logStartOffset, this.#logEndOffset);
@@ -504,7 +504,7 @@ export class PartitionLog implements BackgroundErrorListener {
    * Starts a compaction pass. When finished, the generator returns the offset up to which the log is compacted, or null
    * if the pass was abandoned.
    */
-  clean(range: CleaningRange, nowMs: number): CompactionPassGenerator {
+  clean(range: CleaningRange, nowMs: number): RunningCompactionPass {
     const removals = this.#durability.removalCount;
     const log: CleanableLog = {
       segments: [...this.#segments.all],
@@ -693,7 +693,7 @@ export class PartitionLog implements BackgroundErrorListener {
     if (this.#logEndOffset - this.recoveryPoint >= this.#config.flushMessages) this.flush();
   }
 
-  #limitOffset(limit: ReadLimit): Offset {
+  #limitOffset(limit: ReadUpperBound): Offset {
     if (limit === 'log-end') return this.#logEndOffset;
     return limit === 'high-watermark' ? this.#highWatermark : this.lastStableOffset;
   }

@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { assertDefined } from '../../core/assert.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, readLogContents, openTestLog, record, startMs } from './log.test-kit.ts';
+import { append, batchOf, readLogContents, openTestLog, buildTestRecord, testStartTimeMs } from './log.test-kit.ts';
 
 const pageBytes = 4096;
 const twoPagesPerSegment = { 'internal.segment.bytes': String(2 * pageBytes) };
@@ -134,8 +134,8 @@ test('when replicated batches have gaps between their offsets, recovery keeps th
 test('recovery keeps later segments when compaction has removed the last record of an unflushed segment', () => {
   const { open } = machine(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
   const log = open();
-  for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [record('.'.repeat(3000), startMs, key)]);
-  const cleaning = log.clean(assertDefined(log.cleaningRange(null, startMs), 'range'), startMs);
+  for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [buildTestRecord('.'.repeat(3000), testStartTimeMs, key)]);
+  const cleaning = log.clean(assertDefined(log.cleaningRange(null, testStartTimeMs), 'range'), testStartTimeMs);
   while (cleaning.next().done !== true);
   log.abandon();
   expect(readLogContents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);

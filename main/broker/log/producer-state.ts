@@ -5,7 +5,7 @@
 // transaction's marker is below the high watermark, not merely written. An unreplicated marker can still be truncated,
 // so read_committed consumers must not depend on it.
 
-import { emptyMap, setInSparseMap, deleteFromSparseMap } from '../../core/sparse.ts';
+import { emptyMap, putInLazyMap, deleteFromLazyMap } from '../../core/sparse.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { AbortedTransaction, ActiveProducer, VerificationGuard } from './log-types.ts';
 import {
@@ -85,7 +85,7 @@ export class ProducerState {
   update(append: ProducerAppendValidator): void {
     const { updated } = append;
     const entry = this.#producers.get(updated.producerId);
-    if (entry === undefined) this.#producers = setInSparseMap(this.#producers, updated.producerId, updated);
+    if (entry === undefined) this.#producers = putInLazyMap(this.#producers, updated.producerId, updated);
     else {
       if (entry.producerEpoch !== updated.producerEpoch) entry.batches = [];
       for (const batch of updated.batches) {
@@ -157,7 +157,7 @@ export class ProducerState {
     const known = this.#verifications.get(producerId);
     if (known === undefined) {
       const guard = { producerId };
-      this.#verifications = setInSparseMap(this.#verifications, producerId, {
+      this.#verifications = putInLazyMap(this.#verifications, producerId, {
         guard,
         timestampMs: nowMs,
         supportsEpochBump,
@@ -183,16 +183,16 @@ export class ProducerState {
    * since the producer's entry then shows whether its transaction is open.
    */
   clearVerification(producerId: number): void {
-    this.#verifications = deleteFromSparseMap(this.#verifications, producerId);
+    this.#verifications = deleteFromLazyMap(this.#verifications, producerId);
   }
 
   removeExpired(nowMs: number, expirationMs: number): void {
     for (const [producerId, entry] of this.#producers) {
-      if (isExpired(entry, nowMs, expirationMs)) this.#producers = deleteFromSparseMap(this.#producers, producerId);
+      if (isExpired(entry, nowMs, expirationMs)) this.#producers = deleteFromLazyMap(this.#producers, producerId);
     }
     for (const [producerId, state] of this.#verifications) {
       if (nowMs - state.timestampMs >= expirationMs) {
-        this.#verifications = deleteFromSparseMap(this.#verifications, producerId);
+        this.#verifications = deleteFromLazyMap(this.#verifications, producerId);
       }
     }
   }
@@ -200,7 +200,7 @@ export class ProducerState {
   load(entries: readonly ProducerEntry[], nowMs: number, expirationMs: number): void {
     for (const entry of entries) {
       if (isExpired(entry, nowMs, expirationMs)) continue;
-      this.#producers = setInSparseMap(this.#producers, entry.producerId, entry);
+      this.#producers = putInLazyMap(this.#producers, entry.producerId, entry);
       if (entry.currentTxnFirstOffset < 0) continue;
       this.#ongoing.push({ producerId: entry.producerId, firstOffset: entry.currentTxnFirstOffset, lastOffset: -1 });
     }

@@ -19,7 +19,7 @@ import type { EpochEntry } from './log-types.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { ProducerSnapshots, parseSnapshotOffsets } from './producer-snapshots.ts';
 import { lastBatchMatchesEpochCheckpoint, recoverSegment } from './segment-recovery.ts';
-import { Segment, type SegmentEnvironment } from './segment.ts';
+import { Segment, type SharedSegmentResources } from './segment.ts';
 import {
   cleanedSuffix,
   deletedSuffix,
@@ -32,12 +32,12 @@ import {
   timeIndexSuffix,
   transactionIndexSuffix,
 } from './segment-names.ts';
-import { UnsyncedChangeMarkers } from './unsynced-markers.ts';
+import { UnsyncedChangeMarkerFiles } from './unsynced-markers.ts';
 
 export type RecoveryOptions = Pick<
   PartitionLogOptions,
   'directory' | 'config' | 'recoveryPoint' | 'logStartOffset' | 'hadCleanShutdown' | 'hasKeptPower'
-> & { readonly environment: SegmentEnvironment };
+> & { readonly environment: SharedSegmentResources };
 
 /** The state that is known before recovery starts, including the epochs loaded from leader-epoch-checkpoint. */
 export type LogStateBeforeRecovery = {
@@ -51,7 +51,7 @@ export type LogStateBeforeRecovery = {
 export type LoadedLog = {
   readonly segments: Segment[];
   readonly producers: ProducerSnapshots;
-  readonly marks: UnsyncedChangeMarkers;
+  readonly marks: UnsyncedChangeMarkerFiles;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   readonly recoveryPoint: Offset;
@@ -81,7 +81,7 @@ class Recovery {
   readonly #preloaded: LogStateBeforeRecovery;
   /** The directory listing, after any interrupted compaction was resolved. */
   readonly #names: readonly string[];
-  readonly #marks: UnsyncedChangeMarkers;
+  readonly #marks: UnsyncedChangeMarkerFiles;
   readonly #segments: Segment[] = [];
   readonly #deletedPaths: string[] = [];
   readonly #findings: string[] = [];
@@ -99,7 +99,7 @@ class Recovery {
     this.#options = options;
     this.#preloaded = found;
     this.#names = found.isNew ? [] : this.#finishInterrupted(this.#list());
-    this.#marks = new UnsyncedChangeMarkers(options.environment.pool.disk, options.directory, this.#names);
+    this.#marks = new UnsyncedChangeMarkerFiles(options.environment.pool.disk, options.directory, this.#names);
   }
 
   load(): LoadedLog {

@@ -11,7 +11,7 @@ import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { Segment, type SegmentOptions } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
 import { cleanedSuffix, swapSuffix } from './segment-names.ts';
-import type { UnsyncedChangeMarkers } from './unsynced-markers.ts';
+import type { UnsyncedChangeMarkerFiles } from './unsynced-markers.ts';
 
 type SegmentLifecycleOptions = {
   readonly environment: SharedLogResources;
@@ -20,7 +20,7 @@ type SegmentLifecycleOptions = {
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
   readonly durability: RecoveryPointTracker;
-  readonly marks: UnsyncedChangeMarkers;
+  readonly marks: UnsyncedChangeMarkerFiles;
 };
 
 export class SegmentLifecycle {

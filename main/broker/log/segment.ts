@@ -36,7 +36,7 @@ import { TransactionIndex } from './transaction-index.ts';
 
 const relativeOffsetMax = 0x7fff_ffff;
 
-export type SegmentEnvironment = {
+export type SharedSegmentResources = {
   readonly pool: FilePool;
   readonly clock: Clock;
   /** Returns a uniform random number in [0, 1), which staggers the rolls of partitions that were created together. */
@@ -49,7 +49,7 @@ export type SegmentEnvironment = {
 };
 
 export type SegmentOptions = {
-  readonly environment: SegmentEnvironment;
+  readonly environment: SharedSegmentResources;
   readonly directory: string;
   readonly baseOffset: Offset;
   readonly config: LogConfig;
@@ -74,7 +74,7 @@ export class Segment {
   readonly offsetIndex: OffsetIndex;
   readonly timeIndex: TimeIndex;
   readonly transactionIndex: TransactionIndex;
-  readonly #environment: SegmentEnvironment;
+  readonly #environment: SharedSegmentResources;
   readonly #indexIntervalBytes: number;
   readonly #rollJitterMs: number;
   #sizeBytes: number;

@@ -5,7 +5,7 @@ import { toPartitionId, toTopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
-import { append, readLogContents, startMs } from './log.test-kit.ts';
+import { append, readLogContents, testStartTimeMs } from './log.test-kit.ts';
 
 const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
 const path = '/node-1';
@@ -24,7 +24,7 @@ function open(world: SimulatedWorld) {
  * and t-2 is truncated back to epoch 0.
  */
 function createDirectory(seed: number, syncDelayMs: number) {
-  const world = new SimulatedWorld({ seed, wallStartMs: startMs });
+  const world = new SimulatedWorld({ seed, wallStartMs: testStartTimeMs });
   const identity = { clusterId: 'a-cluster-of-tests-xyz', nodeId: 1, directoryId: 'DDDDDDDDDDDDDDDDDDDDDD' };
   formatLogDirectory({ disk: world.runtimeFor(1).disk, path, ...identity });
   world.disk(1).syncDelayMs = syncDelayMs;

@@ -17,7 +17,7 @@ const truncationMarkerName = '.highwater-unsynced-cut';
 
 const none: readonly number[] = [];
 
-export class UnsyncedChangeMarkers {
+export class UnsyncedChangeMarkerFiles {
   readonly #disk: Disk;
   readonly #directory: string;
   #ends = none;

@@ -14,7 +14,7 @@ const metadataVersionNames = [
 export const metadataVersionMin = 7;
 export const metadataVersionLatest = 30;
 /** The feature level of metadata.version 3.6-IV1, the first with metadata transactions (KIP-868). */
-export const metadataTransactionsLevel = 13;
+export const firstMetadataVersionWithTransactions = 13;
 
 export const supportedFeatures: readonly SupportedFeature[] = [
   { name: metadataVersionFeature, minSupportedVersion: metadataVersionMin, maxSupportedVersion: metadataVersionLatest },

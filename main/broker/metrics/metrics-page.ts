@@ -9,7 +9,7 @@ import { MBeanSampleCollector } from './mbean-readings.ts';
 import { prometheusContentType, formatPrometheusText } from './prometheus-text.ts';
 import { collectServerMetrics, type ServerMetricSources } from './server-readings.ts';
 
-export type MetricsPageSources = {
+export type BrokerMetricSources = {
   readonly servers: () => ServerMetricSources;
   readonly metadata: () => MetadataMetricSources;
   /**
@@ -26,7 +26,7 @@ export type MetricsPageSources = {
 export async function startMetricsServer(
   { clock, network }: Pick<Runtime, 'clock' | 'network'>,
   port: number,
-  sources: MetricsPageSources,
+  sources: BrokerMetricSources,
   log: (text: string) => void,
 ): Promise<HttpServer | null> {
   const server = new HttpServer({ clock, network, port, pages: { '/metrics': () => metricsPage(sources, clock) } });
@@ -40,7 +40,7 @@ export async function startMetricsServer(
   }
 }
 
-async function metricsPage(sources: MetricsPageSources, clock: Clock): Promise<HttpPage> {
+async function metricsPage(sources: BrokerMetricSources, clock: Clock): Promise<HttpPage> {
   const readings = new MBeanSampleCollector();
   await runInTimeSlices(clock, sources.services(readings));
   collectMetadataMetrics(readings, sources.metadata());

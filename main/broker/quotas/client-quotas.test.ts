@@ -5,7 +5,7 @@ import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata/metadata-image.ts';
 import { quotaEntityKey, type QuotaEntity } from '../metadata/settings-image.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
-import { route } from '../../wire/net/route.ts';
+import { defineRoute } from '../../wire/net/route.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -68,7 +68,7 @@ describe('wrapRoutesWithQuotas', () => {
 
   it('returns the throttle time to a producer and mutes its connection for that long', async () => {
     const { world, clock, quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
-    const [produce] = wrapRoutesWithQuotas([route(produceApi, {}, () => ({ responses: [] }))], quotas, clock);
+    const [produce] = wrapRoutesWithQuotas([defineRoute(produceApi, {}, () => ({ responses: [] }))], quotas, clock);
     expect(await produce?.handler(context, {})).toEqual({ responses: [], throttleTimeMs: 5000 });
     expect(quotas.mutedUntilMs('c-1')).toBe(clock.monotonicMs() + 5000);
     await world.runFor(5000);
@@ -79,7 +79,7 @@ describe('wrapRoutesWithQuotas', () => {
     const { clock, quotas } = withQuotas([[client('app')], 'consumer_byte_rate', 1000]);
     const partitions = [{ partitionIndex: 0, records: Buffer.alloc(20_000) }];
     const response = { responses: [{ topic: 't', partitions }], sessionId: 7 };
-    const [fetch] = wrapRoutesWithQuotas([route(fetchApi, {}, () => response)], quotas, clock);
+    const [fetch] = wrapRoutesWithQuotas([defineRoute(fetchApi, {}, () => response)], quotas, clock);
     const request = { replicaId: -1, replicaState: { replicaId: -1 }, maxBytes: 1e6, minBytes: 1, sessionEpoch: 3 };
     const throttled = { errorCode: 0, sessionId: 7, responses: [], throttleTimeMs: 10_000 };
     expect(await fetch?.handler(context, request)).toEqual(throttled);

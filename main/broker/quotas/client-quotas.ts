@@ -7,7 +7,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { resolveQuota, type QuotaClientIdentity, type QuotaLimit } from '../metadata/client-quota-limits.ts';
 import type { ClientQuotasImage } from '../metadata/settings-image.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { QuotaRate } from '../../wire/net/quota-rate.ts';
+import { QuotaRateMeter } from '../../wire/net/quota-rate.ts';
 
 export type QuotaKind = 'producer_byte_rate' | 'consumer_byte_rate' | 'request_percentage';
 
@@ -26,7 +26,7 @@ export class ClientQuotas {
   readonly #image: () => MetadataImage;
   readonly #sampleCount: number;
   readonly #sampleMs: number;
-  readonly #rates = new Map<string, QuotaRate>();
+  readonly #rates = new Map<string, QuotaRateMeter>();
   /** The monotonic time at which each muted connection may be read again, keyed by connection id. */
   readonly #mutedUntil = new Map<string, number>();
   #limits: { readonly of: ClientQuotasImage | null; readonly known: Map<string, QuotaLimit | null> } = {
@@ -112,11 +112,11 @@ export class ClientQuotas {
     return found;
   }
 
-  #rate(key: string, nowMs: number): QuotaRate {
+  #rate(key: string, nowMs: number): QuotaRateMeter {
     let rate = this.#rates.get(key);
     if (rate === undefined) {
       if (this.#rates.size >= rateCountMax) this.#forgetIdleRates(nowMs);
-      rate = new QuotaRate(this.#sampleCount, this.#sampleMs);
+      rate = new QuotaRateMeter(this.#sampleCount, this.#sampleMs);
       this.#rates.set(key, rate);
     }
     return rate;

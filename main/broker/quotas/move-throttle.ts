@@ -5,7 +5,7 @@
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseNumberSetting } from '../metadata/configs/config-definition.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { QuotaRate } from '../../wire/net/quota-rate.ts';
+import { QuotaRateMeter } from '../../wire/net/quota-rate.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 const settingName = 'replica.alter.log.dirs.io.max.bytes.per.second';
@@ -19,7 +19,7 @@ export class LogDirMoveThrottle {
   readonly #clock: Clock;
   readonly #settings: BrokerSettings;
   readonly #image: () => MetadataImage;
-  readonly #rate: QuotaRate;
+  readonly #rate: QuotaRateMeter;
 
   constructor(options: {
     readonly clock: Clock;
@@ -29,7 +29,7 @@ export class LogDirMoveThrottle {
     this.#clock = options.clock;
     this.#settings = options.settings;
     this.#image = options.image;
-    this.#rate = new QuotaRate(
+    this.#rate = new QuotaRateMeter(
       options.settings.number('alter.log.dirs.replication.quota.window.num'),
       options.settings.number('alter.log.dirs.replication.quota.window.size.seconds') * 1000,
     );

@@ -8,7 +8,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType, configValues } from '../metadata/settings-image.ts';
 import type { ReplicationThrottle } from '../replication/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { QuotaRate } from '../../wire/net/quota-rate.ts';
+import { QuotaRateMeter } from '../../wire/net/quota-rate.ts';
 
 type Side = 'leader' | 'follower';
 
@@ -17,7 +17,7 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
   readonly #clock: Clock;
   readonly #settings: BrokerSettings;
   readonly #image: () => MetadataImage;
-  readonly #rate: QuotaRate;
+  readonly #rate: QuotaRateMeter;
   #cachedConfig: {
     readonly of: MetadataImage['configs'] | null;
     readonly bound: number;
@@ -34,7 +34,7 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
     this.#settings = options.settings;
     this.#image = options.image;
     const { settings } = options;
-    this.#rate = new QuotaRate(
+    this.#rate = new QuotaRateMeter(
       settings.number('replication.quota.window.num'),
       settings.number('replication.quota.window.size.seconds') * 1000,
     );

@@ -17,7 +17,7 @@ import {
   buildEndQuorumEpochRequest,
   buildFetchRequest,
   buildFetchSnapshotRequest,
-  parseEpochResponse,
+  parseQuorumEpochResponse,
   parseFetchResponse,
   parseFetchSnapshotResponse,
   parseVoteResponse,
@@ -48,11 +48,11 @@ export async function sendRaftRequest(
       );
     case 'beginQuorumEpoch': {
       const message = buildBeginQuorumEpochRequest(wire, request);
-      return parseEpochResponse(request.api, noted(await transport.send(to, request.api, message, timeoutMs)));
+      return parseQuorumEpochResponse(request.api, noted(await transport.send(to, request.api, message, timeoutMs)));
     }
     case 'endQuorumEpoch': {
       const message = buildEndQuorumEpochRequest(wire, request);
-      return parseEpochResponse(request.api, noted(await transport.send(to, request.api, message, timeoutMs)));
+      return parseQuorumEpochResponse(request.api, noted(await transport.send(to, request.api, message, timeoutMs)));
     }
     case 'fetch':
       return parseFetchResponse(

@@ -12,7 +12,7 @@ import type { Voter } from './contract.ts';
 import { PeerRequestTracker } from './peers.ts';
 import type {
   VoterChangeResponse,
-  QuorumEffect,
+  QuorumStateMachineEffect,
   ElectionState,
   ReadonlyMetadataLog,
   QuorumTimeouts,
@@ -90,7 +90,7 @@ export class QuorumCore {
    * in `role.votedFor`.
    */
   vote: { readonly epoch: number; readonly directory: string | null } | null;
-  effects: QuorumEffect[] = [];
+  effects: QuorumStateMachineEffect[] = [];
   private lostElections = 0;
   private persisted: ElectionState | null;
   private announced: { readonly leader: number | null; readonly epoch: number } = { leader: null, epoch: -1 };
@@ -462,7 +462,7 @@ export class QuorumCore {
    * `persist` action is queued first, so that other nodes never see election state that this node could forget in a
    * crash. Diagnostic events (`journal`) do not trigger this.
    */
-  emit(effect: QuorumEffect): void {
+  emit(effect: QuorumStateMachineEffect): void {
     if (effect.type !== 'persist' && effect.type !== 'journal') this.persist();
     this.effects.push(effect);
   }

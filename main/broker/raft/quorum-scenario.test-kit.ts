@@ -5,10 +5,10 @@ import { assert, assertDefined } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type {
-  QuorumEffect,
+  QuorumStateMachineEffect,
   ElectionState,
   ReadonlyMetadataLog,
-  QuorumInput,
+  QuorumStateMachineInput,
   QuorumResponse,
   QuorumRequest,
 } from './quorum-types.ts';
@@ -159,9 +159,9 @@ export class QuorumScenarioRunner {
     return this.#step({ type: 'tick' });
   }
 
-  #step(input: QuorumInput): string[] {
+  #step(input: QuorumStateMachineInput): string[] {
     const lines: string[] = [];
-    const again: QuorumInput[] = [];
+    const again: QuorumStateMachineInput[] = [];
     for (const effect of this.#node.step(input, this.#nowMs)) {
       const line = this.#perform(effect, again);
       if (line !== null) lines.push(line);
@@ -170,7 +170,7 @@ export class QuorumScenarioRunner {
     return lines;
   }
 
-  #perform(effect: QuorumEffect, again: QuorumInput[]): string | null {
+  #perform(effect: QuorumStateMachineEffect, again: QuorumStateMachineInput[]): string | null {
     switch (effect.type) {
       case 'persist':
         this.#persisted = effect.election;
@@ -360,7 +360,7 @@ function responseText(response: QuorumResponse): string {
   }
 }
 
-function journalText({ entry }: QuorumEffect & { type: 'journal' }): string {
+function journalText({ entry }: QuorumStateMachineEffect & { type: 'journal' }): string {
   switch (entry.kind) {
     case 'quorum.prospective':
       return `prospective: ${entry.reason}`;

@@ -155,7 +155,7 @@ export type QuorumResponse =
 /** Identifies an inbound request until its reply is sent. */
 export type ReplyToken = number;
 
-export type QuorumInput =
+export type QuorumStateMachineInput =
   /** A timer event, on which the quorum handles expired deadlines and sends any requests that are due. */
   | { readonly type: 'tick' }
   | { readonly type: 'request'; readonly token: ReplyToken; readonly request: QuorumRequest }
@@ -196,7 +196,7 @@ export type ElectionState = {
  * `flush` is the only asynchronous disk effect, and the `flushed` input reports its completion. Until then, the quorum
  * neither counts the records towards a majority nor acknowledges them to the leader.
  */
-export type QuorumEffect =
+export type QuorumStateMachineEffect =
   | { readonly type: 'persist'; readonly election: ElectionState }
   /** Discards all records at or after `endOffset`. */
   | { readonly type: 'truncate'; readonly endOffset: number }

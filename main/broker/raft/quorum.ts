@@ -17,7 +17,13 @@ import { ElectionHandler } from './elections.ts';
 import { FollowerReplication } from './follower-replication.ts';
 import { LeaderReplication } from './leader-replication.ts';
 import { QuorumCore, type QuorumOptions } from './quorum-core.ts';
-import type { QuorumEffect, QuorumInput, QuorumResponse, QuorumRequest, ReplyToken } from './quorum-types.ts';
+import type {
+  QuorumStateMachineEffect,
+  QuorumStateMachineInput,
+  QuorumResponse,
+  QuorumRequest,
+  ReplyToken,
+} from './quorum-types.ts';
 import type { ProspectiveRole } from './roles/nominee.ts';
 import type { QuorumRole } from './roles/role.ts';
 
@@ -92,7 +98,7 @@ export class QuorumStateMachine {
    * Every step also handles expired deadlines and sends the requests that are due, so any input can serve as a tick.
    * The quorum's internal time never moves backwards, even if `nowMs` does.
    */
-  step(input: QuorumInput, nowMs: number): readonly QuorumEffect[] {
+  step(input: QuorumStateMachineInput, nowMs: number): readonly QuorumStateMachineEffect[] {
     const core = this.#core;
     core.nowMs = Math.max(nowMs, core.nowMs);
     core.effects = [];
@@ -108,7 +114,7 @@ export class QuorumStateMachine {
     return effects;
   }
 
-  #handleInput(input: QuorumInput): void {
+  #handleInput(input: QuorumStateMachineInput): void {
     const core = this.#core;
     switch (input.type) {
       case 'tick':

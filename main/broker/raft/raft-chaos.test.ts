@@ -3,7 +3,7 @@
 // throughout. Once the faults stop, the quorum must converge without losing a committed record.
 
 import { describe, expect, it } from 'vitest';
-import { RaftGroup, writeMemberSnapshot, type RaftGroupOptions } from './raft-group.test-kit.ts';
+import { RaftGroup, writeRaftNodeSnapshot, type RaftGroupOptions } from './raft-group.test-kit.ts';
 
 const seedCount = Number(process.env['RAFT_SEEDS'] ?? 12);
 const firstSeed = Number(process.env['RAFT_FIRST_SEED'] ?? 1);
@@ -37,7 +37,7 @@ async function runWithFaults(options: RaftGroupOptions, rounds: number): Promise
       await group.world.runFor(random.below(600));
       for (const member of group.members.values()) {
         if (member.node.isLeader) group.append(member, `${options.seed}-${appended++}`, `second of ${appended}`);
-        if (random.below(10) === 0) writeMemberSnapshot(member);
+        if (random.below(10) === 0) writeRaftNodeSnapshot(member);
       }
     }
   }

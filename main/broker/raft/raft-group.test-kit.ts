@@ -484,7 +484,7 @@ export function withRequestDefaults<Q, P>(api: Api<Q, P>, body: Encodable<Q>, ve
  * Makes a Raft node write a snapshot of the committed records that it has delivered so far. Does nothing if there are
  * none.
  */
-export function writeMemberSnapshot({ node, listener }: RaftGroupMember): void {
+export function writeRaftNodeSnapshot({ node, listener }: RaftGroupMember): void {
   if (listener.nextOffset === 0) return;
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }

@@ -27,7 +27,13 @@ import { RaftListenerDispatcher, type QuorumLeaderStatus } from './listeners.ts'
 import { MetadataLog, replayVoterRecords } from './metadata-log.ts';
 import { NodeAddresses } from './node-addresses.ts';
 import { sendRaftRequest } from './outbound.ts';
-import type { QuorumEffect, ElectionState, QuorumInput, QuorumResponse, QuorumRequest } from './quorum-types.ts';
+import type {
+  QuorumStateMachineEffect,
+  ElectionState,
+  QuorumStateMachineInput,
+  QuorumResponse,
+  QuorumRequest,
+} from './quorum-types.ts';
 import { QuorumStateMachine } from './quorum.ts';
 import { RaftRequestHandlers, type RaftRequestDependencies } from './requests.ts';
 import type { QuorumRole } from './roles/role.ts';
@@ -54,7 +60,7 @@ export class RaftNode<R> {
   readonly #wire: RaftMessageContext;
   readonly #listeners: RaftListenerDispatcher<R>;
   readonly #snapshotPolicy: SnapshotPolicy;
-  readonly #inputs: QuorumInput[] = [];
+  readonly #inputs: QuorumStateMachineInput[] = [];
   #isStepping = false;
   readonly #waiting = new Map<number, (response: QuorumResponse | null) => void>();
   #lastToken = 0;
@@ -297,7 +303,7 @@ export class RaftNode<R> {
   // Queues an event for the quorum state machine and processes the queue, unless an outer call is already doing so.
   // Each event, including the writes and sends that it causes, is handled before the next one.
 
-  #handleInput(input: QuorumInput): void {
+  #handleInput(input: QuorumStateMachineInput): void {
     this.#inputs.push(input);
     if (this.#isStepping) return;
     this.#isStepping = true;
@@ -388,7 +394,7 @@ export class RaftNode<R> {
     return { leaderId: role.leader, epoch: role.epoch, epochStartOffset };
   }
 
-  #perform(effect: QuorumEffect): void {
+  #perform(effect: QuorumStateMachineEffect): void {
     const log = this.#log;
     switch (effect.type) {
       case 'persist':
@@ -439,7 +445,7 @@ export class RaftNode<R> {
     this.#noteSync(clock.monotonicMs() - startedMs);
   }
 
-  #appendLeaderChange(effect: QuorumEffect & { type: 'appendLeaderChange' }): void {
+  #appendLeaderChange(effect: QuorumStateMachineEffect & { type: 'appendLeaderChange' }): void {
     this.#appendControl(effect.epoch, (headerFields) =>
       buildLeaderChangeBatch(headerFields, effect, this.#votersToWrite()),
     );
@@ -461,7 +467,7 @@ export class RaftNode<R> {
     return { kraftVersion, voters: toVotersRecord(voters) };
   }
 
-  #appendVoters({ epoch, voters }: QuorumEffect & { type: 'appendVoters' }): void {
+  #appendVoters({ epoch, voters }: QuorumStateMachineEffect & { type: 'appendVoters' }): void {
     this.#appendControl(epoch, (headerFields) => buildVotersBatch(headerFields, toVotersRecord(voters)));
   }
 
@@ -557,7 +563,7 @@ export class RaftNode<R> {
     resolve?.(response);
   }
 
-  #replyRecords(effect: QuorumEffect & { type: 'replyRecords' }): void {
+  #replyRecords(effect: QuorumStateMachineEffect & { type: 'replyRecords' }): void {
     const { token, fetchOffset, epoch, leader, highWatermark } = effect;
     const bytes = this.#log.read(fetchOffset, this.#options.config.fetchBytesMax);
     const records = bytes.length === 0 ? null : { bytes, baseOffset: fetchOffset };
@@ -565,7 +571,7 @@ export class RaftNode<R> {
     this.#reply(token, { ...head, records, divergingEpoch: null, snapshotId: null });
   }
 
-  #replySnapshot(effect: QuorumEffect & { type: 'replySnapshot' }): void {
+  #replySnapshot(effect: QuorumStateMachineEffect & { type: 'replySnapshot' }): void {
     const { token, snapshotId, position, epoch, leader } = effect;
     const head = { api: 'fetchSnapshot' as const, epoch, leader, snapshotId, position };
     const { snapshots } = this.#log;

@@ -9,7 +9,7 @@ import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-vot
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import {
   RaftGroup,
-  writeMemberSnapshot,
+  writeRaftNodeSnapshot,
   withRequestDefaults,
   type RaftGroupOptions,
   type RaftGroupMember,
@@ -353,7 +353,7 @@ describe('upgrading kraft.version from 0 to 1', () => {
 
   it('kraft.version 1 survives a restart from snapshots and cannot be downgraded', async () => {
     const group = await raised(18);
-    for (const member of group.members.values()) writeMemberSnapshot(member);
+    for (const member of group.members.values()) writeRaftNodeSnapshot(member);
     for (const id of group.nodeIds) group.crash(id);
     group.startAll();
     await group.appendAndCommit('again');
@@ -419,7 +419,7 @@ async function runWithFaults(seed: number, autoJoins: boolean, startsStatic = fa
             void remove(group, member, id, { voterDirectoryId: key.directoryId });
           }
         }
-        if (random.below(12) === 0) writeMemberSnapshot(member);
+        if (random.below(12) === 0) writeRaftNodeSnapshot(member);
       }
     }
   }

@@ -367,7 +367,7 @@ export function parseVoteResponse(response: VoteResponse): QuorumVoteResponse | 
   return { api: 'vote', error: raftErrorFromCode(errorCode), epoch, leader: nodeIdOrNull(leaderId), granted };
 }
 
-export function parseEpochResponse(
+export function parseQuorumEpochResponse(
   api: QuorumEpochResponse['api'],
   response: BeginQuorumEpochResponse | EndQuorumEpochResponse,
 ): QuorumEpochResponse | null {

@@ -6,7 +6,7 @@
 // unsent data. Otherwise the fetcher would not receive that data until the partition changes again.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
-import { requireRefetchBeforeIsrExpansion, type FollowerLastFetchTime } from './in-sync-replicas.ts';
+import { postponeIsrExpansionUntilFetch, type FollowerLastFetchTime } from './in-sync-replicas.ts';
 import type { Partition, PartitionChangeKind, PartitionWatcher } from './partition.ts';
 
 /** The session id of a fetch without a session. */
@@ -213,6 +213,6 @@ export class FetchSession {
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };
-    requireRefetchBeforeIsrExpansion(progress);
+    postponeIsrExpansionUntilFetch(progress);
   }
 }

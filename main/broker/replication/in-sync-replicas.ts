@@ -118,12 +118,12 @@ export function isCaughtUp(
  * Whether the leader should check if this follower can join the ISR: its last fetch is newer than `isrCheckedFetchMs`
  * and at most `pollAgeMaxMs` old.
  */
-export function hasRecentUncheckedFetch(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
+export function needsIsrExpansionCheck(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
   return polledMs > follower.isrCheckedFetchMs && nowMs - polledMs <= pollAgeMaxMs;
 }
 
-export function requireRefetchBeforeIsrExpansion(follower: FollowerProgress): void {
+export function postponeIsrExpansionUntilFetch(follower: FollowerProgress): void {
   follower.isrCheckedFetchMs = follower.contact?.lastFetchMs ?? follower.isrCheckedFetchMs;
 }
 
@@ -131,9 +131,9 @@ export function requireRefetchBeforeIsrExpansion(follower: FollowerProgress): vo
  * Makes each ISR member need a new fetch to rejoin, should it be removed. Otherwise a fetch from before its removal
  * could add it back at once.
  */
-export function requireRefetchFromIsrMembers(followers: readonly FollowerProgress[], state: IsrState): void {
+export function postponeIsrRejoinUntilFetch(followers: readonly FollowerProgress[], state: IsrState): void {
   for (const follower of followers)
-    if (state.inSync.includes(follower.brokerId)) requireRefetchBeforeIsrExpansion(follower);
+    if (state.inSync.includes(follower.brokerId)) postponeIsrExpansionUntilFetch(follower);
 }
 
 /** An ISR change that the controller has not yet accepted. */

@@ -8,7 +8,7 @@
 import { unreachable } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { LogError, OffsetOutOfRangeError } from '../log/log-error.ts';
-import type { ReadLimit } from '../log/log-types.ts';
+import type { ReadUpperBound } from '../log/log-types.ts';
 import type { ClusterMetadata } from './contract.ts';
 import type { FetchSessionEntry } from './fetch-session.ts';
 import type { LeaderRole, Partition } from './partition.ts';
@@ -20,7 +20,7 @@ export type FetchParameters = {
   readonly replicaId: number;
   readonly brokerEpoch: number;
   readonly isFollower: boolean;
-  readonly limit: ReadLimit;
+  readonly limit: ReadUpperBound;
   readonly maxWaitMs: number;
   readonly minBytes: number;
   readonly maxBytes: number;
@@ -151,7 +151,7 @@ function readRecords(
 }
 
 /** The exclusive upper bound of the offsets that the fetch may read. */
-export function readableEndOffset({ log }: Partition, limit: ReadLimit): number {
+export function readableEndOffset({ log }: Partition, limit: ReadUpperBound): number {
   switch (limit) {
     case 'log-end':
       return log.logEndOffset;

@@ -10,7 +10,7 @@
 //
 // Every method is synchronous, so the role cannot change between a leadership check and the append that follows it.
 
-import { emptySet, addToSparseSet, deleteFromSparseSet } from '../../core/sparse.ts';
+import { emptySet, addToLazySet, deleteFromLazySet } from '../../core/sparse.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import {
   unknownLeaderEpoch,
@@ -35,7 +35,7 @@ import {
 import { nextHighWatermark } from './high-watermark.ts';
 import {
   proposeIsrExpansion,
-  hasRecentUncheckedFetch,
+  needsIsrExpansionCheck,
   isIsrChangePending,
   matchesIsrProposal,
   maximalIsr,
@@ -43,8 +43,8 @@ import {
   updateFollowerProgress,
   resetFollowerProgress,
   markCaughtUpIfIdle,
-  requireRefetchFromIsrMembers,
-  requireRefetchBeforeIsrExpansion,
+  postponeIsrRejoinUntilFetch,
+  postponeIsrExpansionUntilFetch,
   proposeIsrShrink,
   newFollowerProgress,
   type FollowerLastFetchTime,
@@ -166,7 +166,7 @@ export class Partition {
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
-    if (before.kind === 'leader') requireRefetchFromIsrMembers(known, before.inSync);
+    if (before.kind === 'leader') postponeIsrRejoinUntilFetch(known, before.inSync);
     const followers = assignment.replicas
       .filter((id) => id !== nodeId)
       .map((id) => known.find((follower) => follower.brokerId === id) ?? newFollowerProgress(id));
@@ -356,11 +356,11 @@ export class Partition {
     const { replicaLagTimeMaxMs: lagMaxMs, replicaFetchWaitMaxMs } = this.context.config;
     const pollAgeMaxMs = Math.min(lagMaxMs, 2 * replicaFetchWaitMaxMs);
     if (!isIsrChangePending(role.inSync)) {
-      requireRefetchFromIsrMembers(role.followers, role.inSync);
+      postponeIsrRejoinUntilFetch(role.followers, role.inSync);
       const lagging = outOfSyncReplicas(role.inSync, role.followers, end, nowMs, lagMaxMs);
       if (lagging.length > 0) this.propose(role, proposeIsrShrink(role.inSync, lagging));
       for (const follower of role.followers) {
-        if (hasRecentUncheckedFetch(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
+        if (needsIsrExpansionCheck(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
       }
     }
     let againMs = isIsrChangePending(role.inSync) ? lagMaxMs / 2 : Infinity;
@@ -396,7 +396,7 @@ export class Partition {
       return true;
     }
     this.countAccepted(item.proposal);
-    requireRefetchFromIsrMembers(role.followers, role.inSync);
+    postponeIsrRejoinUntilFetch(role.followers, role.inSync);
     role.inSync = { kind: 'committed', inSync: outcome.inSyncReplicas };
     this.partitionEpoch = outcome.partitionEpoch;
     this.context.changed.add(this);
@@ -452,7 +452,7 @@ export class Partition {
     // Return before marking the follower's last fetch as checked. The periodic ISR check then tries again, so a fenced
     // follower can join as soon as it is unfenced.
     if (!this.isEligible(follower)) return;
-    requireRefetchBeforeIsrExpansion(follower);
+    postponeIsrExpansionUntilFetch(follower);
     const hasCaughtUp =
       follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;
     if (hasCaughtUp) this.propose(role, proposeIsrExpansion(role.inSync, follower.brokerId));
@@ -607,19 +607,19 @@ export class Partition {
   }
 
   watch(watcher: PartitionWatcher): void {
-    if (watcher.isFollower) this.followerWatchers = addToSparseSet(this.followerWatchers, watcher);
-    else this.consumerWatchers = addToSparseSet(this.consumerWatchers, watcher);
+    if (watcher.isFollower) this.followerWatchers = addToLazySet(this.followerWatchers, watcher);
+    else this.consumerWatchers = addToLazySet(this.consumerWatchers, watcher);
   }
 
   unwatch(watcher: PartitionWatcher): void {
-    if (watcher.isFollower) this.followerWatchers = deleteFromSparseSet(this.followerWatchers, watcher);
-    else this.consumerWatchers = deleteFromSparseSet(this.consumerWatchers, watcher);
+    if (watcher.isFollower) this.followerWatchers = deleteFromLazySet(this.followerWatchers, watcher);
+    else this.consumerWatchers = deleteFromLazySet(this.consumerWatchers, watcher);
   }
 
   onHighWatermark(listener: (highWatermark: Offset) => void): () => void {
-    this.highWatermarkListeners = addToSparseSet(this.highWatermarkListeners, listener);
+    this.highWatermarkListeners = addToLazySet(this.highWatermarkListeners, listener);
     return () => {
-      this.highWatermarkListeners = deleteFromSparseSet(this.highWatermarkListeners, listener);
+      this.highWatermarkListeners = deleteFromLazySet(this.highWatermarkListeners, listener);
     };
   }
 

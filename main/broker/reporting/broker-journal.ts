@@ -10,7 +10,7 @@ import type { Clock } from '../../runtime/runtime.ts';
  */
 const pendingEventsMax = 10_000;
 
-export class BrokerJournal implements Journal {
+export class BrokerEventJournal implements Journal {
   readonly #source: `broker-${number}`;
   readonly #clock: Clock;
   readonly #onEvent: (entry: JournalEntry) => void;

@@ -5,7 +5,7 @@ import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { BrokerReport, CapturedBytes } from '../contract.ts';
 import { captureFetchResponse } from './fetch-response.ts';
 import { capturePartialFrame } from './frame-capture.ts';
-import { secretResponseApis, apisWithSensitiveRequests } from './secret-apis.ts';
+import { apisWithSensitiveResponses, apisWithSensitiveRequests } from './secret-apis.ts';
 
 export function buildHeldMessageReport(intercepted: InterceptedMessage): BrokerReport {
   const { holdId, from, request, frameBytes } = intercepted;
@@ -25,7 +25,7 @@ function captureHeldFrame({ request, message, frame, frameBytes }: InterceptedMe
   const { apiKey, apiVersion } = request;
   if (message === 'request')
     return apisWithSensitiveRequests.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
-  if (secretResponseApis.has(apiKey)) return null;
+  if (apisWithSensitiveResponses.has(apiKey)) return null;
   // A fault can pause a request before all its bytes have arrived. A paused response is always complete, so a Fetch
   // response can be decoded.
   return apiKey === ApiKey.Fetch ? captureFetchResponse(frame, apiVersion) : capturePartialFrame(frame, frameBytes);

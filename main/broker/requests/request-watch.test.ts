@@ -10,7 +10,7 @@ import {
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../runtime/node/node-network.ts';
-import { route } from '../../wire/net/route.ts';
+import { defineRoute } from '../../wire/net/route.ts';
 import { RpcServer } from '../../wire/net/server.ts';
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -18,7 +18,7 @@ import { encodeRequest } from '../../wire/protocol/headers.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
-import type { BrokerReport, ConnectionReport, ObservedRequestReport } from '../contract.ts';
+import type { BrokerReport, ConnectionReport, RequestReport } from '../contract.ts';
 import { buildHeldMessageReport } from './held-message.ts';
 import { RequestMonitor } from './request-watch.ts';
 
@@ -34,7 +34,7 @@ async function watched(handlers: TestServerHandlers = {}) {
 }
 
 function watching(server: RpcServer) {
-  const requests: ObservedRequestReport[] = [];
+  const requests: RequestReport[] = [];
   const connections = new Map<string, ConnectionReport>();
   let reports = 0;
   const watch = new RequestMonitor(clock, [server], (report: BrokerReport) => {
@@ -135,7 +135,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
     host: '127.0.0.1',
     port: 0,
     listener: 'controller',
-    routes: [route(fetchApi, {}, () => ({ responses }))],
+    routes: [defineRoute(fetchApi, {}, () => ({ responses }))],
     onProblem: () => undefined,
   });
   await server.listen();

@@ -10,10 +10,10 @@ import type { RpcServer } from '../../wire/net/server.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
-import type { BrokerReport, ConnectionReport, CapturedBytes, ObservedRequestReport } from '../contract.ts';
+import type { BrokerReport, ConnectionReport, CapturedBytes, RequestReport } from '../contract.ts';
 import { captureFetchResponse } from './fetch-response.ts';
 import { captureResponse, captureFrame } from './frame-capture.ts';
-import { secretResponseApis, apisWithSensitiveRequests } from './secret-apis.ts';
+import { apisWithSensitiveResponses, apisWithSensitiveRequests } from './secret-apis.ts';
 import { collectErrorCodesAndRecordSets, type MessageScanResult } from './message-scan.ts';
 
 const intervalMs = 100;
@@ -53,7 +53,7 @@ export class RequestMonitor implements RequestTap {
   readonly #connections = new Map<string, Watched>();
   /** The requests that are reported individually rather than only counted, and have no response yet. */
   readonly #inProgress = new Set<Trace>();
-  #reports: ObservedRequestReport[] = [];
+  #reports: RequestReport[] = [];
   #requestCount = 0;
   #described = 0;
   #errorsDescribed = 0;
@@ -172,7 +172,7 @@ export class RequestMonitor implements RequestTap {
     records: readonly Buffer[],
   ): CapturedBytes | null {
     const { key } = route.api;
-    if (this.#capturedChars >= capturedCharsMax || secretResponseApis.has(key)) return null;
+    if (this.#capturedChars >= capturedCharsMax || apisWithSensitiveResponses.has(key)) return null;
     if (key !== ApiKey.Fetch || context.listener === 'client')
       return this.#counted(captureResponse(encodedResponse, records));
     const frame = Buffer.concat(encodedResponse.chunks, encodedResponse.size).subarray(lengthPrefixBytes);
@@ -188,7 +188,7 @@ export class RequestMonitor implements RequestTap {
     return this.#errorsDescribed++ < errorReportsMax;
   }
 
-  ended(trace: Trace, report: ObservedRequestReport | null): void {
+  ended(trace: Trace, report: RequestReport | null): void {
     // Ignore requests that finish after the watch has stopped.
     if (this.#timer === null) return;
     this.#inProgress.delete(trace);
@@ -332,7 +332,7 @@ class Trace implements RequestProgressCallbacks {
   }
 
   /** Returns a report for a request that has no response yet. Returns null if the request has already been reported. */
-  inProgressReport(): ObservedRequestReport | null {
+  inProgressReport(): RequestReport | null {
     return this.#isReported ? null : this.#report(null);
   }
 
@@ -341,7 +341,7 @@ class Trace implements RequestProgressCallbacks {
     return { handledMs: handledUntilMs - this.startedMs, waitedMs: untilMs - handledUntilMs };
   }
 
-  #report(outcome: ObservedRequestReport['outcome']): ObservedRequestReport {
+  #report(outcome: RequestReport['outcome']): RequestReport {
     const { context } = this.#opened;
     const request = this.#isReported ? null : this.request;
     this.#isReported = true;

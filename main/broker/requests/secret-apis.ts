@@ -19,4 +19,7 @@ export const apisWithSensitiveRequests: ReadonlySet<number> = new Set([
  * APIs whose responses are never captured, because they may contain secrets. FetchSnapshot is included because metadata
  * snapshots hold password configs and SCRAM keys.
  */
-export const secretResponseApis: ReadonlySet<number> = new Set([...apisWithSensitiveRequests, ApiKey.FetchSnapshot]);
+export const apisWithSensitiveResponses: ReadonlySet<number> = new Set([
+  ...apisWithSensitiveRequests,
+  ApiKey.FetchSnapshot,
+]);

@@ -7,7 +7,7 @@ import type { ShareStateStore } from '../coordinators/share/share-state-store.ts
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { CodecNotLoadedError } from '../../wire/records/compression/codec-not-loaded.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { LogError } from '../log/log-error.ts';
 import type { Partition, PartitionChangeKind, PartitionWatcher } from '../replication/partition.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
@@ -209,7 +209,7 @@ export class SharePartitionManager {
         if (error instanceof LogError) return errorOf(error.errorCode);
         // A timestamp lookup may need a compression codec that is not loaded yet. Load it and retry.
         if (!(error instanceof CodecNotLoadedError)) throw error;
-        await prepareCompression(error.codec);
+        await loadCompressionCodec(error.codec);
       }
     }
   }

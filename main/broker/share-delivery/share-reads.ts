@@ -3,7 +3,7 @@
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { OffsetOutOfRangeError } from '../log/log-error.ts';
-import type { ReadLimit, ReadResult } from '../log/log-types.ts';
+import type { ReadUpperBound, ReadResult } from '../log/log-types.ts';
 import type { Partition } from '../replication/partition.ts';
 import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import {
@@ -167,7 +167,7 @@ export class ShareFetchReader {
   #readFrom(partition: SharePartition, bytesMax: number, isReadCommitted: boolean): Found {
     const led = this.#options.leaderPartitionOf(partition);
     if (typeof led === 'number') return { partition, errorCode: led, errorMessage: null };
-    const limit: ReadLimit = isReadCommitted ? 'last-stable' : 'high-watermark';
+    const limit: ReadUpperBound = isReadCommitted ? 'last-stable' : 'high-watermark';
     // Drop any in-flight records that retention or DeleteRecords has removed from the log.
     partition.startAt(led.log.logStartOffset);
     const offset = Math.max(partition.nextFetchOffset, led.log.logStartOffset);

@@ -43,7 +43,7 @@ export type ShareRequestSource = { readonly connectionId: string; readonly apiVe
  * Checks the client's authorization for a topic. Returns NONE if access is allowed, and otherwise the error code for
  * the topic's partitions.
  */
-export type ShareTopicAuthorizer = (topicName: string) => number;
+export type TopicAuthorizer = (topicName: string) => number;
 
 const firstVersionWithRenew = 2;
 const strictMode = 1;
@@ -59,7 +59,7 @@ export class ShareRequestHandler {
   async fetch(
     request: ShareFetchRequest,
     source: ShareRequestSource,
-    access: ShareTopicAuthorizer,
+    access: TopicAuthorizer,
   ): Promise<Encodable<ShareFetchResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
     if (groupId === null || !isValidShareMemberId(memberId) || (isRenewAck && requestsRecords(request))) {
@@ -107,7 +107,7 @@ export class ShareRequestHandler {
   async acknowledge(
     request: ShareAcknowledgeRequest,
     source: ShareRequestSource,
-    access: ShareTopicAuthorizer,
+    access: TopicAuthorizer,
   ): Promise<Encodable<ShareAcknowledgeResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
     if (groupId === null || !isValidShareMemberId(memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
@@ -136,7 +136,7 @@ export class ShareRequestHandler {
     groupId: string,
     memberId: string,
     session: readonly ShareSessionPartition[],
-    access: ShareTopicAuthorizer,
+    access: TopicAuthorizer,
   ): Promise<Map<string, TopicRow>> {
     const rows = new Map<string, TopicRow>();
     const { sessions } = this.#options.leader;
@@ -183,7 +183,7 @@ export class ShareRequestHandler {
       readonly memberId: string;
       readonly source: ShareRequestSource;
       readonly isRenewAck: boolean;
-      readonly access: ShareTopicAuthorizer;
+      readonly access: TopicAuthorizer;
     },
   ): Promise<(ShareSessionPartition & { readonly outcome: Outcome })[]> {
     const { groupId, memberId, source, isRenewAck, access } = acknowledgeContext;
@@ -200,7 +200,7 @@ export class ShareRequestHandler {
     );
   }
 
-  #checkPartitionAccess({ topicId, partition }: ShareSessionPartition, access: ShareTopicAuthorizer): number {
+  #checkPartitionAccess({ topicId, partition }: ShareSessionPartition, access: TopicAuthorizer): number {
     const topic = this.#options.image().topics.byId.get(topicId);
     if (topic === undefined) return ErrorCode.UNKNOWN_TOPIC_ID;
     const denied = access(topic.name);

@@ -11,10 +11,10 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { startBroker, type RunningBroker } from '../broker.ts';
 import type { BrokerReport } from '../contract.ts';
 import type { InjectedErrorRegistry } from '../error-faults/error-faults.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { SimulatedCopier, type SimulatedCopierOptions } from './simulated-copier.test-kit.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
+import { SimulatedTransactionalCopier, type SimulatedTransactionalCopierOptions } from './simulated-copier.test-kit.ts';
 import { SimulatedShareMember } from './simulated-share-member.test-kit.ts';
-import { SimulatedWriter } from './simulated-writer.test-kit.ts';
+import { SimulatedAcksAllProducer } from './simulated-writer.test-kit.ts';
 
 const clientNodeId = 100;
 const clientPort = (id: number): number => 19091 + id;
@@ -94,7 +94,7 @@ export class SimulatedCluster {
    */
   async start(...ids: readonly number[]): Promise<void> {
     // Load the compression codecs first. Loading takes real time, during which simulated timeouts would expire.
-    await prepareCompression();
+    await loadCompressionCodec();
     await this.world.settle(Promise.all(ids.map((id) => this.#start(id))), 30_000);
   }
 
@@ -150,13 +150,19 @@ export class SimulatedCluster {
     this.world.kill(id);
   }
 
-  writer(topic: string, partitions: number): SimulatedWriter {
-    return new SimulatedWriter(this.#client, this.world.runtimeFor(clientNodeId).clock, this.#ids, topic, partitions);
+  writer(topic: string, partitions: number): SimulatedAcksAllProducer {
+    return new SimulatedAcksAllProducer(
+      this.#client,
+      this.world.runtimeFor(clientNodeId).clock,
+      this.#ids,
+      topic,
+      partitions,
+    );
   }
 
-  copier(options: SimulatedCopierOptions): SimulatedCopier {
+  copier(options: SimulatedTransactionalCopierOptions): SimulatedTransactionalCopier {
     const { clock, random } = this.world.runtimeFor(clientNodeId);
-    return new SimulatedCopier(this.#client, clock, random, this.#ids, options);
+    return new SimulatedTransactionalCopier(this.#client, clock, random, this.#ids, options);
   }
 
   shareMember(options: ConstructorParameters<typeof SimulatedShareMember>[3]): SimulatedShareMember {

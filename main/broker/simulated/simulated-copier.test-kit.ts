@@ -19,7 +19,7 @@ import { pause } from '../../runtime/pause.ts';
 import type { Clock, Random } from '../../runtime/runtime.ts';
 import { nullOnNetworkError } from './simulated-writer.test-kit.ts';
 
-export type SimulatedCopierOptions = {
+export type SimulatedTransactionalCopierOptions = {
   readonly transactionalId: string;
   /**
    * The transaction protocol version. In version 1, the client sends AddPartitionsToTxn. In version 2 (KIP-890),
@@ -54,7 +54,7 @@ const retriable: ReadonlySet<number> = new Set([
 /** Thrown when a request fails permanently. `run` catches it and resumes from the committed input offset. */
 class FatalRequestError extends Error {}
 
-export class SimulatedCopier {
+export class SimulatedTransactionalCopier {
   /** Called just before each request is sent, so that a test can inject a fault into the broker. */
   onRequest: (brokerId: number, api: string) => void = () => {};
   commits = 0;
@@ -64,7 +64,7 @@ export class SimulatedCopier {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #ids: readonly number[];
-  readonly #options: SimulatedCopierOptions;
+  readonly #options: SimulatedTransactionalCopierOptions;
   readonly #producer: TransactionalProducer;
   #requestCount = 0;
 
@@ -73,7 +73,7 @@ export class SimulatedCopier {
     clock: Clock,
     random: Random,
     ids: readonly number[],
-    options: SimulatedCopierOptions,
+    options: SimulatedTransactionalCopierOptions,
   ) {
     this.#client = client;
     this.#clock = clock;

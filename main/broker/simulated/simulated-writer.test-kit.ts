@@ -17,7 +17,7 @@ type Topic = MetadataResponse['topics'][number];
 const attemptTimeoutMs = 2000;
 const pauseMs = 30;
 
-export class SimulatedWriter {
+export class SimulatedAcksAllProducer {
   readonly acknowledged: number[][];
   readonly #topic: string;
   readonly #client: NodeConnections;

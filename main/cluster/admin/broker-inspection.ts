@@ -3,7 +3,7 @@
 
 import {
   type BrokerEndpointOutputs,
-  listedLogDirReplicasMax,
+  replicasListedPerLogDirMax,
   type LogDirView,
   type LogTail,
 } from '../../contract/endpoints/brokers.ts';
@@ -116,7 +116,7 @@ export class BrokerInspectionHandlers {
         totalBytes: result.totalBytes === unknownSize ? null : result.totalBytes,
         usableBytes: result.usableBytes === unknownSize ? null : result.usableBytes,
         usedBytes: replicas.reduce((sum, replica) => sum + replica.sizeBytes, 0),
-        replicas: replicas.slice(0, listedLogDirReplicasMax),
+        replicas: replicas.slice(0, replicasListedPerLogDirMax),
         replicaCount: replicas.length,
       };
     });

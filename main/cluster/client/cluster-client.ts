@@ -15,7 +15,7 @@ import type { Api, Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
-import { SendTrackingRequestBody } from './send-tracking-body.ts';
+import { TrackedRequestBody } from './send-tracking-body.ts';
 
 export type ClusterClientOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
@@ -272,7 +272,7 @@ export class ClusterClient {
   async #sendOnce<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     await this.refresh([]);
     const respondingNodeId = this.#preferred ?? -1;
-    const trackedBody = new SendTrackingRequestBody(body);
+    const trackedBody = new TrackedRequestBody(body);
     try {
       return await this.#connections.send(respondingNodeId, api, trackedBody.write, { timeoutMs });
     } catch (error) {

@@ -4,7 +4,7 @@
 import type { RequestBody } from '../../wire/net/rpc-client.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 
-export class SendTrackingRequestBody<Q> {
+export class TrackedRequestBody<Q> {
   isSent = false;
   readonly #body: RequestBody<Q>;
 

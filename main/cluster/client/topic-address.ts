@@ -14,10 +14,7 @@ const byNameVersionMax = 12;
  * Version negotiation alone is not enough: brokers with `inter.broker.protocol.version` below 2.8 advertise API
  * versions that need topic ids, but assign no ids.
  */
-export function resolveTopicAddressing(
-  client: ClusterClient,
-  topic: string,
-): { topicId: string; options: SendOptions } {
+export function chooseTopicIdOrName(client: ClusterClient, topic: string): { topicId: string; options: SendOptions } {
   const topicId = client.topic(topic)?.topicId ?? zeroUuid;
   return { topicId, options: topicId === zeroUuid ? { versionMax: byNameVersionMax } : {} };
 }

@@ -10,7 +10,7 @@ import type { SourceRecordChunk } from './source-reader.ts';
  * Reads the topics round-robin until each path in the masking `rules` has matched a field. Throws ClusterError if a
  * path matches nothing. The check passes if there are no decodable records.
  */
-export async function requireMaskPathsMatchFields(
+export async function rejectUnmatchedMaskPaths(
   rules: MaskRules,
   topics: ReadonlyMap<string, AsyncGenerator<SourceRecordChunk>>,
   onPortion: (topic: string) => void,

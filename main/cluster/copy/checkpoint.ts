@@ -57,7 +57,7 @@ export type PartitionCopyState = v.InferOutput<typeof partitionState>;
 export type TopicCopyState = v.InferOutput<typeof topicState>;
 export type CopyCheckpoint = v.InferOutput<typeof checkpoint>;
 
-export const restartCopyAdvice = 'delete the copy and start again';
+export const adviceToRestartCopy = 'delete the copy and start again';
 
 /**
  * Returns a hash of the options that must stay the same when a copy is resumed: the filter, the record count, the mask
@@ -80,12 +80,12 @@ export function readCheckpoint(options: CopyOptions): CopyCheckpoint | null {
   if (text === null) return null;
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), checkpoint), text);
   if (!parsed.success)
-    throw new ClusterError('CANNOT_RESUME', 'the checkpoint of the copy is damaged', restartCopyAdvice);
+    throw new ClusterError('CANNOT_RESUME', 'the checkpoint of the copy is damaged', adviceToRestartCopy);
   if (parsed.output.fingerprint === hashCopyOptions(options)) return parsed.output;
   throw new ClusterError(
     'CANNOT_RESUME',
     'the copy was started with a different record count, filter, set of mask paths or masking secret',
-    `resume it with the same options and secret, or ${restartCopyAdvice}`,
+    `resume it with the same options and secret, or ${adviceToRestartCopy}`,
   );
 }
 
@@ -107,7 +107,7 @@ export function reconcileTopicWithTarget(state: TopicCopyState, targetEnds: Read
       'CANNOT_RESUME',
       `${state.topic}-${before.partition} ends at offset ${end} in the target, but the copy left it at ` +
         `${before.targetEnd}${after === undefined ? '' : ` or ${after.targetEnd}`}`,
-      restartCopyAdvice,
+      adviceToRestartCopy,
     );
   });
   state.pending = [];

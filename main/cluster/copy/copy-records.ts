@@ -4,10 +4,10 @@
 // is only read: the copy joins no group, commits no offset and creates no topic there.
 
 import { groupBy } from '../../core/group-by.ts';
-import { findMaskRulesProblem, maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
+import { findMaskRulesProblem, maskingSecretLengthMin } from '../../serde/masking/mask-rules.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { endPositionsOf, resolveStartPositions, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
-import { requireMaskPathsMatchFields } from './check-mask-paths.ts';
+import { rejectUnmatchedMaskPaths } from './check-mask-paths.ts';
 import {
   hashCopyOptions,
   readCheckpoint,
@@ -39,7 +39,7 @@ export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
       const portions = new Map(
         checkpoint.topics.map((each) => [each.topic, reader.read(each.topic, remainingRangeOf(each))]),
       );
-      if (rules !== null) await requireMaskPathsMatchFields(rules, portions, (topic) => report('checking', topic));
+      if (rules !== null) await rejectUnmatchedMaskPaths(rules, portions, (topic) => report('checking', topic));
       save();
     } else
       for (const state of checkpoint.topics) reconcileTopicWithTarget(state, await targetEndsOf(options, state.topic));
@@ -61,8 +61,8 @@ export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
 async function requireValidOptions({ masking, slice, source }: CopyOptions): Promise<void> {
   const maskProblem = masking && findMaskRulesProblem(masking.rules);
   if (maskProblem !== null) throw new ClusterError('INVALID_MASK', maskProblem);
-  if (masking !== null && masking.secret.length < maskSecretLengthMin) {
-    throw new ClusterError('INVALID_MASK', `the masking secret needs at least ${maskSecretLengthMin} characters`);
+  if (masking !== null && masking.secret.length < maskingSecretLengthMin) {
+    throw new ClusterError('INVALID_MASK', `the masking secret needs at least ${maskingSecretLengthMin} characters`);
   }
   const { problem } = await source('messages.checkExpression', { expression: slice.expression });
   if (problem !== null) throw new ClusterError('INVALID_FILTER', problem);

@@ -5,7 +5,7 @@ import type { InputOf } from '../../contract/contract.ts';
 import type { MaskPreview, PreviewedRecord } from '../../contract/endpoints/copy.ts';
 import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { findMaskPathsForTopic } from '../../serde/masking/mask-rules.ts';
-import { PersonalFieldFinder } from '../../serde/masking/personal-fields.ts';
+import { PersonalDataFinder } from '../../serde/masking/personal-fields.ts';
 import type { RecordContents } from '../../serde/masking/record-masker.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -37,7 +37,7 @@ export async function previewMask(
     topic,
     sample.map(({ record }) => record),
   );
-  const finder = new PersonalFieldFinder();
+  const finder = new PersonalDataFinder();
   const records = sample.map(({ partition, record }) => {
     const before = decodeRecord(decoder, record, record);
     for (const part of ['key', 'value'] as const) finder.inspect([part], before[part] ?? '');

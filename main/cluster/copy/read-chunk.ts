@@ -2,7 +2,7 @@
 // are returned.
 
 import type { InputOf, OutputOf } from '../../contract/contract.ts';
-import type { CopyReadResponse } from '../../contract/endpoints/copy.ts';
+import type { RecordsReadForCopy } from '../../contract/endpoints/copy.ts';
 import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
@@ -16,7 +16,7 @@ import type { RecordDecoder } from '../messages/record-decoder.ts';
 import { createMaskingHashFunction } from './mask-secret.ts';
 
 export type SourceRecord = { readonly partition: number; readonly record: StoredRecord };
-type Skipped = CopyReadResponse['skipped'];
+type Skipped = RecordsReadForCopy['skipped'];
 
 export async function readRange(
   messages: MessageEndpointHandlers,
@@ -32,7 +32,7 @@ export async function readRange(
 export async function readRecordsAtOffsets(
   messages: MessageEndpointHandlers,
   input: InputOf<'copy.readSelected'>,
-): Promise<CopyReadResponse> {
+): Promise<RecordsReadForCopy> {
   const { records, skipped } = await findRecordsAtOffsets(messages, input.topic, input.places);
   const portion = await pack(messages, input.topic, records, input.masking);
   return { ...portion, skipped: [...skipped, ...portion.skipped] };
@@ -59,7 +59,7 @@ async function pack(
   topic: string,
   records: readonly SourceRecord[],
   masking: MaskingSettings | null,
-): Promise<CopyReadResponse> {
+): Promise<RecordsReadForCopy> {
   const masker = masking && createMasker(topic, masking.rules, createMaskingHashFunction(masking.secret));
   const decoder = await messages.search.decoderFor(topic, masker === null ? [] : records.map(({ record }) => record));
   const packer = new RecordPacker();

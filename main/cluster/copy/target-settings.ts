@@ -5,7 +5,7 @@ import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
 
 type Config = { readonly name: string; readonly value: string | null };
 
-export type PlannedWrite = {
+export type TargetTopicWriteSummary = {
   /** The range of the records' timestamps, or null if none has one. */
   readonly timestamps: { readonly oldest: number; readonly newest: number } | null;
   readonly batchBytes: number;
@@ -33,7 +33,7 @@ const marginMs = 60_000;
 
 export function findNeededConfigChanges(
   configs: readonly Config[],
-  facts: PlannedWrite,
+  facts: TargetTopicWriteSummary,
   nowMs: number,
 ): TargetConfigChanges {
   const valueOf = (wanted: string): string | null => configs.find(({ name }) => name === wanted)?.value ?? null;

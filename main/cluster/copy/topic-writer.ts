@@ -6,18 +6,18 @@ import { SchemaIdTranslator } from '../../contract/schema-translator.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { pause } from '../../runtime/pause.ts';
-import { RecordPacker, unpackRecords, type PackedRecord } from '../../serde/records/packed-records.ts';
+import { RecordPacker, unpackRecords, type RecordToProduce } from '../../serde/records/packed-records.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { offsetsByPartition } from '../messages/read-range.ts';
 import type { PartitionCopyState, TopicCopyState } from './checkpoint.ts';
 import type { CopyOptions } from './copy-types.ts';
 import type { SourceRecordChunk } from './source-reader.ts';
-import { findNeededConfigChanges, type PlannedWrite } from './target-settings.ts';
+import { findNeededConfigChanges, type TargetTopicWriteSummary } from './target-settings.ts';
 
 /**
  * A source record and its position. For a skipped record, `record` is a string that gives the reason for skipping it.
  */
-type Entry = { readonly partition: number; readonly offset: number; readonly record: PackedRecord | string };
+type Entry = { readonly partition: number; readonly offset: number; readonly record: RecordToProduce | string };
 
 /**
  * The size limit of one write. A larger record is written on its own. Keep this below the producer's batch size limit:
@@ -115,7 +115,7 @@ export class TopicWriter {
     [state.partitions, state.pending] = [after, []];
   }
 
-  async #produce(records: readonly PackedRecord[]): Promise<void> {
+  async #produce(records: readonly RecordToProduce[]): Promise<void> {
     const { topic } = this.#state;
     const packer = new RecordPacker();
     for (const record of records) packer.add(record);
@@ -135,7 +135,7 @@ export class TopicWriter {
     return this.#configs;
   }
 
-  async #adjustSettings(facts: PlannedWrite): Promise<void> {
+  async #adjustSettings(facts: TargetTopicWriteSummary): Promise<void> {
     const { target, clock } = this.#options;
     const state = this.#state;
     const configs = await this.#currentConfigs();
@@ -191,9 +191,9 @@ function advance(before: PartitionCopyState, entries: readonly Entry[]): Partiti
 
 function summarizeWrite(
   batches: readonly (readonly Entry[])[],
-  records: readonly PackedRecord[],
+  records: readonly RecordToProduce[],
   after: readonly PartitionCopyState[],
-): PlannedWrite {
+): TargetTopicWriteSummary {
   const times = records.map(({ timestamp }) => Number(timestamp)).filter((time) => time >= 0);
   return {
     timestamps: times.length === 0 ? null : { oldest: Math.min(...times), newest: Math.max(...times) },

@@ -21,7 +21,7 @@ export type AddressChecker = {
   tryConnect(where: NodeEndpoint): Promise<FailureExplanation | null>;
 };
 
-export type AdvertisedAddressResult = {
+export type AdvertisedAddressCheckResult = {
   readonly step: ConnectionStep;
   readonly broker: Broker;
 };
@@ -34,9 +34,9 @@ export async function checkAdvertisedAddresses(
   reached: { readonly where: NodeEndpoint; readonly address: string; readonly protocol: SecurityProtocol },
   checker: AddressChecker,
   nowMs: () => number,
-): Promise<readonly AdvertisedAddressResult[]> {
+): Promise<readonly AdvertisedAddressCheckResult[]> {
   return Promise.all(
-    brokers.map(async (broker): Promise<AdvertisedAddressResult> => {
+    brokers.map(async (broker): Promise<AdvertisedAddressCheckResult> => {
       const startedMs = nowMs();
       const target = formatHostAndPort(broker);
       const cause = await checkBrokerAddress(broker, checker);

@@ -8,12 +8,12 @@ import type { ClusterView, SecuredListenerView } from '../../contract/views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { pollUntil } from '../client/poll-until.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
+import { ClusterViewBuilder, idleWorkload } from '../view/cluster-view.ts';
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { BrokerHealthCheck } from './broker-health-check.ts';
 import { deriveEventsBetweenPolls } from './observed-changes.ts';
-import { buildBrokerReports, type MessagesInByBroker } from './observed-reports.ts';
+import { buildBrokerReports, type ReceivedRecordsByBroker } from './observed-reports.ts';
 import type { ClusterObservation, ObservedBroker } from './observation.ts';
 import { ExternalClusterPoller } from './observer.ts';
 
@@ -48,10 +48,10 @@ const retryMs = 2000;
 const retryMsMax = 60_000;
 
 export class ClusterWatcher {
-  readonly view: ClusterViewState;
+  readonly view: ClusterViewBuilder;
   readonly #options: ClusterWatcherOptions;
   readonly #observer: ExternalClusterPoller;
-  readonly #messagesIn: MessagesInByBroker = new Map();
+  readonly #messagesIn: ReceivedRecordsByBroker = new Map();
   #last: ClusterObservation | null = null;
   #timer: Timer | null = null;
   #isPolling = false;
@@ -87,7 +87,7 @@ export class ClusterWatcher {
       onChange: (id) => this.#onHealthChange(id),
     });
     const { bootstrap, environment, readOnly: isReadOnly, registry } = options.settings;
-    this.view = new ClusterViewState({
+    this.view = new ClusterViewBuilder({
       clusterId: '',
       bootstrap,
       secured: securedView(options.settings),

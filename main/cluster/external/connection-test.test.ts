@@ -5,7 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import { sampleApiVersionsFeatures } from '../../../tests/support/test-server.ts';
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
-import { route } from '../../wire/net/route.ts';
+import { defineRoute } from '../../wire/net/route.ts';
 import { RpcServer } from '../../wire/net/server.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
@@ -64,7 +64,7 @@ async function broker(
         }),
     onProblem: () => undefined,
     routes: [
-      route(
+      defineRoute(
         apiVersionsApi,
         {},
         createApiVersionsHandler({
@@ -72,12 +72,12 @@ async function broker(
           features: () => sampleApiVersionsFeatures,
         }),
       ),
-      route(metadataApi, {}, () => ({
+      defineRoute(metadataApi, {}, () => ({
         clusterId: 'foreign',
         controllerId: 1,
         brokers: advertised(own).map((place, index) => ({ nodeId: index + 1, ...place })),
       })),
-      route(describeConfigsApi, {}, (_, body) => ({
+      defineRoute(describeConfigsApi, {}, (_, body) => ({
         results: body.resources.map(({ resourceType, resourceName }) => ({
           errorCode: resourceName === '1' ? ErrorCode.NONE : ErrorCode.INVALID_REQUEST,
           resourceType,

@@ -20,8 +20,14 @@ import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
-import { NetworkError, type ConnectOptions, type Network, type Runtime, type Timer } from '../../runtime/runtime.ts';
-import { type AdvertisedAddressResult, checkAdvertisedAddresses } from './advertised.ts';
+import {
+  NetworkError,
+  type SocketConnectOptions,
+  type Network,
+  type Runtime,
+  type Timer,
+} from '../../runtime/runtime.ts';
+import { type AdvertisedAddressCheckResult, checkAdvertisedAddresses } from './advertised.ts';
 import {
   explainCertificateFailure,
   explainTcpFailure,
@@ -36,13 +42,13 @@ import { formatHostAndPort, type ConnectionSettings } from './connection-setting
 import { wrapNetworkWithTls, tlsHandshake, acceptsTlsHandshake } from './tls-handshake.ts';
 
 /** The functions that resolve host names and detect TLS. Tests can replace them with fakes. */
-export type ConnectionTestProbes = {
+export type ConnectionTestLookups = {
   /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;
-  acceptsTls(where: ConnectOptions): Promise<boolean>;
+  acceptsTls(where: SocketConnectOptions): Promise<boolean>;
 };
 
-const systemLookups: ConnectionTestProbes = {
+const systemLookups: ConnectionTestLookups = {
   resolve: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
   acceptsTls: acceptsTlsHandshake,
 };
@@ -52,7 +58,7 @@ export type ConnectionTestOptions = {
   readonly settings: ConnectionSettings;
   /** Timeout of each network operation. */
   readonly timeoutMs?: number;
-  readonly lookups?: ConnectionTestProbes;
+  readonly lookups?: ConnectionTestLookups;
   /**
    * Called with the result of each step. The steps for the advertised addresses are reported together, after all have
    * finished.
@@ -102,7 +108,7 @@ class ConnectionTest {
   readonly #options: ConnectionTestOptions;
   readonly #timeoutMs: number;
   readonly #network: Network;
-  readonly #lookups: ConnectionTestProbes;
+  readonly #lookups: ConnectionTestLookups;
 
   constructor(options: ConnectionTestOptions) {
     this.#options = options;
@@ -144,7 +150,7 @@ class ConnectionTest {
         resolve: (host: string) => this.#resolve(host),
         tryConnect: (endpoint: NodeEndpoint) => this.#tryConnect(endpoint),
       };
-      const tried: AdvertisedAddressResult[] = [];
+      const tried: AdvertisedAddressCheckResult[] = [];
       // Limit the number of brokers to test, because a Metadata response can list any number of them.
       const named = metadata.brokers.slice(0, brokersTriedMax);
       for (const chunk of splitIntoChunks(named, concurrentChecksMax)) {

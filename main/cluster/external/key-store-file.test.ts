@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createAuthority } from '../security/certificates.ts';
+import { createCertificateAuthority } from '../security/certificates.ts';
 import { convertKeyStoreToPem } from './key-store-file.ts';
 
 const stores = new URL('../../wire/net/tls/key-stores/fixtures/', import.meta.url);
@@ -24,7 +24,7 @@ test.each(['trust.jks', 'trust.p12'])('the trust store %s yields its trusted cer
 });
 
 test('a PEM certificate can be combined with a separate key file', async () => {
-  const { certificate, privateKey } = await createAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
+  const { certificate, privateKey } = await createCertificateAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
   const none = { password: null, keyPassword: null };
   expect(convertKeyStoreToPem(Buffer.from(certificate), null, none)).toMatchObject({ chain: null, privateKey: null });
   const opened = convertKeyStoreToPem(Buffer.from(certificate), Buffer.from(privateKey), none);

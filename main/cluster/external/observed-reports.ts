@@ -12,13 +12,13 @@ type Partition = TopicReport['partitions'][number];
  * The number of records that each broker has received since the first poll, by broker id. It is estimated from the high
  * watermarks of the partitions that the broker leads.
  */
-export type MessagesInByBroker = Map<number, number>;
+export type ReceivedRecordsByBroker = Map<number, number>;
 
 /** Builds each broker's telemetry from the changes between two polls, and updates the record counts in `messagesIn`. */
 export function buildBrokerReports(
   before: ClusterObservation | null,
   after: ClusterObservation,
-  messagesIn: MessagesInByBroker,
+  messagesIn: ReceivedRecordsByBroker,
   monotonicMs: number,
 ): ReadonlyMap<number, ObservedBrokerTelemetry> {
   const replicas = new Map<number, ObservedReplica[]>();
@@ -74,7 +74,7 @@ export function buildBrokerReports(
 }
 
 function addLogGrowth(
-  messagesIn: MessagesInByBroker,
+  messagesIn: ReceivedRecordsByBroker,
   leader: number,
   before: number | undefined,
   after: number | undefined,

@@ -5,7 +5,7 @@ import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type TLSSocket } from 'node:tls';
 import { wrapTlsSocket, performTlsHandshake as connectAndShake } from '../../runtime/node/node-tls-client.ts';
 import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
-import { NetworkError, type Connection, type ConnectOptions, type Network } from '../../runtime/runtime.ts';
+import { NetworkError, type Connection, type SocketConnectOptions, type Network } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientTlsPem } from './connection-settings.ts';
 
@@ -29,7 +29,7 @@ type Handshake = {
  * Connects and performs the TLS handshake. Throws NetworkError if either fails, but not for an untrusted certificate,
  * which is reported in `problem`.
  */
-export async function tlsHandshake(where: ConnectOptions, tls: ClientTlsPem): Promise<Handshake> {
+export async function tlsHandshake(where: SocketConnectOptions, tls: ClientTlsPem): Promise<Handshake> {
   const socket = await connectAndShake(where, { secureContext: contextOf(tls) });
   const problem = socket.authorized ? null : String(socket.authorizationError);
   return { socket, version: socket.getProtocol() ?? '', certificate: certificateOf(socket), problem };
@@ -59,7 +59,7 @@ function contextOf(tls: ClientTlsPem): SecureContext {
 }
 
 /** Whether the server completes a TLS handshake, regardless of its certificate. Never throws. */
-export async function acceptsTlsHandshake(where: ConnectOptions): Promise<boolean> {
+export async function acceptsTlsHandshake(where: SocketConnectOptions): Promise<boolean> {
   try {
     const { socket } = await tlsHandshake(where, { trusted: null, certificateChain: null, privateKey: null });
     socket.destroy();

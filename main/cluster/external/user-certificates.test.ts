@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeTextFile } from '../../serde/file-text.ts';
-import { createAuthority } from '../security/certificates.ts';
+import { createCertificateAuthority } from '../security/certificates.ts';
 import { certificatesToPem, privateKeyToPem } from './user-certificates.ts';
 
 const fixture = (name: string): Uint8Array => readFileSync(new URL(`fixtures/${name}`, import.meta.url));
@@ -20,7 +20,7 @@ test.each(['ca.der', 'ca-indented.pem', 'ca-oneline.pem', 'ca-escaped.pem'])(
 );
 
 test('a certificate chain stays in order, and a private key is read from PEM or DER', async () => {
-  const made = await createAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
+  const made = await createCertificateAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
   const other = certificatesToPem(fixture('ca.der'), 'it');
   const chain = certificatesToPem(`Bag Attributes\n  x: 1\n${made.certificate}\n${other}`, 'it');
   expect(chain.match(/-----BEGIN/g)).toHaveLength(2);

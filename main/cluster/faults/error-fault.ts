@@ -15,7 +15,7 @@ export function findErrorCode(name: string): number | null {
 }
 
 /** Returns a message that explains why the fault is invalid, or null if it is valid. */
-export function explainInvalidErrorFault({
+export function validateErrorResponseFault({
   api,
   code,
   topic,

@@ -18,7 +18,7 @@ import {
   type DiskFaults,
   type LinkFaults,
 } from '../../runtime/faulty/broker-faults.ts';
-import { findErrorCode, explainInvalidErrorFault } from './error-fault.ts';
+import { findErrorCode, validateErrorResponseFault } from './error-fault.ts';
 
 /** Returns the faults that one broker must apply, given all active faults of the cluster. */
 export function faultsToApplyOnBroker(
@@ -42,7 +42,7 @@ export function listBrokersAffectedByFault(fault: Fault, brokerIds: readonly num
 
 /** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
 export function findFaultValidationError(fault: Fault): string | null {
-  if (fault.kind === 'error') return explainInvalidErrorFault(fault) ?? findFaultParameterError(fault);
+  if (fault.kind === 'error') return validateErrorResponseFault(fault) ?? findFaultParameterError(fault);
   if (fault.kind !== 'hold' || findApiByName(fault.api) !== null) return findFaultParameterError(fault);
   const names = apis.map(({ name }) => name);
   const near = findClosestName(fault.api, names);

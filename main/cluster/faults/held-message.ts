@@ -2,9 +2,9 @@
 
 import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
 import type { BrokerReport } from '../../broker/contract.ts';
-import { summarizeRequestTarget } from '../requests/request-subject.ts';
+import { summarizeRequestResources } from '../requests/request-subject.ts';
 import type { MessageHold } from '../../core/faults.ts';
-import { decodeResponseTree, decodeRequestTree } from '../inspection/message-tree.ts';
+import { decodeResponseTree, decodeRequestIntoFieldTree } from '../inspection/message-tree.ts';
 import { findApiByName } from './fault-plan.ts';
 
 export type HeldMessageReport = Extract<BrokerReport, { type: 'message-held' }>;
@@ -20,10 +20,10 @@ export function decodeHeldMessage(
 ): DecodedProtocolMessage | null {
   const api = findApiByName(name);
   if (api === null || frame === null) return null;
-  const read = message === 'request' ? decodeRequestTree : decodeResponseTree;
+  const read = message === 'request' ? decodeRequestIntoFieldTree : decodeResponseTree;
   return read(api, apiVersion, frame, (field, value) => (field === 'topicId' ? (topicNames.get(value) ?? null) : null));
 }
 
 export function formatHeldMessageResources(tree: DecodedProtocolMessage | null): string {
-  return tree === null ? '' : summarizeRequestTarget(tree.fields);
+  return tree === null ? '' : summarizeRequestResources(tree.fields);
 }

@@ -1,6 +1,6 @@
 // Backend for the Groups screen. It describes and deletes groups, and resets, deletes and restores their offsets.
 
-import type { OffsetResetInput, OffsetTarget } from '../../contract/endpoints/groups.ts';
+import type { OffsetResetInput, OffsetResetTarget } from '../../contract/endpoints/groups.ts';
 import type { GroupDetail, OffsetResetPlan, OffsetResetResult } from '../../contract/group-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -12,8 +12,8 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { GroupCoordinatorClient, requireGroupOk, type CommittedOffsets } from './group-coordinator.ts';
 import { describeGroup } from './group-description.ts';
-import { planOffsetReset, type PartitionResetInput } from './offset-reset.ts';
-import { OffsetUndo, type OffsetChangeStore } from './offset-undo.ts';
+import { planOffsetReset, type PartitionOffsetsForReset } from './offset-reset.ts';
+import { OffsetUndoHistory, type OffsetChangeStore } from './offset-undo.ts';
 import { listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
 
 type GroupHandlers = Pick<
@@ -31,13 +31,13 @@ export class GroupAdmin {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #coordinator: GroupCoordinatorClient;
-  readonly #undo: OffsetUndo;
+  readonly #undo: OffsetUndoHistory;
 
   constructor(client: ClusterClient, clock: Clock, store: OffsetChangeStore) {
     this.#client = client;
     this.#clock = clock;
     this.#coordinator = new GroupCoordinatorClient(client, clock);
-    this.#undo = new OffsetUndo({
+    this.#undo = new OffsetUndoHistory({
       client,
       clock,
       store,
@@ -138,7 +138,7 @@ export class GroupAdmin {
     return `Assignments can only be reset if the group '${groupId}' is inactive, but the current state is ${state} (members: ${names})`;
   }
 
-  async #offsetsOf(input: OffsetResetInput, committed: CommittedOffsets): Promise<PartitionResetInput[]> {
+  async #offsetsOf(input: OffsetResetInput, committed: CommittedOffsets): Promise<PartitionOffsetsForReset[]> {
     const names = input.topic === null ? [...committed.keys()] : [input.topic];
     await this.#client.refresh(names);
     const requested = names.flatMap((topic) => {
@@ -168,7 +168,7 @@ export class GroupAdmin {
     });
   }
 
-  #timeOf(target: OffsetTarget): number | null {
+  #timeOf(target: OffsetResetTarget): number | null {
     if (target.to === 'timestamp') return target.timestampMs;
     return target.to === 'duration' ? this.#clock.wallMs() - target.durationMs : null;
   }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { planOffsetReset, type PartitionResetInput } from './offset-reset.ts';
+import { planOffsetReset, type PartitionOffsetsForReset } from './offset-reset.ts';
 
-const partition: PartitionResetInput = {
+const partition: PartitionOffsetsForReset = {
   topic: 'orders',
   partition: 0,
   committed: 50,
@@ -9,7 +9,7 @@ const partition: PartitionResetInput = {
   logEndOffset: 80,
   atTime: 60,
 };
-const plan = (target: Parameters<typeof planOffsetReset>[1], offsets: Partial<PartitionResetInput> = {}) => {
+const plan = (target: Parameters<typeof planOffsetReset>[1], offsets: Partial<PartitionOffsetsForReset> = {}) => {
   const [row] = planOffsetReset([{ ...partition, ...offsets }], target, null).rows;
   return [row?.after, row?.skipped, row?.readAgain];
 };

@@ -1,9 +1,9 @@
 // Computes the new offset of each partition in a reset, and how many records are skipped or consumed again. Pure.
 
-import type { OffsetTarget } from '../../contract/endpoints/groups.ts';
+import type { OffsetResetTarget } from '../../contract/endpoints/groups.ts';
 import type { OffsetResetPlan, OffsetResetRow } from '../../contract/group-views.ts';
 
-export type PartitionResetInput = {
+export type PartitionOffsetsForReset = {
   readonly topic: string;
   readonly partition: number;
   readonly committed: number | null;
@@ -20,8 +20,8 @@ export type PartitionResetInput = {
  * log start and log end offsets.
  */
 export function planOffsetReset(
-  partitions: readonly PartitionResetInput[],
-  target: OffsetTarget,
+  partitions: readonly PartitionOffsetsForReset[],
+  target: OffsetResetTarget,
   blocked: string | null,
 ): OffsetResetPlan {
   const rows = partitions.map((each) => planRow(each, target));
@@ -33,7 +33,7 @@ export function planOffsetReset(
   };
 }
 
-function planRow(offsets: PartitionResetInput, target: OffsetTarget): OffsetResetRow {
+function planRow(offsets: PartitionOffsetsForReset, target: OffsetResetTarget): OffsetResetRow {
   const { topic, partition, committed, logStartOffset, logEndOffset } = offsets;
   const after = Math.min(Math.max(targetOffset(offsets, target), logStartOffset), logEndOffset);
   // The offset at which the group would resume without the reset, used to count skipped and reconsumed records. It is
@@ -51,7 +51,7 @@ function planRow(offsets: PartitionResetInput, target: OffsetTarget): OffsetRese
   };
 }
 
-function targetOffset(offsets: PartitionResetInput, target: OffsetTarget): number {
+function targetOffset(offsets: PartitionOffsetsForReset, target: OffsetResetTarget): number {
   switch (target.to) {
     case 'earliest':
       return offsets.logStartOffset;

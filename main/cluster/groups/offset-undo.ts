@@ -17,7 +17,7 @@ export type OffsetChangeStore = {
   write(changes: readonly OffsetChange[]): void;
 };
 
-type OffsetUndoOptions = {
+type OffsetUndoHistoryOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
   readonly coordinator: GroupCoordinatorClient;
@@ -31,11 +31,11 @@ type OffsetUndoOptions = {
  */
 const blockedChangeShownMs = 3_600_000;
 
-export class OffsetUndo {
-  readonly #options: OffsetUndoOptions;
+export class OffsetUndoHistory {
+  readonly #options: OffsetUndoHistoryOptions;
   #changes: readonly OffsetChange[] | null = null;
 
-  constructor(options: OffsetUndoOptions) {
+  constructor(options: OffsetUndoHistoryOptions) {
     this.#options = options;
   }
 

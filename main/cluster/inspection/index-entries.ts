@@ -8,7 +8,7 @@ import {
   type TimeIndexEntryView,
 } from '../../contract/endpoints/segments.ts';
 import type { Disk, File } from '../../runtime/runtime.ts';
-import { readOrFallbackIfMissing, withOpenFile } from './read-file.ts';
+import { withMissingFileFallback, withOpenFile } from './read-file.ts';
 
 /** An entry is a 4-byte relative offset and a 4-byte file position. */
 export const offsetIndexEntryBytes = 8;
@@ -106,5 +106,5 @@ function sampleIndexes(count: number): readonly number[] {
 }
 
 function withFile<Result>(disk: Disk, path: string, missing: Result, action: (file: File) => Result): Result {
-  return readOrFallbackIfMissing(missing, () => withOpenFile(disk, path, action));
+  return withMissingFileFallback(missing, () => withOpenFile(disk, path, action));
 }

@@ -10,7 +10,7 @@ import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { readRequestHeader } from '../../wire/protocol/headers.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { decodeResponseTree, decodeRequestTree } from './message-tree.ts';
+import { decodeResponseTree, decodeRequestIntoFieldTree } from './message-tree.ts';
 
 const batchOf = (count: number, valueBytes: number, baseOffset = 0): Buffer =>
   buildBatch(
@@ -53,7 +53,7 @@ test.each([3, 9, 13])(
       ],
     });
     const explain = (name: string, value: string) => (name === 'topicId' && value === topicId ? 'orders' : null);
-    const { fields, endsEarly, recordCount } = decodeRequestTree(produceApi as Api, version, frame, explain);
+    const { fields, endsEarly, recordCount } = decodeRequestIntoFieldTree(produceApi as Api, version, frame, explain);
     expect(endsEarly).toBe(false);
     expect(recordCount).toBe(11);
     expect(at(fields, 'clientId')?.value).toBe('shop');
@@ -109,7 +109,7 @@ test('decodes the fields that follow a record set that was cut to its first 16 b
 
 test('a truncated frame is decoded as far as possible and marked endsEarly', () => {
   const topics = Array.from({ length: 3000 }, (_, index) => ({ name: `topic-${index}` }));
-  const { fields, endsEarly } = decodeRequestTree(
+  const { fields, endsEarly } = decodeRequestIntoFieldTree(
     metadataApi as Api,
     9,
     captureRequest(metadataApi as Api, 9, { topics }),

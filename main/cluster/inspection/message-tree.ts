@@ -7,7 +7,7 @@ import type { Field, Fields, PrimitiveKind } from '../../wire/protocol/fields.ts
 import { requestHeaderVersion, responseHeaderVersion } from '../../wire/protocol/headers.ts';
 import { requestHeaderMessage, responseHeaderMessage } from '../../wire/protocol/messages/headers.ts';
 import { ProtocolError } from '../../wire/protocol/protocol-error.ts';
-import type { Api, Message } from '../../wire/protocol/schema.ts';
+import type { Api, MessageSchema } from '../../wire/protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
@@ -25,7 +25,7 @@ export type FieldExplainer = (name: string, value: string) => string | null;
 
 type List = MessageField[];
 
-export function decodeRequestTree(
+export function decodeRequestIntoFieldTree(
   api: Api,
   apiVersion: number,
   frame: CapturedFrame,
@@ -45,7 +45,7 @@ export function decodeResponseTree(
   return decodeTree(header, { message: api.response, version: apiVersion }, frame, explain);
 }
 
-type Part = { readonly message: Message<unknown>; readonly version: number };
+type Part = { readonly message: MessageSchema<unknown>; readonly version: number };
 
 function decodeTree(header: Part, body: Part, frame: CapturedFrame, explain: FieldExplainer): DecodedProtocolMessage {
   const fields: List = [];

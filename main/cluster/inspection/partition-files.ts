@@ -6,7 +6,7 @@ import type { LogFile, ReplicaLogView, SegmentView } from '../../contract/endpoi
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { countIndexEntries, offsetIndexEntryBytes, timeIndexEntryBytes } from './index-entries.ts';
-import { readBytes, readOrFallbackIfMissing, withOpenFile } from './read-file.ts';
+import { readBytes, withMissingFileFallback, withOpenFile } from './read-file.ts';
 
 const segmentName = /^(\d{20})\.log$/;
 const epochFile = 'leader-epoch-checkpoint';
@@ -53,7 +53,7 @@ export class PartitionFiles {
   files(): readonly LogFile[] {
     return this.#disk.list(this.directory).flatMap((name) => {
       const path = `${this.directory}/${name}`;
-      return readOrFallbackIfMissing([], () => [
+      return withMissingFileFallback([], () => [
         { name, bytes: this.#sizeOf(path), modifiedMs: this.#disk.modifiedMs(path) },
       ]);
     });
@@ -145,7 +145,7 @@ export class PartitionFiles {
 
   /** Reads a small file completely. Returns null if it is missing. */
   #readWholeFile(path: string): Buffer | null {
-    return readOrFallbackIfMissing(null, () => Buffer.from(this.#disk.readFile(path)));
+    return withMissingFileFallback(null, () => Buffer.from(this.#disk.readFile(path)));
   }
 
   #checkpoint(file: string): number | null {

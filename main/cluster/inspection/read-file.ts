@@ -18,7 +18,7 @@ export function readBytes(file: File, position: number, length: number): Buffer 
 }
 
 /** Returns the result of `read`, or `fallback` if the file does not exist. Retention may delete a file at any time. */
-export function readOrFallbackIfMissing<Result>(fallback: Result, read: () => Result): Result {
+export function withMissingFileFallback<Result>(fallback: Result, read: () => Result): Result {
   try {
     return read();
   } catch (error) {

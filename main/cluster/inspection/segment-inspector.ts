@@ -8,7 +8,7 @@ import {
   type SegmentEndpointOutputs,
   type StoredRecordView,
 } from '../../contract/endpoints/segments.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { assertDefined } from '../../core/assert.ts';
@@ -73,7 +73,7 @@ export class SegmentInspector {
   }
 
   async compaction(location: ReplicaLocation): Promise<SegmentEndpointOutputs['partition.compaction']> {
-    await prepareCompression();
+    await loadCompressionCodec();
     const files = this.#files(location);
     return this.#translateDiskErrors(() => previewCompaction(this.#disk, files, files.cleanedTo()));
   }
@@ -138,7 +138,7 @@ export class SegmentInspector {
   }
 
   async #batchAt(location: BatchLocation): Promise<RecordBatch> {
-    await prepareCompression();
+    await loadCompressionCodec();
     const path = this.#files(location).path(location.baseOffset, 'log');
     const batch = this.#translateDiskErrors(() => readBatch(this.#disk, path, location.position));
     if (typeof batch === 'string') throw new InspectionError('NO_BATCH', batch, 'load the batches again');

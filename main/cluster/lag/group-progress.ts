@@ -37,7 +37,7 @@ const observationGapMsMax = 5 * 60_000;
  * does not prove it, because transaction markers and aborted records count as lag, and many clients never commit past
  * them.
  */
-export type HasUnreadRecordPredicate = (partition: GroupPartitionView) => boolean | null;
+export type UnreadRecordCheck = (partition: GroupPartitionView) => boolean | null;
 
 type PartitionProgress = { readonly position: number; readonly waitingSinceMs: number | null };
 /**
@@ -95,7 +95,7 @@ export class GroupStatusTracker {
    * Adds an observation of the group and returns its status. Returns null if the status cannot be determined reliably,
    * for example after too few observations.
    */
-  observe(group: GroupView, nowMs: number, hasUnreadRecord: HasUnreadRecordPredicate): GroupStatus | null {
+  observe(group: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): GroupStatus | null {
     this.#observedAtMs = nowMs;
     // Consider only assigned partitions, if there are any. Old offsets for a topic that the members no longer subscribe
     // to would make a healthy group look stalled.
@@ -120,7 +120,7 @@ export class GroupStatusTracker {
     return status === 'caught-up' && (!isComplete || hasMissedRecords) ? null : status;
   }
 
-  #status(nowMs: number, hasUnreadRecord: HasUnreadRecordPredicate): GroupStatus | null {
+  #status(nowMs: number, hasUnreadRecord: UnreadRecordCheck): GroupStatus | null {
     if (this.#lagging.length === 0) return 'caught-up';
     if (nowMs - this.#rewoundAtMs < rewoundForMs) return 'rewound';
     const intervalMs = this.#intervalsMs.toSorted((a, b) => a - b)[(this.#intervalsMs.length - 1) >> 1] ?? 0;
@@ -158,11 +158,7 @@ export class GroupStatusTracker {
    * Updates each partition's position, and records when its unread records began waiting for the next commit. Returns
    * whether any position advanced.
    */
-  #trackPositions(
-    { partitions, members }: GroupView,
-    nowMs: number,
-    hasUnreadRecord: HasUnreadRecordPredicate,
-  ): boolean {
+  #trackPositions({ partitions, members }: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): boolean {
     const next = new Map<string, PartitionProgress>();
     let shortestWaitMs = Infinity;
     for (const partition of partitions) {

@@ -9,21 +9,21 @@ import { groupBy } from '../../core/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { fetchShareOffsets } from '../groups/share-offsets.ts';
-import type { ClusterViewState } from '../view/cluster-view.ts';
+import type { ClusterViewBuilder } from '../view/cluster-view.ts';
 import { GroupStatusTracker } from './group-progress.ts';
-import { LagStore, type LagFileLocation } from './lag-store.ts';
+import { LagStore, type LagStoreLocation } from './lag-store.ts';
 import { buildLagTimes } from './lag-times.ts';
 import { TopicRetentionCache } from './topic-retention.ts';
 import { OldestUnreadRecordCache } from './unread-records.ts';
 
 export type LagMonitorOptions = {
   readonly clock: Clock;
-  readonly view: ClusterViewState;
+  readonly view: ClusterViewBuilder;
   readonly client: ClusterClient;
   /** The client that fetches each group's oldest unread records. */
   readonly readingClient: ClusterClient;
   /** Where the lag history and the list of watched groups are stored. If null, they are kept in memory only. */
-  readonly files: LagFileLocation | null;
+  readonly files: LagStoreLocation | null;
   /** Called after the monitor has updated a group in the cluster view. */
   onViewChange(): void;
   onAlert(alert: GroupAlert): void;

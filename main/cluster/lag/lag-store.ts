@@ -12,18 +12,18 @@ const historyFile = 'lag-history.json';
 const watchedFile = 'watched-groups.json';
 const watchedMax = 500;
 
-export type LagFileLocation = { readonly disk: Disk; readonly pathOf: (name: string) => string };
+export type LagStoreLocation = { readonly disk: Disk; readonly pathOf: (name: string) => string };
 
 export class LagStore {
   readonly history: LagHistory;
-  readonly #files: LagFileLocation | null;
+  readonly #files: LagStoreLocation | null;
   readonly #clusterId: string;
   #watched: ReadonlySet<string>;
   readonly #readProblems: string[] = [];
   #writeProblem: string | null = null;
 
   /** If `files` is null, everything is kept in memory only. */
-  constructor(files: LagFileLocation | null, clusterId: string) {
+  constructor(files: LagStoreLocation | null, clusterId: string) {
     this.#files = files;
     this.#clusterId = clusterId;
     const stored = this.#read(historyFile, storedLagHistorySchema, 'the lag history was reset');

@@ -11,7 +11,7 @@ import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { offsetAfterLastBatch, type FetchedRecords } from '../messages/fetched-records.ts';
-import { fetchWithTransactions, type FetchOutcome } from '../messages/leader-fetch.ts';
+import { fetchWithAbortedTransactionList, type FetchOutcome } from '../messages/leader-fetch.ts';
 import { trackTransactions } from '../messages/transactions.ts';
 
 export type UnreadRecordLookupResult =
@@ -97,7 +97,7 @@ export class OldestUnreadRecordCache {
     while (pending.size > 0 && this.#clock.monotonicMs() < deadlineMs) {
       // Fetch only one offset per partition in each round, because a Fetch request can list a partition only once.
       const round = new Map([...pending].map((search) => [search.partition, search]));
-      const outcomes = await fetchWithTransactions(this.#client, {
+      const outcomes = await fetchWithAbortedTransactionList(this.#client, {
         leader,
         topic,
         isolation: 'read_uncommitted',

@@ -4,14 +4,14 @@ import { parseExactNumber } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDecimal } from '../../serde/schemas/decimals.ts';
 import { DecimalValue, DurationValue, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { type ArithmeticOperator, calculateExactly, type Numeric } from './filter-numbers.ts';
+import { type ArithmeticOperator, applyExactArithmetic, type Numeric } from './filter-numbers.ts';
 import {
   nanosecondsToMilliseconds,
   EpochMilliseconds,
   isTimeValue,
   timeValueToMilliseconds,
   toTimePoint,
-  quoteForMessage,
+  quoteTruncated,
 } from './filter-time-values.ts';
 import { areBothPresent, textOf } from './filter-values.ts';
 
@@ -20,24 +20,24 @@ import { areBothPresent, textOf } from './filter-values.ts';
  * is NaN or null, so comparing it with `<` or `>` is false.
  */
 export function applyArithmetic(operator: ArithmeticOperator, a: unknown, b: unknown): unknown {
-  if (typeof a === 'number' && typeof b === 'number') return calculateExactly(operator, a, b);
+  if (typeof a === 'number' && typeof b === 'number') return applyExactArithmetic(operator, a, b);
   if (operator === '+' && (typeof a === 'string' || typeof b === 'string')) {
     return areBothPresent(a, b) ? textOf(a) + textOf(b) : null;
   }
   if (!areBothPresent(a, b)) return operator === '+' && (isTypedText(a) || isTypedText(b)) ? null : Number.NaN;
-  if (!isTemporal(a) && !isTemporal(b)) return calculateExactly(operator, numericOf(a), numericOf(b));
+  if (!isTemporal(a) && !isTemporal(b)) return applyExactArithmetic(operator, numericOf(a), numericOf(b));
   if (operator === '-' && a instanceof TimeValue) {
     // Two dates or times of the same kind can be subtracted even if they have no time zone.
     const [from, to] = [toTimePoint(b), toTimePoint(a)];
     if (to !== null && to.kind === from?.kind) {
-      return calculateExactly(
+      return applyExactArithmetic(
         '-',
         nanosecondsToMilliseconds(to.nanoseconds),
         nanosecondsToMilliseconds(from.nanoseconds),
       );
     }
   }
-  const result = calculateExactly(operator, millisecondsOperand(a), millisecondsOperand(b));
+  const result = applyExactArithmetic(operator, millisecondsOperand(a), millisecondsOperand(b));
   const isInstant =
     operator === '+' ? isTimeValue(a) !== isTimeValue(b) : operator === '-' && isTimeValue(a) && !isPoint(b);
   const isFinite = typeof result !== 'number' || Number.isFinite(result);
@@ -55,7 +55,7 @@ function millisecondsOperand(value: unknown): Numeric {
   if (typeof value !== 'string' || !Number.isNaN(Number(value))) return numericOf(value);
   const point = toTimePoint(value);
   if (point?.kind === 'instant') return nanosecondsToMilliseconds(point.nanoseconds);
-  throw new Error(`${quoteForMessage(value)} is not a number of milliseconds or a time with a zone`);
+  throw new Error(`${quoteTruncated(value)} is not a number of milliseconds or a time with a zone`);
 }
 
 function numericOf(value: unknown): Numeric {

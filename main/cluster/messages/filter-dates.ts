@@ -15,7 +15,7 @@ type Span = { readonly from: bigint; readonly to: bigint };
  * minute. A date is stored both as instants and as wall-clock times, so that it can be compared with values with or
  * without a time zone.
  */
-export type TimeLiteral = Readonly<Partial<Record<TimePoint['kind'], Span>>>;
+export type TimeLiteralSpans = Readonly<Partial<Record<TimePoint['kind'], Span>>>;
 
 export type TimePoint = { readonly kind: 'instant' | 'wallClock' | 'timeOfDay'; readonly nanoseconds: bigint };
 
@@ -23,7 +23,7 @@ const perMillisecond = 1_000_000n;
 const dayMs = 86_400_000;
 
 /** Returns null if the text is neither a date nor a time of day. A date without a zone is in `timeZone`. */
-export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiteral | null {
+export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiteralSpans | null {
   const [, text = '', zone = ''] = /^(.*?)\s?(Z|[+-]\d\d:?\d\d)?$/is.exec(literal.trim()) ?? [];
   const length = precisionOf(text);
   const spanFrom = (from: bigint): Span => ({ from, to: from + length });
@@ -89,7 +89,7 @@ export function timePointFromEpochMs(epochMs: string): TimePoint | null {
  * Returns −1, 0 or 1 if `point` is before, inside or after the time span that `literal` covers. Returns null if they
  * cannot be compared.
  */
-export function compareWithLiteral(point: TimePoint | null, literal: TimeLiteral): number | null {
+export function compareWithLiteral(point: TimePoint | null, literal: TimeLiteralSpans): number | null {
   const span = point && literal[point.kind];
   if (point === null || !span) return null;
   return point.nanoseconds < span.from ? -1 : point.nanoseconds < span.to ? 0 : 1;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { parseJsonWithExactNumbers } from '../../serde/json/exact-json.ts';
 import { DecimalValue, DecodedProtoMessage, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { compileFilter, FilterError, type FilterScope } from './filter-expression.ts';
+import { compileFilter, FilterError, type FilterVariables } from './filter-expression.ts';
 
 const exact = parseJsonWithExactNumbers('{"big":1669859068457630241,"price":1.10}') as object;
-const scope: FilterScope = {
+const scope: FilterVariables = {
   key: 'eu-17',
   value: {
     amount: 120.5,

@@ -25,7 +25,7 @@ import {
   textOf,
 } from './filter-values.ts';
 
-export type FilterScope = {
+export type FilterVariables = {
   readonly key: unknown;
   /** The record's value: decoded with its schema if it has one, parsed if it is JSON, and otherwise plain text. */
   readonly value: unknown;
@@ -40,9 +40,9 @@ export type FilterScope = {
 export { FilterError };
 
 /** Returns whether a record matches the compiled expression. */
-export type RecordFilter = (scope: FilterScope) => boolean;
+export type RecordFilter = (scope: FilterVariables) => boolean;
 
-type Evaluate = (scope: FilterScope) => unknown;
+type Evaluate = (scope: FilterVariables) => unknown;
 
 export const expressionLengthMax = 2000;
 const depthMax = 64;
@@ -67,7 +67,7 @@ export function compileFilter(text: string, timeZone?: TimeZone): RecordFilter {
  * returned as strings, and so is a number that JavaScript cannot represent exactly. Throws FilterError if the
  * expression is invalid.
  */
-export function compileValueExpression(text: string): (scope: FilterScope) => unknown {
+export function compileValueExpression(text: string): (scope: FilterVariables) => unknown {
   const evaluate = parse(text, undefined);
   return (scope) => {
     const value = evaluate(scope);

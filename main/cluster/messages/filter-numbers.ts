@@ -45,7 +45,7 @@ const onDoubles: Readonly<Record<ArithmeticOperator, (a: number, b: number) => n
  * Applies an arithmetic operator using exact fractions. NaN, infinities and division by zero follow IEEE 754. Throws if
  * an operand or the result has too many digits.
  */
-export function calculateExactly(operator: ArithmeticOperator, a: Numeric, b: Numeric): Numeric {
+export function applyExactArithmetic(operator: ArithmeticOperator, a: Numeric, b: Numeric): Numeric {
   if (typeof a === 'number' && typeof b === 'number' && Number.isSafeInteger(a) && Number.isSafeInteger(b)) {
     const result = onDoubles[operator](a, b);
     if (Number.isSafeInteger(result)) return result;

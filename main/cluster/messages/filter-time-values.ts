@@ -9,7 +9,7 @@ import { formatDecimal } from '../../serde/schemas/decimals.ts';
 import { DurationValue, TimeValue } from '../../serde/schemas/typed-values.ts';
 import {
   compareWithLiteral,
-  type TimeLiteral,
+  type TimeLiteralSpans,
   type TimePoint,
   parseTimePoint,
   timePointFromEpochMs,
@@ -18,10 +18,10 @@ import {
 /** A string literal that spells a date or time. It acts as a time when compared with one, and as text otherwise. */
 export class DateLiteral {
   readonly text: string;
-  readonly literal: TimeLiteral;
+  readonly literal: TimeLiteralSpans;
   readonly hasZone: boolean;
 
-  constructor(text: string, literal: TimeLiteral) {
+  constructor(text: string, literal: TimeLiteralSpans) {
     this.text = text;
     this.literal = literal;
     this.hasZone = parseTimePoint(text)?.kind === 'instant';
@@ -93,7 +93,7 @@ function durationDifference(duration: DurationValue, other: unknown): number | n
 
 function nanosecondsOf(duration: string): bigint {
   const nanoseconds = parseDuration(duration);
-  if (nanoseconds === null) throw new Error(`${quoteForMessage(duration)} is not a duration; write "90s" or "1.5s"`);
+  if (nanoseconds === null) throw new Error(`${quoteTruncated(duration)} is not a duration; write "90s" or "1.5s"`);
   return nanoseconds;
 }
 
@@ -118,11 +118,11 @@ export function nanosecondsToMilliseconds(nanoseconds: bigint): JsonNumber {
 
 export function invalidTimeMessage(text: string, kind: TimePoint['kind']): string {
   return kind === 'timeOfDay'
-    ? `${quoteForMessage(text)} is not a time of day; write "09:30" or "18:30:15"`
-    : `${quoteForMessage(text)} is not a date; write "2026-01-31" or "2026-01-31 18:30"`;
+    ? `${quoteTruncated(text)} is not a time of day; write "09:30" or "18:30:15"`
+    : `${quoteTruncated(text)} is not a date; write "2026-01-31" or "2026-01-31 18:30"`;
 }
 
-export const quoteForMessage = (text: string): string => `"${text.slice(0, quotedLengthMax)}"`;
+export const quoteTruncated = (text: string): string => `"${text.slice(0, quotedLengthMax)}"`;
 
 const negated = (sign: number | null): number | null => (sign === null ? null : -sign);
 

@@ -5,7 +5,7 @@ import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDuration } from '../../serde/schemas/date-times.ts';
 import { DecimalValue, DurationValue, DecodedProtoMessage, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { DateLiteral, timeValueToMilliseconds, quoteForMessage, compareAsTimes } from './filter-time-values.ts';
+import { DateLiteral, timeValueToMilliseconds, quoteTruncated, compareAsTimes } from './filter-time-values.ts';
 
 export const comparisonOperators: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
   '==': areValuesEqual,
@@ -48,7 +48,7 @@ function ordered(a: unknown, b: unknown, test: (sign: number) => boolean): boole
   if (sign !== null) return test(sign);
   const text = isNumber(a) ? b : isNumber(b) ? a : null;
   if (text instanceof DateLiteral || (typeof text === 'string' && parseDuration(text) !== null)) {
-    throw new Error(`a number cannot be compared with ${quoteForMessage(textOf(text))}, because its unit is unknown`);
+    throw new Error(`a number cannot be compared with ${quoteTruncated(textOf(text))}, because its unit is unknown`);
   }
   return false;
 }

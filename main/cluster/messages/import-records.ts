@@ -5,11 +5,11 @@ import type { InputOf } from '../../contract/contract.ts';
 import {
   type MessageEndpointOutputs,
   unknownOutcomeCodes,
-  type RecordProduceResult,
+  type PerRecordProduceResult,
   perRecordErrorCodes,
-  type IndexedProduceResult,
+  type ProduceResultWithIndex,
 } from '../../contract/endpoints/messages.ts';
-import { type PackedRecord, unpackRecords } from '../../serde/records/packed-records.ts';
+import { type RecordToProduce, unpackRecords } from '../../serde/records/packed-records.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { MessageProducer } from './message-producer.ts';
 
@@ -29,10 +29,10 @@ export async function importRecords(
 }
 
 export function summarizeImport(
-  results: readonly RecordProduceResult[],
+  results: readonly PerRecordProduceResult[],
   firstTold: number,
 ): MessageEndpointOutputs['messages.import'] {
-  const reportedResults: IndexedProduceResult[] = [];
+  const reportedResults: ProduceResultWithIndex[] = [];
   let [refused, unconfirmed] = [0, 0];
   for (const [index, result] of results.entries()) {
     const isWritten = 'offset' in result;
@@ -49,14 +49,14 @@ export function summarizeImport(
  * If all records failed with the same error, returns that error. Otherwise returns null. Also returns null if a single
  * bad record could have caused the error, because the rest of the import may then still succeed.
  */
-function commonError(results: readonly RecordProduceResult[]): MessageEndpointOutputs['messages.import']['refusal'] {
+function commonError(results: readonly PerRecordProduceResult[]): MessageEndpointOutputs['messages.import']['refusal'] {
   const [first] = results;
   if (first === undefined || 'offset' in first || perRecordErrorCodes.has(first.code)) return null;
   const isSame = results.every((result) => !('offset' in result) && result.code === first.code);
   return isSame ? { code: first.code, message: first.message } : null;
 }
 
-function unpackImportedRecords(records: string): readonly PackedRecord[] {
+function unpackImportedRecords(records: string): readonly RecordToProduce[] {
   try {
     return unpackRecords(Buffer.from(records, 'base64'));
   } catch (error) {

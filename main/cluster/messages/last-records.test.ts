@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findRangeOfLastRecords } from './last-records.ts';
-import type { EndpointRequester } from './read-range.ts';
+import type { EngineRequestSender } from './read-range.ts';
 
 test.each([
   ['nothing, if the filter rejects every record', { failed: 0, undecoded: [] }, 3],
@@ -17,7 +17,7 @@ test.each([
   };
   const client = {
     request: (name: keyof typeof handlers) => Promise.resolve(handlers[name]()),
-  } as unknown as EndpointRequester;
+  } as unknown as EngineRequestSender;
   const scope = { topic: 'orders', partitions: null, isolation: 'read_committed' } as const;
   expect(
     await findRangeOfLastRecords(client, { ...scope, expression: 'value.amount > 1', count: 5 }, () => undefined),

@@ -13,7 +13,7 @@ import {
   requireStartInRange,
   type ReadRange,
   type TopicReadOptions,
-  type EndpointRequester,
+  type EngineRequestSender,
 } from './read-range.ts';
 
 type Found = { readonly partition: number; readonly offset: number; readonly timestamp: number };
@@ -23,7 +23,7 @@ const growthFactor = 4;
 const scanMax = 100_000;
 
 export async function findRangeOfLastRecords(
-  client: EndpointRequester,
+  client: EngineRequestSender,
   query: Query,
   onScanned: (count: number) => void,
 ): Promise<ReadRange> {
@@ -67,7 +67,7 @@ export async function findRangeOfLastRecords(
  * decoding failed for any record.
  */
 async function scan(
-  client: EndpointRequester,
+  client: EngineRequestSender,
   { topic, isolation, expression, count }: Query,
   range: ReadRange,
   onScanned: (count: number) => void,

@@ -11,7 +11,7 @@ import {
   type MessageEndpointOutputs,
   recordsPerReadMax,
   type PartitionOffset,
-  type MissedOffsetRange,
+  type RemovedOffsetRange,
 } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -121,7 +121,7 @@ function keyIdOf(partition: number, key: Uint8Array): string {
  * Throws if the log was truncated during the scan. The scan discards older values as it proceeds, so it cannot restore
  * a key's previous value when the newest one is truncated away.
  */
-function rejectTruncation(topic: string, gaps: readonly MissedOffsetRange[]): void {
+function rejectTruncation(topic: string, gaps: readonly RemovedOffsetRange[]): void {
   const gap = gaps.find(({ cause }) => cause === 'truncated');
   if (gap === undefined) return;
   throw new ClusterError('LOG_TRUNCATED', `${topic}-${gap.partition} was truncated during the scan`, 'scan it again');
@@ -131,8 +131,8 @@ function rejectTruncation(topic: string, gaps: readonly MissedOffsetRange[]): vo
  * Merges overlapping gaps (ranges of deleted offsets). The scan reads the log in two passes, and both may report the
  * same gap.
  */
-function mergeGaps(gaps: readonly MissedOffsetRange[]): readonly MissedOffsetRange[] {
-  const merged: MissedOffsetRange[] = [];
+function mergeGaps(gaps: readonly RemovedOffsetRange[]): readonly RemovedOffsetRange[] {
+  const merged: RemovedOffsetRange[] = [];
   for (const gap of gaps.toSorted((a, b) => a.partition - b.partition || a.fromOffset - b.fromOffset)) {
     const last = merged.at(-1);
     if (last?.partition !== gap.partition || last.toOffset < gap.fromOffset) merged.push(gap);

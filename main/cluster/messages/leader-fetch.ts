@@ -9,7 +9,7 @@ import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listLeaderOffsets } from '../client/partition-leaders.ts';
-import { resolveTopicAddressing } from '../client/topic-address.ts';
+import { chooseTopicIdOrName } from '../client/topic-address.ts';
 import { type FetchedRecords, offsetAfterLastBatch, sliceCompleteBatches } from './fetched-records.ts';
 
 export type IsolationLevel = 'read_uncommitted' | 'read_committed';
@@ -53,7 +53,7 @@ export async function fetchFromLeader(
   if (client.throttleLeftMs(leader) > 0)
     return ranges.map(({ partition }) => ({ partition, kind: 'throttled', leader }));
   try {
-    const { topicId, options } = resolveTopicAddressing(client, topic);
+    const { topicId, options } = chooseTopicIdOrName(client, topic);
     const partitions = ranges.map((range) => ({
       partition: range.partition,
       fetchOffset: range.offset,
@@ -126,7 +126,7 @@ async function logBounds(
  * Like {@link fetchFromLeader}, but always includes the aborted transactions. A read_uncommitted fetch does not list
  * them, so ranges with transactional batches are fetched again with read_committed.
  */
-export async function fetchWithTransactions(
+export async function fetchWithAbortedTransactionList(
   client: ClusterClient,
   request: LeaderFetchRequest,
 ): Promise<readonly FetchOutcome[]> {

@@ -4,8 +4,8 @@
 import type { InputOf } from '../../contract/contract.ts';
 import type {
   MessageEndpointOutputs,
-  RecordProduceResult,
-  RecordProduceFailure,
+  PerRecordProduceResult,
+  PerRecordProduceFailure,
 } from '../../contract/endpoints/messages.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import type { RecordHeader, StoredRecord } from '../../wire/records/record.ts';
@@ -25,7 +25,7 @@ export async function copyMessages(
   producer: MessageProducer,
   partitions: readonly number[],
 ): Promise<MessageEndpointOutputs['messages.copy']> {
-  const results: RecordProduceResult[] = [];
+  const results: PerRecordProduceResult[] = [];
   let waiting: { readonly index: number; readonly record: OutgoingRecord }[] = [];
   let bytes = 0;
   const write = async (): Promise<void> => {
@@ -40,7 +40,7 @@ export async function copyMessages(
    * The read error of each partition that could not be read. Later records of that partition fail with the cached error
    * instead of waiting for another timeout.
    */
-  const readErrors = new Map<number, RecordProduceFailure>();
+  const readErrors = new Map<number, PerRecordProduceFailure>();
   const lookup = reader.lookup(input.topic, input.places);
   for (const [index, position] of input.places.entries()) {
     const known = readErrors.get(position.partition);
@@ -79,7 +79,7 @@ export async function copyMessages(
 async function readStoredOrError(
   lookup: RecordLookup,
   position: RecordPosition,
-): Promise<StoredRecord | RecordProduceFailure | null> {
+): Promise<StoredRecord | PerRecordProduceFailure | null> {
   try {
     const found = await lookup.find(position);
     return found === null || found.batch.isControl ? null : found.record;

@@ -7,11 +7,11 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { encodeHeaderName } from '../../core/header-name.ts';
-import type { PackedRecord } from '../../serde/records/packed-records.ts';
+import type { RecordToProduce } from '../../serde/records/packed-records.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import {
   type MessageEndpointOutputs,
-  type RecordProduceResult,
+  type PerRecordProduceResult,
   perRecordErrorCodes,
 } from '../../contract/endpoints/messages.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -21,12 +21,12 @@ import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import type { SendOptions } from '../../wire/net/rpc-client.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { resolveTopicAddressing } from '../client/topic-address.ts';
-import { SendTrackingRequestBody } from '../client/send-tracking-body.ts';
+import { chooseTopicIdOrName } from '../client/topic-address.ts';
+import { TrackedRequestBody } from '../client/send-tracking-body.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ProducerIdentityPool, type ProducerIdentity } from './producer-identities.ts';
 
@@ -64,7 +64,7 @@ type Destination = ProduceOptions & { readonly partition: number; readonly ident
  * A record to produce, with its key and value as raw bytes. If it has neither a partition nor a key, it is sent to a
  * random partition.
  */
-export type OutgoingRecord = PackedRecord;
+export type OutgoingRecord = RecordToProduce;
 /** The broker's error message for each rejected record, by index in the batch. */
 type RecordErrorMessages = ReadonlyMap<number, string | null>;
 type IndexedRecord = { readonly index: number; readonly record: NewRecord };
@@ -94,7 +94,7 @@ export class MessageProducer {
   }
 
   async one(input: ProduceInput, partitions: readonly number[]): Promise<MessageEndpointOutputs['messages.produce']> {
-    await prepareCompression();
+    await loadCompressionCodec();
     const { clock, random } = this.#runtime;
     const typed = decodeBase64RecordFields({ ...input, timestamp: null });
     const partition = input.partition ?? choosePartition(typed.key, partitions, () => random.below(partitions.length));
@@ -110,12 +110,12 @@ export class MessageProducer {
     produceOptions: ProduceOptions,
     records: readonly OutgoingRecord[],
     partitions: readonly number[],
-  ): Promise<readonly RecordProduceResult[]> {
-    await prepareCompression();
+  ): Promise<readonly PerRecordProduceResult[]> {
+    await loadCompressionCodec();
     const { clock, random } = this.#runtime;
     // Records with neither a key nor a partition all go to the same partition, as with Kafka's sticky partitioner.
     const sticky = random.below(partitions.length);
-    const results: RecordProduceResult[] = [];
+    const results: PerRecordProduceResult[] = [];
     const known = new Set(partitions);
     const byPartition = new Map<number, IndexedRecord[]>();
     for (const [index, one] of records.entries()) {
@@ -147,7 +147,7 @@ export class MessageProducer {
   async #sendBatch(
     destination: Destination,
     own: readonly IndexedRecord[],
-    results: RecordProduceResult[],
+    results: PerRecordProduceResult[],
   ): Promise<void> {
     const { partition } = destination;
     try {
@@ -189,7 +189,7 @@ export class MessageProducer {
     let mayBeWritten = false;
     for (;;) {
       const leader = this.#client.leaderOf(topic, partition);
-      const { topicId, options } = resolveTopicAddressing(this.#client, topic);
+      const { topicId, options } = chooseTopicIdOrName(this.#client, topic);
       const topicData = [{ name: topic, topicId, partitionData: [{ index: partition, records }] }];
       const attempt = await this.#attemptProduce(leader, { acks, timeoutMs, topicData }, options);
       if (attempt.kind === 'completed' && attempt.response === null) return null;
@@ -242,7 +242,7 @@ export class MessageProducer {
     options: SendOptions,
   ): Promise<ProduceAttempt> {
     if (leader < 0) return { kind: 'unsent', reason: 'it has no leader' };
-    const body = new SendTrackingRequestBody<ProduceRequest>(request);
+    const body = new TrackedRequestBody<ProduceRequest>(request);
     try {
       if (request.acks !== 0) {
         return { kind: 'completed', response: await this.#client.send(leader, produceApi, body.write, options) };

@@ -3,14 +3,14 @@
 // to continue. Decoding and filtering are the job of message-search.ts.
 
 import {
-  readResponseBytesMax,
+  bytesPerReadResponseMax,
   type MessageEndpointOutputs,
   type PartitionBounds,
   type PartitionOffset,
   type RawMessageView,
-  type MissedOffsetRange,
+  type RemovedOffsetRange,
 } from '../../contract/endpoints/messages.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -18,7 +18,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { FetchedRecords } from './fetched-records.ts';
 import type { FetchOutcome } from './leader-fetch.ts';
-import { buildMessageView, type MessageContext } from './message-view.ts';
+import { buildMessageView, type MessageViewContext } from './message-view.ts';
 import {
   type FetchState,
   stalledReadTimeoutMs,
@@ -54,7 +54,7 @@ export type StoredRecordWithPartition = {
 };
 
 type ScanResult = Omit<ReadResult, 'messages'>;
-type Collect = (context: MessageContext, batch: RecordBatch, record: StoredRecord) => void;
+type Collect = (context: MessageViewContext, batch: RecordBatch, record: StoredRecord) => void;
 
 /** Decides which records a read returns. */
 export type RecordSelector = {
@@ -105,7 +105,7 @@ type ReadState = {
   readonly bounds: Map<number, PartitionBounds>;
   readonly problems: Map<number, string>;
   readonly run: FetchState;
-  readonly gaps: MissedOffsetRange[];
+  readonly gaps: RemovedOffsetRange[];
   /** The longest throttle that a broker has imposed during this read. */
   throttledMs: number;
   readonly collect: Collect;
@@ -155,7 +155,7 @@ export class MessageReader {
   }
 
   async #scan(input: MessageReadOptions, selector: RecordSelector, collect: Collect): Promise<ScanResult> {
-    await prepareCompression();
+    await loadCompressionCodec();
     const positions = new Map(input.positions.map(({ partition, offset }) => [partition, offset]));
     const until = new Map(input.until.map(({ partition, offset }) => [partition, offset]));
     const readState: ReadState = {
@@ -307,7 +307,12 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
   }
 }
 
-function collectRecord(readState: ReadState, context: MessageContext, batch: RecordBatch, record: StoredRecord): void {
+function collectRecord(
+  readState: ReadState,
+  context: MessageViewContext,
+  batch: RecordBatch,
+  record: StoredRecord,
+): void {
   const { previewBytes } = readState.input;
   readState.collect(context, batch, record);
   readState.collected += 1;
@@ -315,7 +320,7 @@ function collectRecord(readState: ReadState, context: MessageContext, batch: Rec
 }
 
 function isFull({ scanned, responseBytes, input }: ReadState): boolean {
-  return scanned >= input.scanMax || responseBytes >= readResponseBytesMax;
+  return scanned >= input.scanMax || responseBytes >= bytesPerReadResponseMax;
 }
 
 /**

@@ -7,9 +7,9 @@ import {
   type MessageEndpointOutputs,
   type MessageView,
   type RawMessageView,
-  unlimitedPreviewBytes,
+  previewBytesForWholeRecord,
 } from '../../contract/endpoints/messages.ts';
-import { mergeUndecodedCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
+import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
 import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -79,7 +79,7 @@ export class MessageSearch {
    * expression is invalid.
    */
   async lines(input: InputOf<'messages.lines'>): Promise<MessageEndpointOutputs['messages.lines']> {
-    const query = { ...input, text: '', previewBytes: unlimitedPreviewBytes };
+    const query = { ...input, text: '', previewBytes: previewBytesForWholeRecord };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
     const countMax = input.countMax ?? Infinity;
@@ -104,7 +104,7 @@ export class MessageSearch {
       failed: search.failed,
       failedReason: search.failedReason,
       failedLookups: formatted.failedLookups + search.failedLookups,
-      undecoded: mergeUndecodedCounts(search.undecoded, formatted.undecoded),
+      undecoded: mergeDecodeFailureCounts(search.undecoded, formatted.undecoded),
     };
   }
 
@@ -116,7 +116,7 @@ export class MessageSearch {
   async committedRecords(
     input: Pick<MessageReadOptions, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
   ) {
-    const query = { ...input, text: '', previewBytes: unlimitedPreviewBytes };
+    const query = { ...input, text: '', previewBytes: previewBytesForWholeRecord };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
     // Limit the records scanned, not just the records returned. Otherwise a filter that rarely matches would read far
@@ -128,7 +128,7 @@ export class MessageSearch {
 
   /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */
   decoderFor(topic: string, records: readonly StoredRecord[]): Promise<RecordDecoder> {
-    const query = { topic, text: '', expression: '', previewBytes: unlimitedPreviewBytes };
+    const query = { topic, text: '', expression: '', previewBytes: previewBytesForWholeRecord };
     return new Search(query, this.#matcher, this.#schemas).decoderFor(records);
   }
 
@@ -257,7 +257,7 @@ class Search implements RecordSelector {
   }
 
   #countUndecoded(reason: string | null): void {
-    if (reason !== null) this.undecoded = mergeUndecodedCounts(this.undecoded, [{ reason, count: 1 }]);
+    if (reason !== null) this.undecoded = mergeDecodeFailureCounts(this.undecoded, [{ reason, count: 1 }]);
   }
 }
 

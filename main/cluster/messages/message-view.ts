@@ -6,14 +6,14 @@ import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
 
-export type MessageContext = {
+export type MessageViewContext = {
   readonly topic: string;
   readonly partition: number;
   readonly transaction: RawMessageView['transaction'];
 };
 
 export function buildMessageView(
-  { topic, partition, transaction }: MessageContext,
+  { topic, partition, transaction }: MessageViewContext,
   batch: RecordBatch,
   record: StoredRecord,
   previewBytes: number,

@@ -8,7 +8,7 @@ import { RecordPacker } from '../../serde/records/packed-records.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { MessageEndpointHandlers } from './messages.ts';
 
@@ -23,7 +23,7 @@ const leader = 3;
  */
 async function clusterWithBlockableLeader(seed: number) {
   // Load the codecs first: loading takes real time, during which the virtual clock would advance.
-  await prepareCompression();
+  await loadCompressionCodec();
   const cluster = new SimulatedCluster(seed, 3, { 'min.insync.replicas': '1' });
   await cluster.startAll();
   const { world } = cluster;

@@ -10,7 +10,7 @@ export type TopicReadOptions = Omit<InputOf<'messages.positions'>, 'from'>;
 /** The offsets to read in each partition, from `positions` (inclusive) to `until` (exclusive). */
 export type ReadRange = { readonly positions: readonly PartitionOffset[]; readonly until: readonly PartitionOffset[] };
 
-export type EndpointRequester = Pick<EngineTransport, 'request'>;
+export type EngineRequestSender = Pick<EngineTransport, 'request'>;
 
 type Start = InputOf<'messages.positions'>['from'];
 type ResolvedPositions = OutputOf<'messages.positions'>;
@@ -33,7 +33,7 @@ export const endPositionsOf = ({ bounds }: ResolvedPositions): readonly Partitio
  * ClusterError if a leader does not report its offsets.
  */
 export async function resolveStartPositions(
-  client: EndpointRequester,
+  client: EngineRequestSender,
   scope: TopicReadOptions,
   from: Start,
 ): Promise<ResolvedPositions> {
@@ -76,7 +76,7 @@ export function requireStartInRange(
  * partition's log start offset.
  */
 export async function resolveReadRange(
-  client: EndpointRequester,
+  client: EngineRequestSender,
   scope: TopicReadOptions,
   from: Start,
   until: Start | undefined,

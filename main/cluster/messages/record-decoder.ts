@@ -11,9 +11,9 @@ import {
   findSchemaHeader,
   type RecordPart,
   type SchemaIdOrGuid,
-  schemaReferenceOf,
+  findSchemaIdOrGuid,
 } from '../../serde/decoders/schema-reference.ts';
-import { type Decoder, resolveDecoderChoice, isBasicBuiltInDecoder } from '../../serde/decoders/schema-decoders.ts';
+import { type Decoder, resolveDecoderChoice, isRawContentDecoder } from '../../serde/decoders/schema-decoders.ts';
 import { printWithProtoDefaults } from '../../serde/schemas/value-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
@@ -48,7 +48,7 @@ const noRegistry: SchemaLookupResult = {
   reason: 'it starts with a schema id, but no schema registry is known for this cluster',
 };
 
-export function createLookupTableWithoutRegistry(): SchemaLookupTable {
+export function createNoRegistrySchemaTable(): SchemaLookupTable {
   return { key: { known: new Map(), others: noRegistry }, value: { known: new Map(), others: noRegistry } };
 }
 
@@ -57,7 +57,7 @@ export class RecordDecoder {
   readonly #decoders: Readonly<Record<RecordPart, Decoder>>;
   readonly #schemas: SchemaLookupTable;
 
-  constructor(topic: string, choices?: DecoderChoices, schemas = createLookupTableWithoutRegistry()) {
+  constructor(topic: string, choices?: DecoderChoices, schemas = createNoRegistrySchemaTable()) {
     this.#topic = topic;
     this.#decoders = {
       key: resolveDecoderChoice(choices?.key ?? automatic),
@@ -125,7 +125,7 @@ export class RecordDecoder {
     if (bytes === null) return null;
     const decoder = this.#decoders[part];
     const internal = this.#internal(part, record);
-    const isBare = internal === null && isBasicBuiltInDecoder(decoder) && this.#reference(part, record) === null;
+    const isBare = internal === null && isRawContentDecoder(decoder) && this.#reference(part, record) === null;
     const isCut = bytes.length > previewBytes;
     // Text can be truncated to the preview size before decoding, whereas a binary format needs all of its bytes.
     const start = isBare && isCut ? decoder.decode(bytes.subarray(0, previewBytes), true) : null;
@@ -187,7 +187,7 @@ export class RecordDecoder {
   #reference(part: RecordPart, record: StoredRecord): SchemaIdOrGuid | null {
     const bytes = record[part];
     if (bytes === null || this.#decoders[part].id !== 'auto' || isInternalTopic(this.#topic)) return null;
-    return schemaReferenceOf(bytes, findSchemaHeader(part, record.headers));
+    return findSchemaIdOrGuid(bytes, findSchemaHeader(part, record.headers));
   }
 
   /**

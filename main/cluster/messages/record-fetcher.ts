@@ -9,7 +9,7 @@ import { FetchSizePlanner } from './fetch-sizes.ts';
 import { type FetchedRecords, UnconsumedBatchCache } from './fetched-records.ts';
 import {
   type FetchOutcome,
-  fetchWithTransactions,
+  fetchWithAbortedTransactionList,
   type IsolationLevel,
   unreachableLeaderOutcome,
 } from './leader-fetch.ts';
@@ -138,7 +138,7 @@ export class RecordFetcher {
         const isStarved = ranges.some(({ partition }) => starved.has(partition));
         const maxWaitMs = isStarved ? Math.max(waitMs, run.remoteWaitMs) : waitMs;
         const wasThrottled = this.#client.throttleLeftMs(leader) > 0;
-        const own = await fetchWithTransactions(this.#client, {
+        const own = await fetchWithAbortedTransactionList(this.#client, {
           leader,
           topic,
           isolation,

@@ -4,13 +4,13 @@
 import { isUtf8 } from 'node:buffer';
 import { decodedKeyAndValueText } from '../../contract/decoded-parts.ts';
 import type { LineFormat } from '../../contract/endpoints/messages.ts';
-import { unlimitedPreviewBytes } from '../../contract/endpoints/messages.ts';
-import { mergeUndecodedCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
+import { previewBytesForWholeRecord } from '../../contract/endpoints/messages.ts';
+import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../contract/undecoded.ts';
 import { formatRecordAsJson } from '../../serde/records/record-text.ts';
 import type { StoredRecordWithPartition } from './message-reader.ts';
 import type { RecordDecoder } from './record-decoder.ts';
 
-export type FormattedLines = {
+export type FormattedRecordLines = {
   readonly lines: string;
   readonly tombstones: number;
   readonly failedLookups: number;
@@ -30,7 +30,7 @@ export function formatRecordLines(
   records: readonly StoredRecordWithPartition[],
   format: LineFormat,
   decoder: RecordDecoder,
-): FormattedLines {
+): FormattedRecordLines {
   let undecoded: readonly DecodeFailureCount[] = [];
   let [tombstones, failedLookups] = [0, 0];
   const lines = records.map(({ partition, timestampType, record: stored }): Buffer => {
@@ -40,10 +40,10 @@ export function formatRecordLines(
     // Skip the decoders if the record is plain text. The `values` format does not print the key, so only the value is
     // checked.
     const isPlain = isText(value) && (format === 'values' || isText(key)) && !decoder.usesSchema(stored);
-    const decoded = isPlain ? null : decoder.view(stored, unlimitedPreviewBytes, false);
+    const decoded = isPlain ? null : decoder.view(stored, previewBytesForWholeRecord, false);
     const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);
     if (typeof failure === 'string') {
-      undecoded = mergeUndecodedCounts(undecoded, [{ reason: failure, count: 1 }]);
+      undecoded = mergeDecodeFailureCounts(undecoded, [{ reason: failure, count: 1 }]);
       if (decoded?.hasFailedLookup === true) failedLookups += 1;
     }
     if (format === 'values') return decoded?.value ? Buffer.from(decoded.value.text) : (value ?? emptyBuffer);

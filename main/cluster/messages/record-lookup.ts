@@ -5,21 +5,21 @@ import { groupBy } from '../../core/group-by.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 import type { FetchedRecords } from './fetched-records.ts';
 import type { FetchOutcome } from './leader-fetch.ts';
-import type { MessageContext } from './message-view.ts';
+import type { MessageViewContext } from './message-view.ts';
 import { stalledReadTimeoutMs, RecordFetcher, describeFetchStall, createFetchState } from './record-fetcher.ts';
 import { trackTransactions } from './transactions.ts';
 
 export type FoundRecord = {
   readonly batch: RecordBatch;
   readonly record: StoredRecord;
-  readonly transaction: MessageContext['transaction'];
+  readonly transaction: MessageViewContext['transaction'];
 };
 
 /** The number of fetch attempts. A failed fetch is retried once, because the leader may have changed. */
@@ -100,7 +100,7 @@ export class RecordLookup {
    */
   async #fetch(partition: number, offset: number): Promise<FetchedRecords | null> {
     const topic = this.#topic;
-    await prepareCompression();
+    await loadCompressionCodec();
     if (this.#client.topic(topic) === null) await this.#client.refresh([topic]);
     let lastOffset = offset;
     for (const next of this.#offsets.get(partition) ?? []) {

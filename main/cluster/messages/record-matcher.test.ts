@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { createLookupTableWithoutRegistry } from './record-decoder.ts';
+import { createNoRegistrySchemaTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-matcher.ts';
 
 const records = Buffer.from(buildBatch({}, [{ key: null, value: Buffer.from('a'), timestamp: 1 }]));
@@ -12,7 +12,7 @@ const matchRequest = {
   text: 'a',
   expression: '',
   decoders: undefined,
-  schemas: createLookupTableWithoutRegistry(),
+  schemas: createNoRegistrySchemaTable(),
   wantedMax: 1,
   pieces: [{ partition: 0, fromOffset: 0, records }],
 };

@@ -6,7 +6,7 @@ import type { RecordPart } from '../../serde/decoders/schema-reference.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseJsonWithExactNumbers, unescapeUnicode } from '../../serde/json/exact-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
-import type { FilterScope } from './filter-expression.ts';
+import type { FilterVariables } from './filter-expression.ts';
 import { RecordDecoder } from './record-decoder.ts';
 
 /**
@@ -17,7 +17,7 @@ export function createSearchableRecord(partition: number, record: StoredRecord):
   return new SearchableRecord(partition, record, new RecordDecoder(''));
 }
 
-export class SearchableRecord implements FilterScope {
+export class SearchableRecord implements FilterVariables {
   readonly partition: number;
   /** The first decoding failure of the record's key or value during the search, or null if there was none. */
   failure: string | null = null;

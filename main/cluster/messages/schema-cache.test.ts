@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { SchemaForReading } from '../../contract/endpoints/schemas.ts';
+import type { SchemaForDecoding } from '../../contract/endpoints/schemas.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { cachedSchemasMax, SchemaCache } from './schema-cache.ts';
 
-const schemaOf = (id: number): SchemaForReading => ({
+const schemaOf = (id: number): SchemaForDecoding => ({
   id,
   kind: 'AVRO',
   text: '"int"',
@@ -12,7 +12,7 @@ const schemaOf = (id: number): SchemaForReading => ({
   version: id,
 });
 
-function setUp(find: (id: number) => SchemaForReading | null) {
+function setUp(find: (id: number) => SchemaForDecoding | null) {
   const state = { nowMs: 0, requests: 0 };
   const registry = {
     'schemas.resolve': ({ reference }: { reference: number | string }) => {

@@ -11,7 +11,7 @@ import {
   type SchemaLookupResults,
   recordParts,
   type SchemaLookupTable,
-  createLookupTableWithoutRegistry,
+  createNoRegistrySchemaTable,
 } from './record-decoder.ts';
 
 /** Returns the cluster's registry, or null while it has none. */
@@ -64,7 +64,7 @@ export class SchemaCache {
    * cannot affect a request in progress.
    */
   tableFor(topic: string): SchemaLookupTable {
-    if (this.#source() === null) return createLookupTableWithoutRegistry();
+    if (this.#source() === null) return createNoRegistrySchemaTable();
     const nowMs = this.#clock.monotonicMs();
     const schemasOf = (part: RecordPart): SchemaLookupResults => {
       const wanted = `${topic}-${part}`;

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { createLookupTableWithoutRegistry } from './record-decoder.ts';
+import { createNoRegistrySchemaTable } from './record-decoder.ts';
 import { matchRecords, type MatchRequest } from './verdicts.ts';
 
 const records = Buffer.from(
@@ -17,7 +17,7 @@ const matchRequest: MatchRequest = {
   text: '',
   expression: 'value == "a"',
   decoders: undefined,
-  schemas: createLookupTableWithoutRegistry(),
+  schemas: createNoRegistrySchemaTable(),
   wantedMax: 100,
   budgetMs: 50,
   pieces: [

@@ -2,7 +2,7 @@
 // worker thread (judge-thread.ts) or on the main thread.
 
 import type { DecoderChoices } from '../../contract/endpoints/messages.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
 import { compileRecordMatcher, type MessageSearchQuery, type MatchVerdict } from './match.ts';
@@ -57,7 +57,7 @@ export type MatchResponse = { readonly id: number; readonly result: MatchResult 
 /** Throws FilterError if the expression is invalid. */
 export async function matchRecords(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
   const { topic, decoders, schemas, pieces, wantedMax, budgetMs } = request;
-  await prepareCompression();
+  await loadCompressionCodec();
   const match = compileRecordMatcher(request);
   const decoder = new RecordDecoder(topic, decoders, schemas);
   const endMs = nowMs() + budgetMs;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RequestMonitorUpdate, RequestView } from '../../contract/request-views.ts';
-import type { ConnectionReport, RequestOutcome, ObservedRequestReport } from '../../broker/contract.ts';
+import type { ConnectionReport, RequestOutcome, RequestReport } from '../../broker/contract.ts';
 import { encodeRequest } from '../../wire/protocol/headers.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
@@ -8,7 +8,7 @@ import type { Api } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ClientTrafficTracker } from './client-traffic.ts';
-import { RequestMonitor, type RequestSubscriberFlags } from './request-monitor.ts';
+import { RequestMonitor, type RequestMonitorAudience } from './request-monitor.ts';
 
 /** A manual clock whose timers fire only when the test advances it. */
 class ManualClock implements Clock {
@@ -40,7 +40,7 @@ function monitored() {
   const watches: [number, boolean][] = [];
   const seen = new Map<number, RequestView>();
   let last: RequestMonitorUpdate | null = null;
-  let audience: RequestSubscriberFlags = { clients: true, brokers: false };
+  let audience: RequestMonitorAudience = { clients: true, brokers: false };
   const monitor = new RequestMonitor({
     clock,
     audience: () => audience,
@@ -58,7 +58,7 @@ function monitored() {
     monitor,
     requests: () => [...seen.values()],
     clients: () => last?.clients ?? [],
-    audienceIs: (next: RequestSubscriberFlags) => {
+    audienceIs: (next: RequestMonitorAudience) => {
       audience = next;
       monitor.audienceChanged();
     },
@@ -100,7 +100,7 @@ function request(
   version: number,
   body: object,
   outcome: RequestOutcome | null,
-): ObservedRequestReport {
+): RequestReport {
   const { chunks } = encodeRequest(api, version, { correlationId: number, clientId: 'shop' }, body);
   const frame = Buffer.concat(chunks).subarray(4);
   return {

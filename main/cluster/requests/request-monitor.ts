@@ -9,17 +9,17 @@ import {
   type RequestMonitorUpdate,
   type RequestView,
 } from '../../contract/request-views.ts';
-import type { BrokerReport, CapturedBytes, RequestOutcome, ObservedRequestReport } from '../../broker/contract.ts';
-import { decodeResponseTree, decodeRequestTree, type FieldExplainer } from '../inspection/message-tree.ts';
+import type { BrokerReport, CapturedBytes, RequestOutcome, RequestReport } from '../../broker/contract.ts';
+import { decodeResponseTree, decodeRequestIntoFieldTree, type FieldExplainer } from '../inspection/message-tree.ts';
 import { ApiKey, findApi } from '../../wire/protocol/api-keys.ts';
 import { errorName, invalidatesMetadata, isRetriable } from '../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClientTrafficTracker } from './client-traffic.ts';
-import { extractBatchFingerprints, summarizeRequestTarget } from './request-subject.ts';
+import { extractBatchFingerprints, summarizeRequestResources } from './request-subject.ts';
 import { RetriedRequestDetector } from './retry-links.ts';
 
-export type RequestSubscriberFlags = {
+export type RequestMonitorAudience = {
   /**
    * Whether the monitor has subscribers that receive the captured client requests (`clients`) and inter-broker requests
    * (`brokers`).
@@ -30,14 +30,14 @@ export type RequestSubscriberFlags = {
 
 export type RequestMonitorOptions = {
   readonly clock: Clock;
-  readonly audience: () => RequestSubscriberFlags;
+  readonly audience: () => RequestMonitorAudience;
   /**
    * Turns on the brokers' request reporting for `forMs` milliseconds, or turns it off if `forMs` is 0. Set the
    * `brokers` flag to include inter-broker requests.
    */
   readonly watch: (forMs: number, brokers: boolean) => void;
   readonly topicNames: () => ReadonlyMap<string, string>;
-  readonly push: (to: keyof RequestSubscriberFlags, payload: RequestMonitorUpdate) => void;
+  readonly push: (to: keyof RequestMonitorAudience, payload: RequestMonitorUpdate) => void;
 };
 
 const pushIntervalMs = 200;
@@ -76,7 +76,7 @@ export class RequestMonitor {
   #storedCharacters = 0;
   #lastId = 0;
   #pushes = 0;
-  #audience: RequestSubscriberFlags = { clients: false, brokers: false };
+  #audience: RequestMonitorAudience = { clients: false, brokers: false };
   #timer: Timer | null = null;
 
   constructor(options: RequestMonitorOptions) {
@@ -135,7 +135,7 @@ export class RequestMonitor {
     }
   }
 
-  #note(brokerId: number, report: ObservedRequestReport): void {
+  #note(brokerId: number, report: RequestReport): void {
     const key = `${brokerId} ${report.number}`;
     const known = this.#inFlight.get(key);
     const stored = known ?? this.#store(brokerId, report);
@@ -153,14 +153,14 @@ export class RequestMonitor {
     this.#ended(stored, { ...stored.view, ...outcomeOf(outcome) });
   }
 
-  #store(brokerId: number, report: ObservedRequestReport): Stored | null {
+  #store(brokerId: number, report: RequestReport): Stored | null {
     const client = this.#traffic.clientAt(brokerId, report.connection);
     const api = findApi(report.apiKey);
     if (client === null || api === null) return null;
     const { clock } = this.#options;
     const { apiKey, apiVersion, correlationId, request } = report;
-    const fields = request === null ? [] : decodeRequestTree(api, apiVersion, request, this.#explain).fields;
-    const subject = summarizeRequestTarget(fields);
+    const fields = request === null ? [] : decodeRequestIntoFieldTree(api, apiVersion, request, this.#explain).fields;
+    const subject = summarizeRequestResources(fields);
     const batches = apiKey === ApiKey.Produce ? extractBatchFingerprints(fields) : [];
     const fingerprints = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
     const id = ++this.#lastId;
@@ -247,7 +247,7 @@ export class RequestMonitor {
     const { view, request, answer, correlationId } = stored;
     return {
       correlationId,
-      request: request && decodeRequestTree(api, view.apiVersion, request, this.#explain),
+      request: request && decodeRequestIntoFieldTree(api, view.apiVersion, request, this.#explain),
       answer: answer && decodeResponseTree(api, view.apiVersion, answer, this.#explain),
     };
   }
@@ -271,7 +271,7 @@ export class RequestMonitor {
     });
   }
 
-  #push(to: keyof RequestSubscriberFlags, changed: readonly RequestView[], withClients: boolean): void {
+  #push(to: keyof RequestMonitorAudience, changed: readonly RequestView[], withClients: boolean): void {
     const isFor = (kind: ClientView['kind']): boolean => (kind === 'broker') === (to === 'brokers');
     const requests = changed.filter(({ kind }) => isFor(kind));
     if (requests.length === 0 && !withClients) return;

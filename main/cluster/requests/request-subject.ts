@@ -8,7 +8,7 @@ const listsOfPartitions = ['partitions', 'partitionData', 'partitionIndexes'];
 /** Fields that name a request's group or transactional id. The first one present is used. */
 const ownerFieldNames = ['groupId', 'transactionalId', 'key', 'coordinatorKeys', 'groups', 'groupsNames'];
 
-export function summarizeRequestTarget(fields: readonly MessageField[]): string {
+export function summarizeRequestResources(fields: readonly MessageField[]): string {
   const topics = fields.find(({ name }) => listsOfTopics.includes(name));
   const parts = topics?.fields.flatMap(partsOf) ?? [];
   const owner = ownerFieldNames.flatMap((name) => ownerOf(fields.find((field) => field.name === name)));

@@ -33,7 +33,10 @@ const keyAlgorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as 
 const serialBytes = 16;
 
 /** Creates a CA that can sign broker and client certificates, but not intermediate CAs. */
-export async function createAuthority(subject: string, validity: ValidityPeriod): Promise<CertificateWithKey> {
+export async function createCertificateAuthority(
+  subject: string,
+  validity: ValidityPeriod,
+): Promise<CertificateWithKey> {
   const keys = await newKeys();
   const { notBefore, notAfter } = dates(validity);
   const certificate = await X509CertificateGenerator.createSelfSigned({

@@ -54,7 +54,7 @@ const certificateDays = 397;
  * At cluster start, the generated certificates of the CA, the brokers and the default client are renewed if they expire
  * within this many days.
  */
-export const certificateRenewalDays = 30;
+export const renewalDaysBeforeExpiry = 30;
 /** Certificates are backdated because client clocks may be behind. */
 const backdatedMs = 3_600_000;
 
@@ -91,7 +91,7 @@ export async function ensureCertificates(options: CertificateSetupOptions): Prom
   // Check only that the CA certificate exists. The CA key is needed only for signing, and users may store it elsewhere.
   if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
   const certificates = await import('./certificates.ts');
-  const soonMs = clock.wallMs() + certificateRenewalDays * dayMs;
+  const soonMs = clock.wallMs() + renewalDaysBeforeExpiry * dayMs;
   if (readCertificateDetails(disk, directory.authorityFile, certificates.readCertificate).endsMs < soonMs) {
     return await createCertificates(options);
   }
@@ -156,9 +156,9 @@ export function findConflictingCertificateFiles({
  */
 export async function createCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;
-  const { createAuthority } = await import('./certificates.ts');
+  const { createCertificateAuthority } = await import('./certificates.ts');
   disk.makeDirectory(directory.path);
-  const authority = await createAuthority('CN=Highwater authority', validity(clock, authorityDays));
+  const authority = await createCertificateAuthority('CN=Highwater authority', validity(clock, authorityDays));
   write(disk, directory.authorityKeyFile, authority.privateKey);
   write(disk, directory.authorityFile, authority.certificate);
   return { outcome: 'made', brokerEndsMs: await issueAll(options, authority) };

@@ -1,7 +1,7 @@
 // Reads the brokers of a cluster, their settings and log directories, and the controller quorum.
 
 import {
-  collectedBrokerSettingNames,
+  clusterShapeBrokerSettingNames,
   type ClusterShape,
   type ClusterShapeBroker,
   type ClusterShapeLogDir,
@@ -80,7 +80,9 @@ async function readSettings(
   gaps: MissingClusterDataCollector,
 ): Promise<Pick<ClusterShapeBroker, 'settings' | 'isUnreachable'>> {
   const resourceType = configResourceType.broker;
-  const resources = [{ resourceType, resourceName: String(id), configurationKeys: [...collectedBrokerSettingNames] }];
+  const resources = [
+    { resourceType, resourceName: String(id), configurationKeys: [...clusterShapeBrokerSettingNames] },
+  ];
   const subject = `broker ${id}`;
   const request = client.send(id, describeConfigsApi, { resources }).catch((error: unknown) => {
     // This is the first request that is addressed to a specific broker. If it times out, mark the broker as
@@ -93,7 +95,7 @@ async function readSettings(
   const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = response.results[0] ?? {};
   if (!gaps.checkErrorCode('broker-settings', errorCode, subject)) return { settings: null };
   // Filter the configs again, because some Kafka-compatible services ignore `configurationKeys`.
-  const requested = configs.filter(({ name }) => collectedBrokerSettingNames.some((each) => each === name));
+  const requested = configs.filter(({ name }) => clusterShapeBrokerSettingNames.some((each) => each === name));
   return { settings: toConfigValuesByName(requested) };
 }
 

@@ -128,7 +128,10 @@ async function readGroupOffsets(
  * Adds an entry to `gaps` if ACLs may hide groups from the user. Without Describe permission on the cluster, ListGroups
  * returns only the groups that the user may describe, and reports no error.
  */
-export async function detectHiddenGroups(client: ClusterClient, gaps: MissingClusterDataCollector): Promise<void> {
+export async function detectGroupsHiddenByAcls(
+  client: ClusterClient,
+  gaps: MissingClusterDataCollector,
+): Promise<void> {
   // If DescribeCluster fails, fall back to probing the user's permissions with the DescribeGroups request below.
   const cluster = await client
     .sendToAny(describeClusterApi, { includeClusterAuthorizedOperations: true })

@@ -19,7 +19,7 @@ const maxTimestampMinVersion = 7;
 
 export type OffsetQuery = TopicPartition & { readonly timestamp: number };
 /** Keyed by `topic-partition`. The offset is −1 if no record is at or after the requested time. */
-export type FoundOffsets = ReadonlyMap<string, { readonly offset: number; readonly timestamp: number }>;
+export type ListedOffsetsByPartition = ReadonlyMap<string, { readonly offset: number; readonly timestamp: number }>;
 
 /**
  * Lists the offsets for the given timestamps. A partition that fails is omitted from the result. Its error is recorded
@@ -34,7 +34,7 @@ export async function readOffsets<Part extends string>(
     part,
     isolationLevel = 0,
   }: { gaps: MissingClusterDataCollector<Part>; part: NoInfer<Part>; isolationLevel?: number },
-): Promise<FoundOffsets> {
+): Promise<ListedOffsetsByPartition> {
   const found = new Map<string, { offset: number; timestamp: number }>();
   const request = async (leader: number, chunk: readonly OffsetQuery[]): Promise<void> => {
     const byTopic = groupBy(chunk, ({ topic }) => topic);

@@ -11,14 +11,14 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { readBrokers, readLogDirs, readQuorum, type LogDirContents } from './read-brokers.ts';
-import { detectHiddenGroups, readGroups } from './read-groups.ts';
+import { detectGroupsHiddenByAcls, readGroups } from './read-groups.ts';
 import { readOffsets } from './read-offsets.ts';
-import { detectHiddenTopics, checkElrEnabled, readTopics } from './read-topics.ts';
+import { detectTopicsHiddenByAcls, checkElrEnabled, readTopics } from './read-topics.ts';
 import { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const metadataTimeoutMs = 30_000;
 /**
- * The kinds of data that `resampleCluster` reads again. It drops the previous snapshot's read errors (`gaps`) for these
+ * The kinds of data that `refreshClusterSnapshot` reads again. It drops the previous snapshot's read errors (`gaps`) for these
  * kinds, and keeps the others.
  */
 const sampledParts: ReadonlySet<ClusterDataKind> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
@@ -33,7 +33,7 @@ export type ClusterSnapshot = {
  * Reads a snapshot of the cluster. Pass a dedicated client, because a request that waits for a dead controller blocks
  * its connection for seconds. Throws ClusterError if no broker responds.
  */
-export async function readCluster(client: ClusterClient, clock: Clock): Promise<ClusterSnapshot> {
+export async function readClusterSnapshot(client: ClusterClient, clock: Clock): Promise<ClusterSnapshot> {
   const gaps = new MissingClusterDataCollector();
   const metadata = await client.metadata(metadataTimeoutMs);
   const quorum = await readQuorum(client, gaps);
@@ -41,7 +41,7 @@ export async function readCluster(client: ClusterClient, clock: Clock): Promise<
   const [topics, isElrEnabled] = await Promise.all([
     readTopics(client, metadata, quorum.isQuorumUnreachable !== true, gaps),
     checkElrEnabled(client, gaps),
-    detectHiddenGroups(client, gaps),
+    detectGroupsHiddenByAcls(client, gaps),
   ]);
   const structure = { clusterId: metadata.clusterId, brokers, ...quorum, isElrEnabled, topics };
   const { shape, logDirs } = await sample(client, clock, structure, gaps);
@@ -49,12 +49,16 @@ export async function readCluster(client: ClusterClient, clock: Clock): Promise<
   // those that this user is not authorized to describe.
   const stored = [...logDirs.values()].flat().flatMap(({ replicas }) => replicas.map(({ topic }) => topic));
   const unlisted = [...new Set([...kafkaInternalTopics, ...stored])].filter((name) => client.topic(name) === null);
-  await detectHiddenTopics(client, unlisted, gaps);
+  await detectTopicsHiddenByAcls(client, unlisted, gaps);
   return { shape: { ...shape, gaps: gaps.list() }, logDirs };
 }
 
 /** Reads the offsets, groups and sizes again. Placement and settings are kept from `earlier`. */
-export function resampleCluster(client: ClusterClient, clock: Clock, earlier: ClusterShape): Promise<ClusterSnapshot> {
+export function refreshClusterSnapshot(
+  client: ClusterClient,
+  clock: Clock,
+  earlier: ClusterShape,
+): Promise<ClusterSnapshot> {
   const gaps = new MissingClusterDataCollector();
   for (const { part, reason, subjects } of earlier.gaps) if (!sampledParts.has(part)) gaps.add(part, reason, subjects);
   return sample(client, clock, earlier, gaps);

@@ -1,6 +1,6 @@
 // Reads the topics of a cluster: replica placement, eligible leader replicas, reassignments and settings.
 
-import { isTrueSetting } from '../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import type { ClusterShapePartition, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -76,7 +76,7 @@ export async function readTopics(
       explicitSettings,
       effectiveSettings,
       minInSyncReplicas: minimum > 0 ? minimum : null,
-      allowsUncleanElection: unclean === undefined ? null : isTrueSetting(unclean),
+      allowsUncleanElection: unclean === undefined ? null : isBooleanSettingTrue(unclean),
       partitions: partitions
         .toSorted((a, b) => a.partitionIndex - b.partitionIndex)
         .map((fromMetadata): ClusterShapePartition => {
@@ -165,7 +165,7 @@ async function readSettings(
  * topics, but returns an authorization error when one is requested by name, even if it does not exist. So this function
  * requests one made-up name, plus the suspected topics in `unlisted`.
  */
-export async function detectHiddenTopics(
+export async function detectTopicsHiddenByAcls(
   client: ClusterClient,
   unlisted: readonly string[],
   gaps: MissingClusterDataCollector,

@@ -8,7 +8,7 @@ import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
-import { readEphemeralMarker } from './ephemeral-marker.ts';
+import { readEphemeralClusterMarker } from './ephemeral-marker.ts';
 
 /** Matches the names created by `makeTemporaryDirectory`. */
 const temporaryName = /^highwater-(?:[a-z]+-)?[A-Za-z0-9]{6}$/;
@@ -22,7 +22,7 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
       // without a holder.
       const lock = `${path}/highwater/lock`;
       const isStale = processes.lockHolder(lock) === null && disk.exists(lock);
-      if (!isStale || readEphemeralMarker(disk, path)?.isDirectoryOwn !== true) continue;
+      if (!isStale || readEphemeralClusterMarker(disk, path)?.isDirectoryOwn !== true) continue;
       const directory = new ClusterDirectory(path, disk);
       await directory.take(processes, clock, { ephemeral: true });
       directory.release();

@@ -3,7 +3,7 @@
 
 import type { ActiveFault, Fault, PowerLossOptions } from '../../core/faults.ts';
 
-export type ClusterControl = {
+export type ClusterControlOperations = {
   /** Starts a stopped broker, and resolves when it is registered and unfenced. */
   start(brokerId: number): Promise<void>;
   /** Performs a controlled shutdown, which first moves leadership away. Resolves when the process has exited. */

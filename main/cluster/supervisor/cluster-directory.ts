@@ -11,14 +11,14 @@ import type { Processes } from '../../runtime/processes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { offsetChangesSchema, type OffsetChange } from '../groups/offset-changes.ts';
 import {
-  readEphemeralMarker,
+  readEphemeralClusterMarker,
   removeEphemeralCluster,
   unmarkClusterAsEphemeral,
   buildEphemeralClusterMarker,
-  writeEphemeralMarker,
+  writeEphemeralClusterMarker,
 } from './ephemeral-marker.ts';
 import { listBrokerApplicationLogs, listLogDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
-import type { OriginalCordonedLogDirs } from './fleet/leaving-cordon.ts';
+import type { SavedCordonSettings } from './fleet/leaving-cordon.ts';
 import type { SavedReassignmentThrottles } from '../topics/move-throttle.ts';
 import { brokerConfigProfiles, type ProfileName } from './profiles.ts';
 import { TlsDirectory } from '../security/tls-material.ts';
@@ -148,7 +148,7 @@ export class ClusterDirectory {
     this.#prepare();
     this.#lock = this.#takeLock();
     await this.#endOrphanedBrokers(processes, clock);
-    if (marker !== null) writeEphemeralMarker(this.#disk, this.path, marker);
+    if (marker !== null) writeEphemeralClusterMarker(this.#disk, this.path, marker);
     else unmarkClusterAsEphemeral(this.#disk, this.path);
   }
 
@@ -217,7 +217,7 @@ export class ClusterDirectory {
 
   /** Whether the cluster is temporary. If so, `release()` deletes it after unlocking the data directory. */
   get isEphemeral(): boolean {
-    return readEphemeralMarker(this.#disk, this.path) !== null;
+    return readEphemeralClusterMarker(this.#disk, this.path) !== null;
   }
 
   #prepare(): void {
@@ -297,12 +297,12 @@ export class ClusterDirectory {
    * Highwater overwrites `cordoned.log.dirs` on a broker that it is about to remove. This reads the saved previous
    * values, by broker id.
    */
-  readCordons(): OriginalCordonedLogDirs {
+  readCordons(): SavedCordonSettings {
     const stored = this.#readJson('cordons.json');
     return stored === undefined ? {} : this.#validate('cordons.json', cordonSchema, stored);
   }
 
-  writeCordons(record: OriginalCordonedLogDirs): void {
+  writeCordons(record: SavedCordonSettings): void {
     if (Object.keys(record).length === 0) this.#disk.remove(this.file('cordons.json'));
     else this.#writeJson('cordons.json', record);
   }
@@ -364,7 +364,7 @@ export class ClusterDirectory {
   /** Unlocks the directory, and deletes the cluster if it is ephemeral. */
   release(): void {
     if (this.#lock === null) return;
-    const marker = readEphemeralMarker(this.#disk, this.path);
+    const marker = readEphemeralClusterMarker(this.#disk, this.path);
     this.#disk.remove(this.file('running.json'));
     this.#lock.release();
     this.#lock = null;

@@ -2,7 +2,7 @@
 // commands.
 
 import { EngineApiClient } from '../../contract/client.ts';
-import type { EngineTransport, HostMessage } from '../../contract/contract.ts';
+import type { EngineTransport, MessageFromEngine } from '../../contract/contract.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, errorResponseToClusterError } from '../cluster-error.ts';
@@ -18,7 +18,7 @@ import {
  * A connection to the control port. Its requests have no deadline, because a replica move may take minutes, but pending
  * requests fail when the connection closes.
  */
-export type ControlConnection = EngineTransport & {
+export type SupervisorConnection = EngineTransport & {
   /** Resolves when the connection has closed, which ends all subscriptions. */
   readonly closed: Promise<ClusterError>;
   close(): void;
@@ -34,7 +34,7 @@ const handshakeTimeoutMs = 15_000;
 export async function connectToControlServer(
   { network, clock }: Runtime,
   { controlPort, token, dataDir }: { readonly controlPort: number; readonly token: string; readonly dataDir: string },
-): Promise<ControlConnection> {
+): Promise<SupervisorConnection> {
   const noResponseError = (cause: unknown, advice = 'it may be shutting down: try again'): ClusterError =>
     new ClusterError('NO_ANSWER', `the cluster in ${dataDir} did not respond: ${errorMessage(cause)}`, advice, cause);
   const connection = await network
@@ -58,7 +58,7 @@ export async function connectToControlServer(
       readJsonLines(connection, {
         bytesMax: () => Number.POSITIVE_INFINITY,
         onValue(value) {
-          if (isOpen) return client.receive(value as HostMessage);
+          if (isOpen) return client.receive(value as MessageFromEngine);
           deadline.cancel();
           const reply = value as ControlHandshakeResponse | null;
           if (reply?.protocol === undefined) return fail(olderVersionError(dataDir));

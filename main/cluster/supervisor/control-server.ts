@@ -2,8 +2,8 @@
 // present the token from running.json, which only the owner of the data directory can read.
 
 import { timingSafeEqual } from 'node:crypto';
-import { clientMessageBytesMax, type ErrorResponse } from '../../contract/contract.ts';
-import { openSession, wrapClusterAsAppApi, type ClusterEndpointApi, type HostSession } from '../../contract/host.ts';
+import { messageToEngineBytesMax, type ErrorResponse } from '../../contract/contract.ts';
+import { openSession, wrapClusterAsAppApi, type ClusterApi, type EngineSession } from '../../contract/host.ts';
 import type { Connection, Listener, Runtime } from '../../runtime/runtime.ts';
 import {
   controlProtocolVersion,
@@ -19,21 +19,21 @@ import {
 const handshakeBytesMax = 64 * 1024;
 const handshakeTimeoutMs = 5000;
 /** A subscriber that has stopped reading is disconnected once this many bytes are queued for it. */
-const unreadBytesMax = clientMessageBytesMax;
+const unreadBytesMax = messageToEngineBytesMax;
 
 export async function startControlServer(
   { network, clock }: Runtime,
   token: string,
-  api: ClusterEndpointApi,
+  api: ClusterApi,
 ): Promise<Listener> {
   const connections = new Set<Connection>();
   const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
     connections.add(connection);
     const deadline = clock.at(clock.monotonicMs() + handshakeTimeoutMs, () => connection.destroy());
-    let session: HostSession | null = null;
+    let session: EngineSession | null = null;
     let hasHandshake = false;
     readJsonLines(connection, {
-      bytesMax: () => (session === null ? handshakeBytesMax : clientMessageBytesMax),
+      bytesMax: () => (session === null ? handshakeBytesMax : messageToEngineBytesMax),
       onValue(value) {
         if (hasHandshake) return session?.receive(value);
         hasHandshake = true;

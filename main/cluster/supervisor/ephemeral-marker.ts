@@ -43,7 +43,7 @@ const ownDirectory: EphemeralClusterMarker = { formatVersion: 1, isDirectoryOwn:
 /** Creates a temporary directory for a cluster, and marks it to be deleted when that cluster stops. */
 export function makeTemporaryDirectory(prefix: string): string {
   const path = mkdtempSync(join(tmpdir(), prefix));
-  writeEphemeralMarker(nodeDisk(), path, ownDirectory);
+  writeEphemeralClusterMarker(nodeDisk(), path, ownDirectory);
   return path;
 }
 
@@ -51,7 +51,7 @@ export function makeTemporaryDirectory(prefix: string): string {
  * Reads `highwater/ephemeral.json`, the file that marks a cluster for deletion when it stops. Returns null if the file
  * is missing or invalid, in which case the cluster is kept.
  */
-export function readEphemeralMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
+export function readEphemeralClusterMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
   if (!disk.exists(markerPath(path))) return null;
   try {
     const parsed = v.safeParse(markerSchema, JSON.parse(Buffer.from(disk.readFile(markerPath(path))).toString('utf8')));
@@ -68,7 +68,7 @@ export function readEphemeralMarker(disk: Disk, path: string): EphemeralClusterM
  * Returns null if the directory holds a persistent Highwater or Kafka cluster, which must not be deleted.
  */
 export function buildEphemeralClusterMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
-  const marker = readEphemeralMarker(disk, path);
+  const marker = readEphemeralClusterMarker(disk, path);
   if (marker !== null) return marker;
   if (!disk.isDirectory(path)) return ownDirectory;
   const named = listCandidateLogDirectories(disk, path);
@@ -78,7 +78,7 @@ export function buildEphemeralClusterMarker(disk: Disk, path: string): Ephemeral
   return { formatVersion: 1, isDirectoryOwn: false, found, files: listHighwaterFiles(disk, path) };
 }
 
-export function writeEphemeralMarker(disk: Disk, path: string, marker: EphemeralClusterMarker): void {
+export function writeEphemeralClusterMarker(disk: Disk, path: string, marker: EphemeralClusterMarker): void {
   disk.makeDirectory(`${path}/highwater`);
   disk.writeFileAtomic(markerPath(path), Buffer.from(`${JSON.stringify(marker, null, 2)}\n`));
 }

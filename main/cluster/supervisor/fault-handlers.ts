@@ -3,10 +3,13 @@
 import type { FaultEndpointOutputs } from '../../contract/endpoints/faults.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
-import type { ClusterControl } from './cluster-control.ts';
+import type { ClusterControlOperations } from './cluster-control.ts';
 import type { Fault } from '../../core/faults.ts';
 
-type FaultOperations = Pick<ClusterControl, 'addFault' | 'clearFault' | 'clearFaults' | 'dropMessage' | 'powerLoss'> & {
+type FaultOperations = Pick<
+  ClusterControlOperations,
+  'addFault' | 'clearFault' | 'clearFaults' | 'dropMessage' | 'powerLoss'
+> & {
   replaceFaults(faultIds: readonly string[], faults: readonly Fault[]): Promise<void>;
   heldMessage(faultId: string): DecodedProtocolMessage | null;
 };

@@ -3,7 +3,7 @@
 
 import { ClusterError } from '../cluster-error.ts';
 
-export const managedSettings: Readonly<Record<string, string>> = {
+export const managedSettingReasons: Readonly<Record<string, string>> = {
   'process.roles': 'every broker is also a controller',
   'node.id': 'brokers are numbered from 1',
   'controller.quorum.voters': 'it is derived from the ports',
@@ -19,7 +19,7 @@ export const managedSettings: Readonly<Record<string, string>> = {
 /** Throws ClusterError for the first config that Highwater manages itself. */
 export function rejectManagedSettings(configs: Readonly<Record<string, string>>): void {
   for (const name of Object.keys(configs)) {
-    const reason = Object.hasOwn(managedSettings, name) ? managedSettings[name] : undefined;
+    const reason = Object.hasOwn(managedSettingReasons, name) ? managedSettingReasons[name] : undefined;
     if (reason !== undefined) throw new ClusterError('SETTING_DECIDED', `${name} can't be set: ${reason}`);
   }
 }

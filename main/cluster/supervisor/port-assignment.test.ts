@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Network } from '../../runtime/runtime.ts';
 import type { FreePortAllocator } from './free-ports.ts';
 import {
-  assignAddedBrokerPorts,
+  assignPortsToNewBroker,
   assignBrokerPorts,
   assignExternalPorts,
   assignSecuredPorts,
@@ -38,7 +38,7 @@ const portSources = {
 test('brokers with explicit ids get consecutive ports, and an added broker gets the next one', async () => {
   const brokers = await assignBrokerPorts(portSources, [0, 1001, 7], 9092, null);
   expect(brokers.map(({ id, port }) => `${id}:${port}`)).toEqual(['0:9092', '1001:9093', '7:9094']);
-  const added = await assignAddedBrokerPorts(portSources, { ...stored, brokers }, null);
+  const added = await assignPortsToNewBroker(portSources, { ...stored, brokers }, null);
   expect(added).toMatchObject({ id: 1002, port: 9095 });
 });
 

@@ -20,7 +20,7 @@ import {
 
 export const loopbackHost = '127.0.0.1';
 
-export type PortSources = { readonly network: Network; readonly free: FreePortAllocator };
+export type PortAssignmentContext = { readonly network: Network; readonly free: FreePortAllocator };
 
 /**
  * Assigns ports to the brokers of `stored`, the saved topology. If there is none, the brokers are `newIds`, of which
@@ -29,7 +29,7 @@ export type PortSources = { readonly network: Network; readonly free: FreePortAl
  * `port` is the first broker's client port. Pass 0 to pick free ports, or undefined to use the saved or default ports.
  */
 export async function assignBrokerPorts(
-  { network, free }: PortSources,
+  { network, free }: PortAssignmentContext,
   newIds: readonly number[],
   port: number | undefined,
   stored: Topology | null,
@@ -69,8 +69,8 @@ export async function assignBrokerPorts(
  * Assigns an id and ports to a new non-voting broker. It prefers the ports right after those of the existing brokers,
  * and falls back to any free ports.
  */
-export async function assignAddedBrokerPorts(
-  { network, free }: PortSources,
+export async function assignPortsToNewBroker(
+  { network, free }: PortAssignmentContext,
   topology: Topology,
   rack: string | null,
 ): Promise<TopologyBroker> {
@@ -149,7 +149,7 @@ async function requireFreePorts(network: Network, { id, port, controllerPort }: 
 
 /** Adds the ports of the secured listener. */
 export async function assignSecuredPorts(
-  { network, free }: PortSources,
+  { network, free }: PortAssignmentContext,
   assignedBrokers: TopologyBroker[],
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
@@ -167,7 +167,7 @@ export async function assignSecuredPorts(
  * `known` is the requested or stored port, if any.
  */
 export async function assignRegistryPort(
-  { network, free }: PortSources,
+  { network, free }: PortAssignmentContext,
   assignedBrokers: readonly TopologyBroker[],
   { picksFree, known, plain }: { picksFree: boolean; known: number | undefined; plain?: number },
 ): Promise<number> {
@@ -184,7 +184,7 @@ export async function assignRegistryPort(
  * unless that listener uses user-supplied TLS certificates, which the registry cannot serve.
  */
 export async function assignRegistryPorts(
-  portSources: PortSources,
+  portSources: PortAssignmentContext,
   { port, schemaRegistryPort: requested }: { readonly port?: number; readonly schemaRegistryPort?: number },
   stored: Topology | null,
   { brokers, secured, configs }: Pick<Topology, 'brokers' | 'secured' | 'configs'>,
@@ -211,7 +211,7 @@ export async function assignRegistryPorts(
  * name or address that those clients use.
  */
 export async function assignExternalPorts(
-  { network, free }: PortSources,
+  { network, free }: PortAssignmentContext,
   assignedBrokers: TopologyBroker[],
   advertise: string,
   picksFree: boolean,

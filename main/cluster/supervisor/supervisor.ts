@@ -1,5 +1,5 @@
 // Runs the brokers of a cluster: starts and stops them, injects faults, and collects their telemetry in a
-// `ClusterViewState`. The supervisor communicates with brokers only through broker/contract.ts and the Kafka protocol.
+// `ClusterViewBuilder`. The supervisor communicates with brokers only through broker/contract.ts and the Kafka protocol.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
@@ -11,16 +11,16 @@ import { FaultControl } from '../faults/fault-control.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProcessState } from './broker-process.ts';
-import type { ClusterControl } from './cluster-control.ts';
+import type { ClusterControlOperations } from './cluster-control.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
+import { ClusterViewBuilder, idleWorkload } from '../view/cluster-view.ts';
 import { PreferredLeaderElection } from './preferred-leaders.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
 import { SupervisedBroker, type ForwardedBrokerReport } from './supervised-broker.ts';
 import { buildSecuredListenerView } from './secured-view.ts';
 import type { FreePortAllocator } from './free-ports.ts';
-import { assignAddedBrokerPorts, assignRegistryPorts } from './port-assignment.ts';
+import { assignPortsToNewBroker, assignRegistryPorts } from './port-assignment.ts';
 import {
   buildBrokerProperties,
   clientBootstrapServers,
@@ -70,8 +70,8 @@ export type BrokerRequestObserver = {
 const telemetryIntervalMs = 100;
 const defaultStartTimeoutMs = 60_000;
 
-export class Supervisor implements ClusterControl {
-  readonly view: ClusterViewState;
+export class Supervisor implements ClusterControlOperations {
+  readonly view: ClusterViewBuilder;
   readonly #options: SupervisorOptions;
   readonly #brokers: Map<number, SupervisedBroker>;
   readonly #faults: FaultControl;
@@ -88,7 +88,7 @@ export class Supervisor implements ClusterControl {
     this.#brokers = new Map(
       options.topology.brokers.map((topologyEntry) => [topologyEntry.id, this.#createSupervisedBroker(topologyEntry)]),
     );
-    this.view = new ClusterViewState({
+    this.view = new ClusterViewBuilder({
       clusterId: options.topology.clusterId,
       bootstrap: clientBootstrapServers(options.topology),
       secured: buildSecuredListenerView(options.topology, options.directory.tls, options.certificateEndsMs),
@@ -194,7 +194,7 @@ export class Supervisor implements ClusterControl {
    */
   async addBroker(rack: string | null): Promise<{ readonly brokerId: number; readonly serving: Promise<void> }> {
     const { runtime, freePorts } = this.#options;
-    const topologyEntry = await assignAddedBrokerPorts(
+    const topologyEntry = await assignPortsToNewBroker(
       { network: runtime.network, free: freePorts },
       this.#topology,
       rack,

@@ -16,7 +16,7 @@ const debuggingReplicaId = -2;
 const timeoutMs = 5000;
 
 /** Returns a partition's last observed high watermark, or null if none was observed. */
-export type LastHighWatermarkLookup = (topic: string, partition: number) => number | null;
+export type HighWatermarkLookup = (topic: string, partition: number) => number | null;
 
 /**
  * For each leaderless partition of the topic, returns the replica that an unclean election would choose and the offsets
@@ -25,7 +25,7 @@ export type LastHighWatermarkLookup = (topic: string, partition: number) => numb
 export async function estimateUncleanElectionLosses(
   client: ClusterClient,
   topic: string,
-  lastEndOf: LastHighWatermarkLookup,
+  lastEndOf: HighWatermarkLookup,
 ): Promise<readonly UncleanElectionPrediction[]> {
   const { topics, brokers } = await client.sendToAny(metadataApi, {
     topics: [{ name: topic }],

@@ -23,7 +23,7 @@ import {
 } from '../admin/config-views.ts';
 import { describeBrokerFailure } from '../client/open-producers.ts';
 import { sendToLeaders, listOffsets, fetchPartitionNumbers } from '../client/partition-leaders.ts';
-import { estimateUncleanElectionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
+import { estimateUncleanElectionLosses, type HighWatermarkLookup } from './election-losses.ts';
 import type { ThrottleStore } from './move-throttle.ts';
 import { ReassignmentHandlers } from './reassignment.ts';
 import { pollUntil } from '../client/poll-until.ts';
@@ -48,13 +48,13 @@ export type TopicAdminOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
   readonly throttles: ThrottleStore;
-  readonly lastEndOf: LastHighWatermarkLookup;
+  readonly lastEndOf: HighWatermarkLookup;
 };
 
 export class TopicAdmin {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #lastEndOf: LastHighWatermarkLookup;
+  readonly #lastEndOf: HighWatermarkLookup;
   readonly #reassignment: ReassignmentHandlers;
 
   constructor({ client, clock, throttles, lastEndOf }: TopicAdminOptions) {

@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, test } from 'vitest';
 import type { BrokerReport } from '../../broker/contract.ts';
-import { ClusterViewState, idleWorkload } from './cluster-view.ts';
+import { ClusterViewBuilder, idleWorkload } from './cluster-view.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 
@@ -64,7 +64,7 @@ function replica(role: 'leader' | 'follower', logEndOffset: number, highWatermar
   };
 }
 
-let state: ClusterViewState;
+let state: ClusterViewBuilder;
 
 function setProcess(id: number, process: 'running' | 'killed' | 'paused' | 'unreachable'): void {
   const facts = {
@@ -80,7 +80,7 @@ function setProcess(id: number, process: 'running' | 'killed' | 'paused' | 'unre
 }
 
 beforeEach(() => {
-  state = new ClusterViewState({
+  state = new ClusterViewBuilder({
     clusterId: 'c',
     bootstrap: 'b',
     secured: null,

@@ -26,14 +26,14 @@ import { ChangedKeys } from './changed-keys.ts';
 import type { ObservedBrokerTelemetry, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type EventHistoryCategory } from './event-buffer.ts';
-import { mergeGroupReport, type KnownCommit, type KnownGroup } from './known-group.ts';
+import { mergeGroupReport, type KnownOffsetCommit, type KnownGroup } from './known-group.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerProcessStatus } from './known-broker.ts';
 import {
   inferLeaderOffsetsFromFollowers,
   lastKnownHighWatermark,
   buildPartitionView,
   leaderHighWatermark,
-  type PartitionViewState,
+  type KnownPartition,
 } from './partition-view.ts';
 import { activeControllerOf, buildQuorumView } from './quorum-view.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
@@ -72,11 +72,11 @@ export const idleWorkload: WorkloadView = {
   lastError: null,
 };
 
-export class ClusterViewState {
+export class ClusterViewBuilder {
   #facts: ClusterFacts;
   readonly #brokers = new Map<number, KnownBroker>();
   readonly #topics = new Map<string, TopicReport>();
-  readonly #partitions = new Map<string, PartitionViewState>();
+  readonly #partitions = new Map<string, KnownPartition>();
   readonly #groups = new Map<string, KnownGroup>();
   /**
    * The time of each group's latest change. The group is sent to subscribers once more `leaderReportMsMax` after that
@@ -494,7 +494,7 @@ export class ClusterViewState {
     return ranges.filter(({ start, end }) => (end ?? 0) > (start ?? 0)).length;
   }
 
-  #logRange(key: string, commit: KnownCommit | undefined): PartitionLogRange {
+  #logRange(key: string, commit: KnownOffsetCommit | undefined): PartitionLogRange {
     const partition = this.#partitions.get(key);
     if (partition === undefined) return { start: null, end: null, freshness: 'stale' };
     const leader = this.#brokers.get(partition.report.leader);

@@ -4,7 +4,7 @@ import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ObservedGroup } from './cluster-report.ts';
 
-export type KnownCommit = {
+export type KnownOffsetCommit = {
   readonly offset: number;
   /** When this offset was first reported. */
   readonly seenMs: number;
@@ -19,7 +19,7 @@ export type KnownGroup = {
   readonly report: ObservedGroup;
   readonly coordinator: number;
   /** The committed offset of each `topic-partition`. */
-  readonly commits: ReadonlyMap<string, KnownCommit>;
+  readonly commits: ReadonlyMap<string, KnownOffsetCommit>;
   /** The `topic-partition` keys that the group reads, used to find the groups whose lag changes when a log grows. */
   readonly partitions: ReadonlySet<string>;
   /** The group's health status and whether the user watches its lag. The lag monitor sets both. */

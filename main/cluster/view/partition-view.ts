@@ -10,7 +10,7 @@ import type { ObservedReplica } from './cluster-report.ts';
 import type { CounterRates } from './counter-rates.ts';
 import type { KnownBroker } from './known-broker.ts';
 
-export type PartitionViewState = {
+export type KnownPartition = {
   /** The `topic-partition` key. */
   readonly key: string;
   readonly topic: TopicReport;
@@ -22,7 +22,7 @@ export type PartitionViewState = {
 };
 type Brokers = ReadonlyMap<number, KnownBroker>;
 
-export function buildPartitionView({ key, topic, report, rate }: PartitionViewState, brokers: Brokers): PartitionView {
+export function buildPartitionView({ key, topic, report, rate }: KnownPartition, brokers: Brokers): PartitionView {
   const leader = brokers.get(report.leader);
   const leaderReplica = leader?.replica(key, topic.topicId);
   return capInSyncFollowerOffsets({
@@ -70,7 +70,7 @@ function logEndOf(
  * that its in-sync followers fetched, so its offsets are raised to theirs. Otherwise the next leader would appear to
  * have records that the old one never had.
  */
-export function inferLeaderOffsetsFromFollowers({ key, topic, report }: PartitionViewState, brokers: Brokers): void {
+export function inferLeaderOffsetsFromFollowers({ key, topic, report }: KnownPartition, brokers: Brokers): void {
   const leader = brokers.get(report.leader);
   const last = leader?.replica(key, topic.topicId);
   if (leader === undefined || leader.isWorking || last?.role !== 'leader') return;
@@ -91,14 +91,14 @@ function messagesIn(leader: KnownBroker | undefined, rate: CounterRates): number
   return leader?.isWorking === true ? rate.perSecond('messages') : 0;
 }
 
-function replicaState(id: number, report: PartitionViewState['report'], brokers: Brokers): ReplicaView['state'] {
+function replicaState(id: number, report: KnownPartition['report'], brokers: Brokers): ReplicaView['state'] {
   if (brokers.get(id)?.isOffline !== false || report.offlineReplicas?.includes(id) === true) return 'offline';
   if (report.leader === id) return 'leader';
   return report.inSyncReplicas.includes(id) ? 'in-sync' : 'lagging';
 }
 
 /** Returns the leader's high watermark, or null if it is unknown. */
-export function leaderHighWatermark({ key, topic, report }: PartitionViewState, brokers: Brokers): number | null {
+export function leaderHighWatermark({ key, topic, report }: KnownPartition, brokers: Brokers): number | null {
   return brokers.get(report.leader)?.replica(key, topic.topicId)?.highWatermark ?? null;
 }
 
@@ -107,7 +107,7 @@ export function leaderHighWatermark({ key, topic, report }: PartitionViewState, 
  * are now down also count.
  */
 export function lastKnownHighWatermark(
-  { key, topic, report, lastEnd }: PartitionViewState,
+  { key, topic, report, lastEnd }: KnownPartition,
   brokers: Brokers,
 ): number | null {
   const reported = report.replicas.map((id) => brokers.get(id)?.replica(key, topic.topicId)?.highWatermark ?? null);

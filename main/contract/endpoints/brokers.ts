@@ -37,7 +37,7 @@ export type LogDirView = {
   readonly totalBytes: number | null;
   readonly usableBytes: number | null;
   readonly usedBytes: number;
-  /** The largest replicas in the directory, in descending order of size. At most `listedLogDirReplicasMax` are listed. */
+  /** The largest replicas in the directory, in descending order of size. At most `replicasListedPerLogDirMax` are listed. */
   readonly replicas: readonly {
     readonly topic: string;
     readonly partition: number;
@@ -47,7 +47,7 @@ export type LogDirView = {
   readonly replicaCount: number;
 };
 
-export const listedLogDirReplicasMax = 200;
+export const replicasListedPerLogDirMax = 200;
 
 export type LoggerView = { readonly name: string; readonly level: string };
 

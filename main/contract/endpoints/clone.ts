@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import type { CloneJobView, CloneSummary } from '../clone-views.ts';
 import type { ClusterComparison } from '../comparison-views.ts';
-import { maskingSchema } from './copy.ts';
+import { maskingOptionsSchema } from './copy.ts';
 import { workspaceIdSchema as id, workspaceNameSchema as name } from './workspaces.ts';
 
 const topics = v.pipe(v.string(), v.maxLength(10_000));
@@ -15,7 +15,7 @@ const records = v.object({
   sinceMs: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
   expression: v.string(),
   bytesPerSecond: v.nullable(v.pipe(v.number(), v.minValue(1))),
-  masking: maskingSchema,
+  masking: maskingOptionsSchema,
 });
 
 export const cloneEndpointInputs = {

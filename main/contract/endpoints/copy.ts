@@ -2,8 +2,8 @@
 // The caller writes the records to the target with `messages.import`.
 
 import * as v from 'valibot';
-import { maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
-import type { MaskFieldSuggestion } from '../../serde/masking/personal-fields.ts';
+import { maskingSecretLengthMin } from '../../serde/masking/mask-rules.ts';
+import type { SuggestedFieldToMask } from '../../serde/masking/personal-fields.ts';
 import { copiedRecordsMax, type MessageEndpointOutputs, type PartitionOffset } from './messages.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
@@ -15,8 +15,8 @@ const maskRulesSchema = v.object({
   mode: v.picklist(['only', 'allExcept']),
   paths: v.pipe(v.array(v.pipe(v.string(), v.maxLength(1000))), v.maxLength(500), v.readonly()),
 });
-export const maskingSchema = v.nullable(
-  v.object({ rules: maskRulesSchema, secret: v.pipe(v.string(), v.minLength(maskSecretLengthMin)) }),
+export const maskingOptionsSchema = v.nullable(
+  v.object({ rules: maskRulesSchema, secret: v.pipe(v.string(), v.minLength(maskingSecretLengthMin)) }),
 );
 
 export const recordsPerCopyRequestMax = 10_000;
@@ -29,10 +29,10 @@ export const copyEndpointInputs = {
     until: positions,
     expression: v.string(),
     limit: v.pipe(count, v.minValue(1), v.maxValue(recordsPerCopyRequestMax)),
-    masking: maskingSchema,
+    masking: maskingOptionsSchema,
   }),
   /** Reads the records at the given offsets. */
-  'copy.readSelected': v.object({ topic, places, masking: maskingSchema }),
+  'copy.readSelected': v.object({ topic, places, masking: maskingOptionsSchema }),
   /**
    * Shows how the masking rules would change sample records, and suggests fields to mask. `places` gives the partition
    * and offset of each sample record, or is null to use the topic's newest records. The preview uses a throwaway
@@ -41,7 +41,7 @@ export const copyEndpointInputs = {
   'copy.previewMask': v.object({ topic, places: v.nullable(places), rules: v.nullable(maskRulesSchema) }),
 } as const;
 
-export type CopyReadResponse = {
+export type RecordsReadForCopy = {
   /** Base64 of the format in main/serde/records/packed-records.ts. Each partition's records are in offset order. */
   readonly records: string;
   /** The source offset of each record. */
@@ -72,11 +72,11 @@ export type MaskPreview = {
   /** The field paths that should be masked in this topic but were not found in any of the previewed records. */
   readonly unmatchedPaths: readonly string[];
   /** The unmasked fields that appear to contain personal data. */
-  readonly suggestions: readonly MaskFieldSuggestion[];
+  readonly suggestions: readonly SuggestedFieldToMask[];
 };
 
 export type CopyEndpointOutputs = {
-  'copy.read': CopyReadResponse &
+  'copy.read': RecordsReadForCopy &
     Pick<
       MessageEndpointOutputs['messages.read'],
       'positions' | 'atEnd' | 'problems' | 'gaps' | 'scanned' | 'scannedBytes'
@@ -84,6 +84,6 @@ export type CopyEndpointOutputs = {
       /** The number of records for which the filter expression could not be evaluated. These records are not copied. */
       readonly unfiltered: number;
     };
-  'copy.readSelected': CopyReadResponse;
+  'copy.readSelected': RecordsReadForCopy;
   'copy.previewMask': MaskPreview;
 };

@@ -54,7 +54,7 @@ export const groupEndpointInputs = {
   'groups.undoOffsetChange': v.object({ groupId, number: position }),
 } as const;
 
-export type OffsetTarget = v.InferOutput<typeof target>;
+export type OffsetResetTarget = v.InferOutput<typeof target>;
 export type OffsetResetInput = v.InferOutput<typeof reset>;
 
 export type GroupEndpointOutputs = {

@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { batchSizeMax } from '../../serde/generator/generation-run.ts';
-import { keySkews } from '../../serde/generator/key-skews.ts';
+import { keyDistributions } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import type { DecodeFailureCount } from '../undecoded.ts';
@@ -29,14 +29,14 @@ const isolation = v.picklist(['read_uncommitted', 'read_committed']);
  * The maximum length of a schema that the user saves in the Messages screen for decoding. It is lower than the limit
  * for a schema file.
  */
-export const schemaTextMax = 1024 * 1024;
+export const schemaTextLengthMax = 1024 * 1024;
 const decoderChoice = v.object({
   id: v.pipe(v.string(), v.maxLength(300)),
   schema: v.nullable(
     v.object({
       name: v.string(),
       kind: v.picklist(['avro', 'protobuf', 'json']),
-      text: v.pipe(v.string(), v.maxLength(schemaTextMax)),
+      text: v.pipe(v.string(), v.maxLength(schemaTextLengthMax)),
       message: v.nullable(v.string()),
     }),
   ),
@@ -84,7 +84,7 @@ const messagePlan = v.object({
     v.object({ kind: v.picklist(['number', 'none']) }),
   ]),
   keyCount: v.pipe(v.number(), v.integer(), v.minValue(1)),
-  skew: v.picklist(keySkews),
+  skew: v.picklist(keyDistributions),
   seed: v.string(),
 });
 
@@ -100,12 +100,12 @@ const latestKeysMax = 10_000;
 export const produceRecordsMax = 1000;
 export const copiedRecordsMax = 1000;
 /** Pass this as `previewBytes` to get untruncated records. No Kafka record can be larger. */
-export const unlimitedPreviewBytes = 0x7fff_ffff;
+export const previewBytesForWholeRecord = 0x7fff_ffff;
 /**
  * A read stops collecting records once its response has reached this size. The record that crosses the limit is
  * included.
  */
-export const readResponseBytesMax = 8 * 1024 * 1024;
+export const bytesPerReadResponseMax = 8 * 1024 * 1024;
 
 export const messageEndpointInputs = {
   /** Resolves a starting point to an offset in each partition. */
@@ -153,7 +153,7 @@ export const messageEndpointInputs = {
      */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
-    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(unlimitedPreviewBytes)),
+    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(previewBytesForWholeRecord)),
   }),
   /**
    * Like `messages.read`, but returns each record untruncated as one formatted line. This form is more compact, so a
@@ -186,7 +186,7 @@ export const messageEndpointInputs = {
     expression: v.string(),
     timeZone: v.optional(timeZone),
     decoders: v.optional(decoderChoices),
-    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(unlimitedPreviewBytes)),
+    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(previewBytesForWholeRecord)),
   }),
   /** Returns one untruncated record. */
   'messages.one': v.object({ topic, partition, offset, decoders: v.optional(decoderChoices) }),
@@ -270,7 +270,7 @@ export type PartitionBounds = {
 };
 
 /** A range of offsets that was deleted or truncated from the log while a read was in progress. */
-export type MissedOffsetRange = {
+export type RemovedOffsetRange = {
   readonly partition: number;
   readonly fromOffset: number;
   /** The first offset after the gap. */
@@ -384,18 +384,18 @@ export const unknownOutcomeCodes: ReadonlySet<string> = new Set([
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
 ]);
 
-export type RecordProduceFailure = {
+export type PerRecordProduceFailure = {
   readonly partition: number | null;
   readonly code: string;
   readonly message: string;
 };
 /** The result of producing one record in a bulk request. */
-export type RecordProduceResult = { readonly partition: number; readonly offset: number } | RecordProduceFailure;
+export type PerRecordProduceResult = { readonly partition: number; readonly offset: number } | PerRecordProduceFailure;
 
-export type IndexedProduceResult = {
+export type ProduceResultWithIndex = {
   /** The record's index in the request. */
   readonly index: number;
-  readonly result: RecordProduceResult;
+  readonly result: PerRecordProduceResult;
 };
 
 export type MessageEndpointOutputs = {
@@ -427,7 +427,7 @@ export type MessageEndpointOutputs = {
     readonly atEnd: boolean;
     /** Partitions that could not be read now, with Kafka's reason. */
     readonly problems: readonly { readonly partition: number; readonly message: string }[];
-    readonly gaps: readonly MissedOffsetRange[];
+    readonly gaps: readonly RemovedOffsetRange[];
     /** The longest time for which a broker withheld records because of a quota, or 0 if none did. */
     readonly throttledMs: number;
   };
@@ -462,7 +462,7 @@ export type MessageEndpointOutputs = {
   'messages.checkExpression': { readonly problem: string | null };
   'messages.produce': { readonly partition: number; readonly baseOffset: number | null; readonly tookMs: number };
   /** Results are in the order of the input records. */
-  'messages.produceMany': { readonly results: readonly RecordProduceResult[] };
+  'messages.produceMany': { readonly results: readonly PerRecordProduceResult[] };
   'messages.import': {
     readonly written: number;
     readonly refused: number;
@@ -471,7 +471,7 @@ export type MessageEndpointOutputs = {
     /**
      * Individual results for the first `firstTold` records of the request, and for a limited number of failed records.
      */
-    readonly told: readonly IndexedProduceResult[];
+    readonly told: readonly ProduceResultWithIndex[];
     /**
      * The error, if every record failed with the same one. Errors that a single bad record can cause, such as
      * MESSAGE_TOO_LARGE, are never reported here.
@@ -487,5 +487,5 @@ export type MessageEndpointOutputs = {
     readonly problem: string | null;
   };
   /** The results are in the order in which the request lists the records. */
-  'messages.copy': { readonly results: readonly RecordProduceResult[] };
+  'messages.copy': { readonly results: readonly PerRecordProduceResult[] };
 };

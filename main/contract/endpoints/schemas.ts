@@ -71,7 +71,7 @@ export type SchemaReferenceView = v.InferOutput<typeof reference>;
 export type SubjectView = {
   readonly subject: string;
   /** The latest version. It can be null in a `schemas.list` response, in which case `schemas.rows` fetches it. */
-  readonly latest: LatestVersionView | null;
+  readonly latest: LatestSchemaVersionView | null;
   /**
    * The subject's own compatibility level, or null if it has none. Absent if unknown or not yet fetched with
    * `schemas.rows`.
@@ -84,7 +84,7 @@ export type SubjectView = {
   readonly builtInLevel?: string;
 };
 
-export type LatestVersionView = {
+export type LatestSchemaVersionView = {
   readonly kind: SchemaKind;
   readonly id: number;
   readonly version: number;
@@ -127,7 +127,7 @@ export type SchemaCheckResult = {
 };
 
 /** A self-contained schema: `text` includes all referenced schemas. */
-export type SchemaForReading = {
+export type SchemaForDecoding = {
   readonly id: number;
   readonly kind: SchemaKind;
   readonly text: string;
@@ -137,7 +137,7 @@ export type SchemaForReading = {
   readonly guid?: string | null;
 };
 
-export type SchemaForWriting = SchemaForReading & {
+export type SchemaForEncoding = SchemaForDecoding & {
   /**
    * The schema's GUID, which a producer can send in a header instead of the id. Null if the registry does not report
    * it.
@@ -180,11 +180,11 @@ export type SchemaEndpointOutputs = {
   'schemas.setLevel': null;
   'schemas.delete': null;
   /** Unknown ids are omitted. */
-  'schemas.byIds': readonly SchemaForReading[];
-  'schemas.byGuids': readonly SchemaForReading[];
+  'schemas.byIds': readonly SchemaForDecoding[];
+  'schemas.byGuids': readonly SchemaForDecoding[];
   /** Null if the registry has no such schema. The request fails if the schema exists but cannot be used. */
-  'schemas.resolve': SchemaForReading | null;
-  'schemas.forWriting': SchemaForWriting;
+  'schemas.resolve': SchemaForDecoding | null;
+  'schemas.forWriting': SchemaForEncoding;
   /**
    * `level` is the global compatibility level, or null if the registry does not report it. `unread` lists the subjects
    * that could not be read.

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { ConnectWorkerTestResult } from '../connect-views.ts';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
-import { projectFileInputFields, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
+import { projectFileSchemaFields, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
 import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
 import { maxRackNameLength, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
@@ -100,7 +100,7 @@ const withoutTls = v.optional(v.boolean());
 
 const connectSettings = v.pick(registrySchema, ['url', 'login', 'user', 'readOnly', 'token', 'tls']);
 const connectSecrets = v.pick(secretsSchema, ['password', 'privateKey']);
-export const connectAccessSchema = v.object({ settings: connectSettings, secrets: connectSecrets });
+export const connectSettingsWithSecretsSchema = v.object({ settings: connectSettings, secrets: connectSecrets });
 
 export const workspaceEndpointInputs = {
   'workspaces.list': v.object({}),
@@ -124,7 +124,7 @@ export const workspaceEndpointInputs = {
   'workspaces.export': v.object({ id, withSecrets: v.optional(v.boolean()) }),
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
   /** Checks the text of a project file (highwater.yaml), and lists the other files that it needs. */
-  'workspaces.checkProject': v.object(projectFileInputFields),
+  'workspaces.checkProject': v.object(projectFileSchemaFields),
   /** Creates a stopped cluster from a project file. Its first start adds the topics, schemas, seed records and ACLs. */
   'workspaces.createFromProject': v.object({ name, upload: projectUploadSchema }),
   /** Returns the disk space that a reset or deletion would free. */

@@ -3,14 +3,14 @@
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { coordinatorPartition, shareCoordinatorKey } from '../../wire/protocol/partitioning.ts';
 import type { GroupBeforeOutage, TopicBeforeOutage } from './outage-cluster.ts';
-import { acceptsWrites, type PartitionOutcome } from './partition-outcome.ts';
+import { acceptsWrites, type PartitionOutageOutcome } from './partition-outcome.ts';
 
 const shareStateTopic = '__share_group_state';
 
-export type TopicOutcome = {
+export type TopicOutageOutcome = {
   readonly topic: TopicBeforeOutage;
   /** The predicted state of each partition whose availability is reduced or unknown, by partition number. */
-  readonly impaired: ReadonlyMap<number, PartitionOutcome>;
+  readonly impaired: ReadonlyMap<number, PartitionOutageOutcome>;
 };
 
 export type StoppedGroup = {
@@ -35,7 +35,7 @@ export type GroupOutageOutcome = StoppedGroup | 'running' | 'starved' | 'unknown
 
 export function predictGroupOutcome(
   group: GroupBeforeOutage,
-  topics: ReadonlyMap<string, TopicOutcome>,
+  topics: ReadonlyMap<string, TopicOutageOutcome>,
 ): GroupOutageOutcome {
   const { groupId } = group;
   const coordinator = findCoordinator(topics.get(offsetsTopic), groupId);
@@ -65,7 +65,7 @@ export function predictGroupOutcome(
  * partitions.
  */
 function findCoordinator(
-  internal: TopicOutcome | undefined,
+  internal: TopicOutageOutcome | undefined,
   key: string,
 ): { readonly name: string; readonly isWritable: boolean | null } | null {
   if (internal === undefined || internal.topic.partitions.length === 0) return null;
@@ -79,7 +79,7 @@ function findCoordinator(
  * unknown, or an object that names the unwritable `__share_group_state` partition.
  */
 function storesShareState(
-  shareState: TopicOutcome | undefined,
+  shareState: TopicOutageOutcome | undefined,
   groupId: string,
   { topicId }: TopicBeforeOutage,
   partition: number,

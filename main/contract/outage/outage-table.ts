@@ -5,8 +5,8 @@ import type { ClusterBeforeOutage } from './outage-cluster.ts';
 import { listOutageTargets, type OutageTarget } from './outage-targets.ts';
 import { acceptsWrites } from './partition-outcome.ts';
 import {
-  isOffsetsTopicUnlisted,
-  predictEffects,
+  isOffsetsTopicMissingFromMetadata,
+  predictOutageEffects,
   determineOutageConditions,
   type OutageEffects,
 } from './predict-outage.ts';
@@ -45,11 +45,15 @@ export type OutageTableRow = {
   readonly unreachableBrokers?: readonly number[];
 };
 
-export function predictEachOutage(cluster: ClusterBeforeOutage): OutageTableRow[] {
+export function buildOutageTable(cluster: ClusterBeforeOutage): OutageTableRow[] {
   const failing = new Set<object>();
-  const before = predictEffects(cluster, determineOutageConditions(cluster, []).conditions, (partition, outcome) => {
-    if (acceptsWrites(outcome) === false) failing.add(partition);
-  });
+  const before = predictOutageEffects(
+    cluster,
+    determineOutageConditions(cluster, []).conditions,
+    (partition, outcome) => {
+      if (acceptsWrites(outcome) === false) failing.add(partition);
+    },
+  );
   const countAdded = (
     after: OutageEffects,
     list: 'offline' | 'writesRefused' | 'uncleanElections' | 'groupsStopped',
@@ -57,13 +61,13 @@ export function predictEachOutage(cluster: ClusterBeforeOutage): OutageTableRow[
     const known = new Set(before[list]);
     return after[list].filter((name) => !known.has(name)).length;
   };
-  const areTopicsHidden = isOffsetsTopicUnlisted(cluster) || cluster.incomplete?.includes('topics') === true;
-  const areGroupsHidden = isOffsetsTopicUnlisted(cluster) || cluster.incomplete?.includes('groups') === true;
+  const areTopicsHidden = isOffsetsTopicMissingFromMetadata(cluster) || cluster.incomplete?.includes('topics') === true;
+  const areGroupsHidden = isOffsetsTopicMissingFromMetadata(cluster) || cluster.incomplete?.includes('groups') === true;
   return listOutageTargets(cluster.brokers).map((target) => {
     const { stoppedBrokers, unreachableBrokers, quorum, conditions } = determineOutageConditions(cluster, [target]);
     let recoveriesDelayed = 0;
     let unknownPartitions = 0;
-    const after = predictEffects(cluster, conditions, (partition, outcome) => {
+    const after = predictOutageEffects(cluster, conditions, (partition, outcome) => {
       if (acceptsWrites(outcome) === true) return;
       // Ignore a replica that a reassignment is still copying, because the partition does not depend on it yet.
       const dependsOn = (id: number): boolean =>

@@ -19,7 +19,7 @@ export function parseOutageTarget(text: string): OutageTarget | null {
  * Returns the ids of the brokers that match a broker id or rack name. The list is empty if nothing matches, so callers
  * must validate user input: otherwise a misspelled rack is reported as safe to stop.
  */
-export function brokersOfTarget(brokers: readonly BrokerBeforeOutage[], target: OutageTarget): number[] {
+export function findBrokersInOutageTarget(brokers: readonly BrokerBeforeOutage[], target: OutageTarget): number[] {
   return brokers
     .filter(({ id, rack }) => (target.kind === 'broker' ? id === target.id : rack === target.name))
     .map(({ id }) => id);

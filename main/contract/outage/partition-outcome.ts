@@ -14,12 +14,12 @@ export type OutageConditions = {
 /**
  * A setting or piece of metadata that is needed to predict a partition's state during an outage, but could not be read.
  */
-export type MissingPredictionInput =
+export type UnreadableOutageInput =
   'min.insync.replicas' | 'unclean.leader.election.enable' | 'eligible leader replicas';
 
-export type PartitionOutcome =
+export type PartitionOutageOutcome =
   | { readonly state: 'offline' }
-  | { readonly state: 'unknown'; readonly missing: MissingPredictionInput }
+  | { readonly state: 'unknown'; readonly missing: UnreadableOutageInput }
   | (Leadership & { readonly state: 'available' })
   /** The leader rejects acks=all with NOT_ENOUGH_REPLICAS, and consumers do not see records written with acks=1. */
   | (Leadership & { readonly state: 'below-minimum' })
@@ -53,7 +53,7 @@ export function predictPartitionOutcome(
   topic: TopicSettings,
   partition: PartitionBeforeOutage,
   conditions: OutageConditions,
-): PartitionOutcome {
+): PartitionOutageOutcome {
   const { lostBrokers, hasController, canReplicate } = conditions;
   if (partition.leader < 0) return { state: 'offline' };
   const survivors = partition.inSyncReplicas.filter((id) => !lostBrokers.has(id));
@@ -88,7 +88,7 @@ function electOutsideIsr(
   topic: TopicSettings,
   partition: PartitionBeforeOutage,
   lostBrokers: ReadonlySet<number>,
-): PartitionOutcome {
+): PartitionOutageOutcome {
   const live = partition.replicas.filter((id) => !lostBrokers.has(id) && !partition.offlineReplicas?.includes(id));
   const [firstLive] = live;
   if (firstLive === undefined) return { state: 'offline' };
@@ -106,7 +106,11 @@ function electOutsideIsr(
   return withLeader(topic, partition, { leader: firstLive, inSyncReplicas: [firstLive], isUnclean: true });
 }
 
-function withLeader(topic: TopicSettings, partition: PartitionBeforeOutage, leadership: Leadership): PartitionOutcome {
+function withLeader(
+  topic: TopicSettings,
+  partition: PartitionBeforeOutage,
+  leadership: Leadership,
+): PartitionOutageOutcome {
   const { leader, inSyncReplicas, isUnclean } = leadership;
   const isEnough = hasMinimum(topic, partition, inSyncReplicas);
   const state = isEnough === null ? 'unknown-minimum' : isEnough ? 'available' : 'below-minimum';
@@ -120,6 +124,6 @@ function hasMinimum(topic: TopicSettings, partition: PartitionBeforeOutage, inSy
 }
 
 /** Whether the partition accepts writes with acks=all, or null if that is unknown. */
-export function acceptsWrites({ state }: PartitionOutcome): boolean | null {
+export function acceptsWrites({ state }: PartitionOutageOutcome): boolean | null {
   return state === 'unknown' || state === 'unknown-minimum' ? null : state === 'available';
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { coordinatorPartition, shareCoordinatorKey } from '../../wire/protocol/partitioning.ts';
-import { clusterShape, buildTestGroup, buildTestTopic } from '../cluster-shape.test-kit.ts';
+import { buildTestClusterShape, buildTestGroup, buildTestTopic } from '../cluster-shape.test-kit.ts';
 import { toClusterBeforeOutage } from './from-shape.ts';
 import type { ClusterBeforeOutage, PartitionBeforeOutage, TopicBeforeOutage } from './outage-cluster.ts';
-import { predictEachOutage } from './outage-table.ts';
+import { buildOutageTable } from './outage-table.ts';
 import { formatOutageTarget, parseOutageTarget, type OutageTarget } from './outage-targets.ts';
 import { predictOutage } from './predict-outage.ts';
 
@@ -151,7 +151,7 @@ describe('groups and transactions', () => {
   it('reports a group as unknown if the group or its coordinator could not be read', () => {
     const hidden = cluster([topic('safe', 2, everywhere)], { groups: [reader('a', 'safe')] });
     expect(predictOutage(hidden, brokers(1)).unknown.groups).toEqual(['a']);
-    expect(predictEachOutage(hidden)[0]).toMatchObject({ verdict: 'unknown', groupsStopped: null });
+    expect(buildOutageTable(hidden)[0]).toMatchObject({ verdict: 'unknown', groupsStopped: null });
     expect(predictOutage(cluster([], { incomplete: ['groups'] }), brokers(1)).unknown.reasons).toHaveLength(1);
   });
 
@@ -163,7 +163,7 @@ describe('groups and transactions', () => {
       buildTestGroup('unread', [], { memberCount: null, offsets: null }),
     ];
     expect(
-      predictOutage(toClusterBeforeOutage(clusterShape({ topics: [current, old], groups })), brokers(1)),
+      predictOutage(toClusterBeforeOutage(buildTestClusterShape({ topics: [current, old], groups })), brokers(1)),
     ).toMatchObject({
       groupsStopped: ['idle'],
       unknown: { groups: ['unread'] },
@@ -178,7 +178,7 @@ describe('groups and transactions', () => {
 
 describe('predictEachOutage', () => {
   const verdicts = (of: ClusterBeforeOutage) =>
-    Object.fromEntries(predictEachOutage(of).map(({ target, verdict }) => [formatOutageTarget(target), verdict]));
+    Object.fromEntries(buildOutageTable(of).map(({ target, verdict }) => [formatOutageTarget(target), verdict]));
 
   it('marks a broker as unsafe to stop if it is in an ISR with exactly min.insync.replicas members', () => {
     expect(verdicts(cluster([topic('t', 2, { ...everywhere, inSyncReplicas: [1, 2] })]))).toEqual({
@@ -193,7 +193,7 @@ describe('predictEachOutage', () => {
   });
 
   it('a broker is unsafe to stop if it hosts a replica of an already unwritable partition', () => {
-    const rows = predictEachOutage(
+    const rows = buildOutageTable(
       cluster([topic('t', 2, { replicas: [1, 2, 4], inSyncReplicas: [1], addingReplicas: [4] })]),
     );
     expect(rows[1]).toMatchObject({ verdict: 'unsafe', recoveriesDelayed: 1, writesRefused: 0 });

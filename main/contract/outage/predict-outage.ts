@@ -2,15 +2,15 @@
 // local faults all use this calculation, and tests/simulation/outage-prediction.test.ts compares it with real brokers.
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
-import { predictGroupOutcome, type StoppedGroup, type TopicOutcome } from './group-outcome.ts';
+import { predictGroupOutcome, type StoppedGroup, type TopicOutageOutcome } from './group-outcome.ts';
 import type { ClusterBeforeOutage, PartitionBeforeOutage } from './outage-cluster.ts';
-import { brokersOfTarget, type OutageTarget } from './outage-targets.ts';
+import { findBrokersInOutageTarget, type OutageTarget } from './outage-targets.ts';
 import {
   acceptsWrites,
   predictPartitionOutcome,
-  type MissingPredictionInput,
+  type UnreadableOutageInput,
   type OutageConditions,
-  type PartitionOutcome,
+  type PartitionOutageOutcome,
 } from './partition-outcome.ts';
 
 /** The state of the cluster during an outage. Partitions are named `topic-partition`. */
@@ -61,9 +61,9 @@ export type OutagePrediction = OutageEffects & {
 
 export function predictOutage(cluster: ClusterBeforeOutage, targets: readonly OutageTarget[]): OutagePrediction {
   const { stoppedBrokers, unreachableBrokers, quorum, conditions } = determineOutageConditions(cluster, targets);
-  const effects = predictEffects(cluster, conditions);
+  const effects = predictOutageEffects(cluster, conditions);
   const before =
-    targets.length === 0 ? effects : predictEffects(cluster, determineOutageConditions(cluster, []).conditions);
+    targets.length === 0 ? effects : predictOutageEffects(cluster, determineOutageConditions(cluster, []).conditions);
   return {
     stoppedBrokers,
     quorumLost: quorum.isLost,
@@ -98,7 +98,9 @@ export function determineOutageConditions(
   // Use a broker id as given, without checking `cluster.brokers`: the id may belong to a dedicated controller, which is
   // not listed there.
   const stopped = new Set(
-    targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : brokersOfTarget(cluster.brokers, target))),
+    targets.flatMap((target) =>
+      target.kind === 'broker' ? [target.id] : findBrokersInOutageTarget(cluster.brokers, target),
+    ),
   );
   const losesRack = targets.some(({ kind }) => kind === 'rack');
   const quorum = predictQuorum(cluster, stopped, losesRack);
@@ -143,21 +145,21 @@ function predictQuorum(
  * Predicts how an outage affects partitions, groups and transactions. `conditions` specifies which brokers are lost and
  * whether the controller quorum survives. `onPartition` is called with the outcome of every partition.
  */
-export function predictEffects(
+export function predictOutageEffects(
   cluster: ClusterBeforeOutage,
   conditions: OutageConditions,
-  onPartition?: (partition: PartitionBeforeOutage, outcome: PartitionOutcome) => void,
+  onPartition?: (partition: PartitionBeforeOutage, outcome: PartitionOutageOutcome) => void,
 ): OutageEffects {
   const offline: string[] = [];
   const writesRefused: string[] = [];
   const uncleanElections: string[] = [];
   const unknownPartitions: string[] = [];
-  const missingFacts = new Set<MissingPredictionInput>();
-  const topics = new Map<string, TopicOutcome>();
+  const missingFacts = new Set<UnreadableOutageInput>();
+  const topics = new Map<string, TopicOutageOutcome>();
   let leaderChanges = 0;
   let isrShrinks = 0;
   for (const topic of cluster.topics) {
-    const impaired = new Map<number, PartitionOutcome>();
+    const impaired = new Map<number, PartitionOutageOutcome>();
     topics.set(topic.name, { topic, impaired });
     for (const partition of topic.partitions) {
       const outcome = predictPartitionOutcome(topic, partition, conditions);
@@ -201,7 +203,7 @@ export function predictEffects(
   };
 }
 
-function predictGroups(cluster: ClusterBeforeOutage, topics: ReadonlyMap<string, TopicOutcome>) {
+function predictGroups(cluster: ClusterBeforeOutage, topics: ReadonlyMap<string, TopicOutageOutcome>) {
   const stopped: StoppedGroup[] = [];
   const starved: string[] = [];
   const unknown: string[] = [];
@@ -214,7 +216,7 @@ function predictGroups(cluster: ClusterBeforeOutage, topics: ReadonlyMap<string,
   const reasons: string[] = [];
   if (cluster.incomplete?.includes('topics')) reasons.push('Some topics could not be read and are not included.');
   if (cluster.incomplete?.includes('groups')) reasons.push('Some groups could not be read and are not included.');
-  if (isOffsetsTopicUnlisted(cluster))
+  if (isOffsetsTopicMissingFromMetadata(cluster))
     reasons.push(`${offsetsTopic} is not visible, so the groups’ coordinators are unknown.`);
   else if (unknown.length > 0) reasons.push('Some groups depend on partitions that could not be read or predicted.');
   return { stopped, starved, unknown, reasons };
@@ -224,6 +226,6 @@ function predictGroups(cluster: ClusterBeforeOutage, topics: ReadonlyMap<string,
  * Whether the cluster has groups but does not list `__consumer_offsets`. This usually means that the user is not
  * authorized to describe that topic.
  */
-export function isOffsetsTopicUnlisted({ groups, topics }: ClusterBeforeOutage): boolean {
+export function isOffsetsTopicMissingFromMetadata({ groups, topics }: ClusterBeforeOutage): boolean {
   return groups.length > 0 && !topics.some(({ name }) => name === offsetsTopic);
 }

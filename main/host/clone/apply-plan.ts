@@ -1,5 +1,5 @@
-// Builds a clone from its plan. `buildCloneLaunchOptions` returns the options with which to start the cluster, and
-// `createCloneTopics` and `createCloneGroups` then populate it. Each step can be repeated after an interruption.
+// Builds a clone from its plan. `buildLaunchOptionsForClone` returns the options with which to start the cluster, and
+// `createTopicsInClone` and `createGroupsInClone` then populate it. Each step can be repeated after an interruption.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { requireOk } from '../../cluster/cluster-error.ts';
@@ -25,7 +25,7 @@ const batchPartitions = 200;
 const groupsAtOnce = 16;
 const metadataTimeoutMs = 10_000;
 
-export function buildCloneLaunchOptions({ brokers, settings }: ClonePlan) {
+export function buildLaunchOptionsForClone({ brokers, settings }: ClonePlan) {
   return {
     brokers: brokers.length,
     brokerIds: brokers.map(({ id }) => id),
@@ -39,11 +39,11 @@ export function buildCloneLaunchOptions({ brokers, settings }: ClonePlan) {
  * Creates the clone's topics, including the internal ones. Call this before any client joins a group. Otherwise the
  * brokers would create the internal topics themselves, with a different replica assignment.
  */
-export async function createCloneTopics(target: CloneTarget, topics: readonly PlannedCloneTopic[]): Promise<void> {
+export async function createTopicsInClone(target: CloneTarget, topics: readonly PlannedCloneTopic[]): Promise<void> {
   let batch: PlannedCloneTopic[] = [];
   let partitions = 0;
   for (const [index, topic] of topics.entries()) {
-    batch.push({ ...topic, replicaAssignment: trimToEqualReplicaCounts(topic) });
+    batch.push({ ...topic, replicaAssignment: trimAssignmentToUniformSize(topic) });
     partitions += topic.replicaAssignment.length;
     if (partitions < batchPartitions && index < topics.length - 1) continue;
     await createStartupTopics(target.runtime, target.bootstrap, { topics: batch });
@@ -58,7 +58,7 @@ export async function createCloneTopics(target: CloneTarget, topics: readonly Pl
  * Returns the topic's replica assignment with every partition trimmed to the same, smallest replica count. Kafka
  * rejects a new topic whose partitions have different replica counts.
  */
-export function trimToEqualReplicaCounts({ replicaAssignment }: PlannedCloneTopic): number[][] {
+export function trimAssignmentToUniformSize({ replicaAssignment }: PlannedCloneTopic): number[][] {
   const fewest = replicaAssignment.reduce((least, replicas) => Math.min(least, replicas.length), Infinity);
   return replicaAssignment.map((replicas) => replicas.slice(0, fewest));
 }
@@ -68,7 +68,7 @@ async function addRemainingReplicas(
   topics: readonly PlannedCloneTopic[],
 ): Promise<void> {
   const moves = topics.flatMap((topic) => {
-    const created = trimToEqualReplicaCounts(topic)[0]?.length ?? 0;
+    const created = trimAssignmentToUniformSize(topic)[0]?.length ?? 0;
     return topic.replicaAssignment.flatMap((replicas, partition) =>
       replicas.length > created ? [{ topic: topic.name, partition, replicas }] : [],
     );
@@ -91,7 +91,7 @@ async function addRemainingReplicas(
  * Creates groups by committing their offsets. The offsets must already be translated to the clone's logs. Throws
  * ClusterError.
  */
-export async function createCloneGroups(target: CloneTarget, groups: readonly PlannedCloneGroup[]): Promise<void> {
+export async function createGroupsInClone(target: CloneTarget, groups: readonly PlannedCloneGroup[]): Promise<void> {
   const coordinator = new GroupCoordinatorClient(target.client, target.runtime.clock);
   await target.client.refresh(null);
   const commit = async ({ groupId, offsets }: PlannedCloneGroup): Promise<void> => {

@@ -14,7 +14,7 @@ import {
 } from '../../cluster/supervisor/topology.ts';
 import type {
   PlannedCloneGroup,
-  CloneDeviation,
+  CloneDifference,
   ClonePlan,
   CloneProgress,
   CloneReport,
@@ -26,10 +26,15 @@ import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { Engine } from '../engine.ts';
 import { buildTopologyBrokers } from '../workspaces/topology-brokers.ts';
-import { buildCloneLaunchOptions, createCloneGroups, createCloneTopics, type CloneTarget } from './apply-plan.ts';
-import { CloneNotes } from './clone-notes.ts';
 import {
-  createInProcessRequester,
+  buildLaunchOptionsForClone,
+  createGroupsInClone,
+  createTopicsInClone,
+  type CloneTarget,
+} from './apply-plan.ts';
+import { CloneDifferenceCollector } from './clone-notes.ts';
+import {
+  createInProcessRequestFunction,
   summarizeClone,
   listCopyableTopics,
   type PreparedClone,
@@ -75,7 +80,7 @@ export async function buildClone(options: CloneBuildOptions): Promise<CloneRepor
   options.onProgress({ text: `Starting ${plural(prepared.plan.brokers.length, 'broker')}`, done: 0, total: 1 });
   // Run the brokers on arbitrary free ports until the clone is complete, so that the user's clients do not connect to
   // an unfinished clone.
-  const launch = { ...buildCloneLaunchOptions(prepared.plan), port: 0, schemaRegistry: false, buildsClone: true };
+  const launch = { ...buildLaunchOptionsForClone(prepared.plan), port: 0, schemaRegistry: false, buildsClone: true };
   const engine = await Engine.prepare({ ...launch, dataDir, brokerScript });
   let copy: CopyResult | null;
   try {
@@ -132,10 +137,10 @@ async function fillClone(options: CloneBuildOptions, engine: Engine): Promise<Co
     return { runtime, bootstrap, client, onProgress: report };
   };
   try {
-    await createCloneTopics(beginStep('Creating topics'), plan.topics);
+    await createTopicsInClone(beginStep('Creating topics'), plan.topics);
     if (schemas !== null) await importSchemas(beginStep('Importing schemas').client, runtime.clock, schemas);
     const copy = await copyCloneRecords(options, engine);
-    await createCloneGroups(beginStep('Creating groups'), translateGroups(plan, copy));
+    await createGroupsInClone(beginStep('Creating groups'), translateGroups(plan, copy));
     beginStep('Stopping the brokers');
     return copy;
   } finally {
@@ -149,7 +154,7 @@ async function copyCloneRecords(options: CloneBuildOptions, engine: Engine): Pro
   const { handlers } = engine.api();
   const result = await copyRecords({
     source,
-    target: createInProcessRequester(() => handlers, 'write'),
+    target: createInProcessRequestFunction(() => handlers, 'write'),
     clock: runtime.clock,
     topics: listCopyableTopics(prepared.plan),
     slice: records.slice,
@@ -187,8 +192,8 @@ function translateGroups({ groups }: ClonePlan, copy: CopyResult | null): Planne
   });
 }
 
-function notesOfCopy({ topics }: CopyResult): CloneDeviation[] {
-  const notes = new CloneNotes();
+function notesOfCopy({ topics }: CopyResult): CloneDifference[] {
+  const notes = new CloneDifferenceCollector();
   for (const { topic, skipped, changedSettings } of topics) {
     for (const { reason, count } of skipped) {
       notes.add('left-out', `Records (${reason})`, [`${formatCount(count)} of ${topic}`]);

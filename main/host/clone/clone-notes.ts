@@ -1,11 +1,11 @@
 // Collects the ways in which a clone differs from its source. Notes with the same text are merged.
 
-import type { CloneDeviation } from '../../contract/clone-views.ts';
+import type { CloneDifference } from '../../contract/clone-views.ts';
 
-export class CloneNotes {
-  readonly #notes = new Map<string, { kind: CloneDeviation['kind']; subjects: Set<string> }>();
+export class CloneDifferenceCollector {
+  readonly #notes = new Map<string, { kind: CloneDifference['kind']; subjects: Set<string> }>();
 
-  add(kind: CloneDeviation['kind'], text: string, subjects: readonly string[] = []): void {
+  add(kind: CloneDifference['kind'], text: string, subjects: readonly string[] = []): void {
     const note = this.#notes.get(text) ?? { kind, subjects: new Set() };
     this.#notes.set(text, note);
     for (const subject of subjects) note.subjects.add(subject);
@@ -15,11 +15,11 @@ export class CloneNotes {
    * Records a difference from the source cluster that affects the named items, such as topics. Does nothing if the list
    * is empty.
    */
-  addFor(kind: CloneDeviation['kind'], text: string, subjects: readonly string[]): void {
+  addFor(kind: CloneDifference['kind'], text: string, subjects: readonly string[]): void {
     if (subjects.length > 0) this.add(kind, text, subjects);
   }
 
-  list(): CloneDeviation[] {
+  list(): CloneDifference[] {
     return [...this.#notes].map(([text, { kind, subjects }]) => ({ kind, text, subjects: [...subjects] }));
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterShape, buildTestGroup, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
+import { buildTestClusterShape, buildTestGroup, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
 import { renderConvertedProject } from '../project/convert/project-text.ts';
 import { loadProject } from '../project/load-project.ts';
 import { convertCloneToProject } from './clone-project.ts';
@@ -8,7 +8,10 @@ import { planClone } from './plan-clone.ts';
 test('the project file generated from a clone has the clone’s brokers and topics, and lists what was left out', () => {
   const configs = { 'flush.ms': '9223372036854775807', 'cleanup.policy': 'compact,delete' };
   const [orders, uneven] = [buildTestTopic('007', [[3, 1]], configs), buildTestTopic('uneven', [[1, 2], [3]])];
-  const shape = clusterShape({ topics: [orders, uneven], groups: [buildTestGroup('line\nusers: { a: b }', [orders])] });
+  const shape = buildTestClusterShape({
+    topics: [orders, uneven],
+    groups: [buildTestGroup('line\nusers: { a: b }', [orders])],
+  });
   const conversion = convertCloneToProject({ plan: planClone(shape), schemas: null });
   const text = renderConvertedProject({ name: 'shop', fileName: 'highwater.yaml', schemaPath: null }, conversion);
   const { cluster, topics, users } = loadProject({ where: 'highwater.yaml', text, read: () => new Uint8Array() });

@@ -1,13 +1,13 @@
 // Converts the planned brokers and topics of a cloned cluster into a project file (highwater.yaml). The result also
 // lists what such a file cannot express. Pure.
 
-import { describeCloneNote } from '../../contract/clone-text.ts';
+import { describeCloneDifference } from '../../contract/clone-text.ts';
 import type { ClonePlan, PlannedCloneTopic } from '../../contract/clone-views.ts';
 import { isInternalOrSchemasTopic, isInternalTopic } from '../../core/internal-topics.ts';
 import { parseConfigValues } from '../project/convert/conversion.ts';
 import type { ProjectConversionResult } from '../project/convert/project-text.ts';
-import { trimToEqualReplicaCounts } from './apply-plan.ts';
-import { CloneNotes } from './clone-notes.ts';
+import { trimAssignmentToUniformSize } from './apply-plan.ts';
+import { CloneDifferenceCollector } from './clone-notes.ts';
 import type { PreparedClone } from './read-source.ts';
 
 /** For each internal topic, the prefix of the broker settings that control its creation. */
@@ -32,7 +32,7 @@ export function convertCloneToProject({
   };
   const entries = topics.map((topic) => {
     const own = Object.entries(topic.configs);
-    const replicaAssignment = trimToEqualReplicaCounts(topic);
+    const replicaAssignment = trimAssignmentToUniformSize(topic);
     return [topic.name, { replicaAssignment, configs: own.length === 0 ? undefined : parseConfigValues(own) }] as const;
   });
   return { file: { cluster, topics: Object.fromEntries(entries) }, skipped: listSkipped(plan, topics, schemas) };
@@ -49,7 +49,7 @@ function internalTopicSettings(topic: PlannedCloneTopic): [string, string][] {
   const minimum = topic.name === '__consumer_offsets' ? undefined : topic.configs['min.insync.replicas'];
   const settings: [string, string][] = [
     [`${prefix}.num.partitions`, String(topic.replicaAssignment.length)],
-    [`${prefix}.replication.factor`, String(trimToEqualReplicaCounts(topic)[0]?.length ?? 1)],
+    [`${prefix}.replication.factor`, String(trimAssignmentToUniformSize(topic)[0]?.length ?? 1)],
   ];
   return minimum === undefined ? settings : [...settings, [`${prefix}.min.isr`, minimum]];
 }
@@ -59,7 +59,7 @@ function listSkipped(
   topics: readonly PlannedCloneTopic[],
   schemas: PreparedClone['schemas'],
 ): string[] {
-  const notes = new CloneNotes();
+  const notes = new CloneDifferenceCollector();
   const add = (text: string, subjects: readonly string[]) => notes.addFor('left-out', text, subjects);
   const names = (some: readonly PlannedCloneTopic[]) => some.map(({ name }) => name);
   const isUneven = ({ replicaAssignment }: PlannedCloneTopic) =>
@@ -76,5 +76,7 @@ function listSkipped(
   add('Groups', groupIds);
   // Replace line breaks and control characters with spaces. The notes are written as YAML comments, and a line break in
   // a group id would end the comment.
-  return [...notes.list(), ...plan.notes].map((note) => describeCloneNote(note).replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '));
+  return [...notes.list(), ...plan.notes].map((note) =>
+    describeCloneDifference(note).replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '),
+  );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterShape, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
+import { buildTestClusterShape, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
 import type { MissingClusterData, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import type { ExportedSubject } from '../../contract/endpoints/schemas.ts';
 import { compareClusters, type ComparedCluster } from './compare-clusters.ts';
@@ -8,11 +8,11 @@ const withTopics = (
   topics: readonly ClusterShapeTopic[],
   gaps: readonly MissingClusterData[] = [],
 ): ComparedCluster => ({
-  shape: clusterShape({ topics, gaps }),
+  shape: buildTestClusterShape({ topics, gaps }),
   schemas: null,
 });
 const withSubjects = (...subjects: ExportedSubject[]): ComparedCluster => ({
-  shape: clusterShape(),
+  shape: buildTestClusterShape(),
   schemas: { level: 'BACKWARD', subjects, unread: [] },
 });
 const subject = (name: string, texts: readonly string[], firstId = 1): ExportedSubject => ({

@@ -5,9 +5,9 @@
 import type { PlannedCloneBroker } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
-import type { CloneNotes } from './clone-notes.ts';
+import type { CloneDifferenceCollector } from './clone-notes.ts';
 
-export type ClonedBrokerSelectionOptions = {
+export type PlanBrokersForCloneOptions = {
   readonly brokersMax: number;
   readonly keptBrokerIds: readonly number[];
   readonly addsControllers: boolean;
@@ -22,11 +22,11 @@ export type PlannedBrokers = {
 
 const defaultVoterCount = 3;
 
-export function planBrokers(
+export function planBrokersForClone(
   shape: ClusterShape,
   placements: readonly (readonly number[])[],
-  choices: ClonedBrokerSelectionOptions,
-  notes: CloneNotes,
+  choices: PlanBrokersForCloneOptions,
+  notes: CloneDifferenceCollector,
 ): PlannedBrokers {
   const kept = chooseBrokers(shape, placements, choices);
   const dropped = shape.brokers.filter((broker) => !kept.includes(broker));
@@ -53,7 +53,7 @@ function acrossRacks(brokers: readonly ClusterShapeBroker[]): ClusterShapeBroker
 function chooseBrokers(
   { brokers, quorum }: ClusterShape,
   placements: readonly (readonly number[])[],
-  { brokersMax, keptBrokerIds }: ClonedBrokerSelectionOptions,
+  { brokersMax, keptBrokerIds }: PlanBrokersForCloneOptions,
 ): readonly ClusterShapeBroker[] {
   if (brokers.length <= brokersMax) return brokers;
   const required = new Set([...keptBrokerIds, ...(quorum?.voters.map(({ id }) => id) ?? [])]);
@@ -68,7 +68,7 @@ function createPlacer(
   all: readonly ClusterShapeBroker[],
   kept: readonly ClusterShapeBroker[],
   unchangedIds: readonly number[],
-  notes: CloneNotes,
+  notes: CloneDifferenceCollector,
 ): PlannedBrokers['mapReplicas'] {
   const rackOf = new Map(all.map(({ id, rack }) => [id, rack]));
   const keptIds = new Set(kept.map(({ id }) => id));
@@ -96,7 +96,7 @@ function withVoters(
   { quorum }: ClusterShape,
   kept: readonly ClusterShapeBroker[],
   addsControllers: boolean,
-  notes: CloneNotes,
+  notes: CloneDifferenceCollector,
 ): PlannedCloneBroker[] {
   const voters = quorum?.voters ?? [];
   const controllers = voters.filter(({ id }) => !kept.some((broker) => broker.id === id));

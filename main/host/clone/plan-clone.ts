@@ -3,9 +3,9 @@
 import type { PlannedCloneGroup, ClonePlan, PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
-import { CloneNotes } from './clone-notes.ts';
-import { planBrokers } from './plan-brokers.ts';
-import { chooseDefaultConfigsForClone, planTopicSettings } from './plan-settings.ts';
+import { CloneDifferenceCollector } from './clone-notes.ts';
+import { planBrokersForClone } from './plan-brokers.ts';
+import { chooseDefaultConfigsForClone, chooseTopicConfigsForClone } from './plan-settings.ts';
 import { countReplicas, selectRepresentativeTopics, type TopicWithAssignment } from './reduce-topics.ts';
 
 export type ClonePlanOptions = {
@@ -37,10 +37,10 @@ const defaultLimits = { brokersMax: 12, replicasMax: 3000 };
 export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): ClonePlan {
   const { brokersMax = defaultLimits.brokersMax, replicasMax = defaultLimits.replicasMax } = options;
   const { includesTopic = () => true, keptBrokerIds = [], addsControllers = false } = options;
-  const notes = new CloneNotes();
+  const notes = new CloneDifferenceCollector();
   const selected = selectTopics(shape, includesTopic, notes);
   const placements = selected.flatMap(({ partitions }) => partitions.map(targetReplicas));
-  const plannedBrokers = planBrokers(shape, placements, { brokersMax, keptBrokerIds, addsControllers }, notes);
+  const plannedBrokers = planBrokersForClone(shape, placements, { brokersMax, keptBrokerIds, addsControllers }, notes);
   const placed = selected.map((source): TopicWithAssignment => ({
     source,
     replicaAssignment: source.partitions.map((partition) =>
@@ -57,7 +57,7 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
   const topics = kept.map(({ source, replicaAssignment }): PlannedCloneTopic => ({
     name: source.name,
     replicaAssignment,
-    configs: planTopicSettings(source, defaults, notes),
+    configs: chooseTopicConfigsForClone(source, defaults, notes),
   }));
   const groups = planGroups(shape, topics, notes);
   noteSourceState(shape, kept, notes);
@@ -79,7 +79,7 @@ function targetReplicas({ replicas, move }: ClusterShapePartition): readonly num
 function selectTopics(
   shape: ClusterShape,
   includesTopic: (name: string) => boolean,
-  notes: CloneNotes,
+  notes: CloneDifferenceCollector,
 ): ClusterShapeTopic[] {
   const brokerIds = new Set(shape.brokers.map(({ id }) => id));
   const isPlaced = (replicas: readonly number[]) => replicas.length > 0 && replicas.every((id) => brokerIds.has(id));
@@ -103,7 +103,7 @@ function selectTopics(
 function planGroups(
   { groups }: ClusterShape,
   topics: readonly PlannedCloneTopic[],
-  notes: CloneNotes,
+  notes: CloneDifferenceCollector,
 ): PlannedCloneGroup[] {
   const partitionCounts = new Map(topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));
   return groups.flatMap(({ groupId, type, offsets: all }) => {
@@ -130,7 +130,7 @@ const clonedParts: Readonly<Record<string, string>> = {
 function noteSourceState(
   { brokers, gaps }: ClusterShape,
   kept: readonly TopicWithAssignment[],
-  notes: CloneNotes,
+  notes: CloneDifferenceCollector,
 ): void {
   const topicsWith = (matches: (partition: ClusterShapePartition) => boolean) =>
     kept.filter(({ source }) => source.partitions.some(matches)).map(({ source }) => source.name);

@@ -10,7 +10,7 @@ import {
 import type { ClusterShape, ConfigValues, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { checkBrokerConfigs } from '../check-broker-configs.ts';
-import type { CloneNotes } from './clone-notes.ts';
+import type { CloneDifferenceCollector } from './clone-notes.ts';
 
 /**
  * Matches the configs whose default in Highwater differs from Kafka's. A clone must set them explicitly, even if the
@@ -45,7 +45,7 @@ function inheritedSettings({ explicitSettings, effectiveSettings }: ClusterShape
   return Object.entries(effectiveSettings ?? {}).filter(([name]) => !Object.hasOwn(explicitSettings ?? {}, name));
 }
 
-export type CloneDefaultConfigs = {
+export type DefaultConfigsForClone = {
   readonly brokerSettings: ConfigValues;
   /** The default values that the clone's topics inherit from its brokers, keyed by topic config name. */
   readonly topicDefaults: ReadonlyMap<string, string>;
@@ -58,8 +58,8 @@ export type CloneDefaultConfigs = {
 export function chooseDefaultConfigsForClone(
   shape: ClusterShape,
   brokerCount: number,
-  notes: CloneNotes,
-): CloneDefaultConfigs {
+  notes: CloneDifferenceCollector,
+): DefaultConfigsForClone {
   const brokerSettings = commonBrokerSettings(shape, brokerCount, notes);
   const topicDefaults = new Map<string, string>();
   for (const [name, entries] of groupBy(shape.topics.flatMap(inheritedSettings), ([setting]) => setting)) {
@@ -76,7 +76,7 @@ export function chooseDefaultConfigsForClone(
   return { brokerSettings, topicDefaults };
 }
 
-function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, notes: CloneNotes) {
+function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, notes: CloneDifferenceCollector) {
   const settings: Record<string, string> = {};
   const all = brokers.flatMap((broker) => Object.entries(broker.settings ?? {}));
   for (const [name, entries] of groupBy(all, ([setting]) => setting)) {
@@ -100,10 +100,10 @@ function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, no
  * Returns the configs with which to create a topic: those set explicitly in the source, plus inherited values that
  * differ from the clone's broker defaults. Configs that cannot be cloned are added to `notes` instead.
  */
-export function planTopicSettings(
+export function chooseTopicConfigsForClone(
   topic: ClusterShapeTopic,
-  { topicDefaults }: CloneDefaultConfigs,
-  notes: CloneNotes,
+  { topicDefaults }: DefaultConfigsForClone,
+  notes: CloneDifferenceCollector,
 ): ConfigValues {
   const configs: Record<string, string> = {};
   const inherited = inheritedSettings(topic).filter(([name, value]) => {

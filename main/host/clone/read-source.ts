@@ -1,20 +1,20 @@
 // Reads the source cluster and plans its clone. It sends only read-only requests.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { classifyRequestImpact } from '../../contract/changes.ts';
+import { classifyImpactOnCluster } from '../../contract/changes.ts';
 import type { ClonePlan, CloneSummary } from '../../contract/clone-views.ts';
 import type { EngineTransport, OutputOf } from '../../contract/contract.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { assert } from '../../core/assert.ts';
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
-import { CloneNotes } from './clone-notes.ts';
+import { CloneDifferenceCollector } from './clone-notes.ts';
 import { planClone, type ClonePlanOptions } from './plan-clone.ts';
-import { parseTopicPattern, unmatchedPatternEntries } from './topic-pattern.ts';
+import { parseTopicPattern, findUnmatchedTopicPatterns } from './topic-pattern.ts';
 
 export type EndpointRequestFunction = EngineTransport['request'];
 export type ExportedSchemas = OutputOf<'schemas.export'>;
 
-export type CloneContentSelection = Pick<ClonePlanOptions, 'brokersMax' | 'replicasMax'> & {
+export type CloneScopeOptions = Pick<ClonePlanOptions, 'brokersMax' | 'replicasMax'> & {
   /** The pattern that selects the topics. See `parseTopicPattern`. */
   readonly topics: string;
   readonly withSchemas: boolean;
@@ -33,13 +33,13 @@ export type PreparedClone = {
  * Returns a request function that calls a cluster's endpoint handlers in this process. `handlersOf` is called for every
  * request, so the function keeps working after the cluster restarts.
  */
-export function createInProcessRequester(
+export function createInProcessRequestFunction(
   handlersOf: () => EndpointHandlers,
   access: 'read' | 'write',
 ): EndpointRequestFunction {
   const request = async (endpoint: string, input: unknown): Promise<unknown> => {
     assert(
-      access === 'write' || classifyRequestImpact(endpoint, input) === 'none',
+      access === 'write' || classifyImpactOnCluster(endpoint, input) === 'none',
       `${endpoint} would change the source`,
     );
     const handlers = handlersOf() as Readonly<Record<string, ((input: unknown) => unknown) | undefined>>;
@@ -63,7 +63,7 @@ export const subjectsOfTopic = (topic: string): string[] => [`${topic}-key`, `${
 
 export async function prepareClone(
   source: EndpointRequestFunction,
-  selection: CloneContentSelection,
+  selection: CloneScopeOptions,
 ): Promise<PreparedClone> {
   const { topics: topicPattern, withSchemas, withRecords, brokersMax, replicasMax } = selection;
   const includesTopic = parseTopicPattern(topicPattern);
@@ -79,8 +79,8 @@ export async function prepareClone(
   // topic's schema, as in a dead-letter topic.
   const except = withRecords ? [] : names.filter((name) => !cloned.has(name)).flatMap(subjectsOfTopic);
   const schemas = withSchemas ? await readSchemas(source, except) : null;
-  const notes = new CloneNotes();
-  const unmatched = unmatchedPatternEntries(topicPattern, names);
+  const notes = new CloneDifferenceCollector();
+  const unmatched = findUnmatchedTopicPatterns(topicPattern, names);
   notes.addFor(
     'not-read',
     'Selected topics that do not exist, or that this user is not authorized to describe',
@@ -101,7 +101,11 @@ export async function prepareClone(
   return { sourceClusterId: shape.clusterId, topicPattern, plan: planWithNotes, schemas };
 }
 
-function noteSchemas({ level, subjects, unread }: ExportedSchemas, isPartial: boolean, notes: CloneNotes): void {
+function noteSchemas(
+  { level, subjects, unread }: ExportedSchemas,
+  isPartial: boolean,
+  notes: CloneDifferenceCollector,
+): void {
   if (isPartial) notes.add('left-out', 'The subjects of topics that are left out, unless other schemas reference them');
   if (level === null) notes.add('not-read', 'The registry’s compatibility level (the clone uses BACKWARD)');
   const withoutLevel = subjects.filter((each) => each.level === undefined).map(({ subject }) => subject);

@@ -6,7 +6,7 @@
 import type { PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
-import type { CloneNotes } from './clone-notes.ts';
+import type { CloneDifferenceCollector } from './clone-notes.ts';
 
 export type TopicWithAssignment = {
   readonly source: ClusterShapeTopic;
@@ -43,7 +43,7 @@ export function selectRepresentativeTopics(
   topics: readonly TopicWithAssignment[],
   racks: Racks,
   replicasMax: number,
-  notes: CloneNotes,
+  notes: CloneDifferenceCollector,
 ): readonly TopicWithAssignment[] {
   const represented = new Set<string>();
   const shortened = new Map<TopicWithAssignment, TopicWithAssignment>();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTopicPattern, unmatchedPatternEntries } from './topic-pattern.ts';
+import { parseTopicPattern, findUnmatchedTopicPatterns } from './topic-pattern.ts';
 
 const names = ['orders', 'orders-eu', 'a.b', 'a_b', 'payments'];
 
@@ -19,5 +19,5 @@ test('rejects an invalid regular expression', () => {
 });
 
 test('lists the names in a comma-separated topic pattern that match no topic', () => {
-  expect(unmatchedPatternEntries('orders, paymnets, x*,', names)).toEqual(['paymnets', 'x*']);
+  expect(findUnmatchedTopicPatterns('orders, paymnets, x*,', names)).toEqual(['paymnets', 'x*']);
 });

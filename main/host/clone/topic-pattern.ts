@@ -30,7 +30,7 @@ export function parseTopicPattern(pattern: string): (topic: string) => boolean {
 }
 
 /** Returns the items of a comma-separated topic pattern that match none of the topics. The pattern must be valid. */
-export function unmatchedPatternEntries(pattern: string, topics: readonly string[]): string[] {
+export function findUnmatchedTopicPatterns(pattern: string, topics: readonly string[]): string[] {
   const entries = entriesOf(pattern).map((entry) => entry.trim());
   return entries.filter((entry) => entry !== '' && !topics.some(parseTopicPattern(entry)));
 }

@@ -55,7 +55,7 @@ export function canResumeClone(directory: ClusterDirectory): boolean {
  * Checks that a clone can be built in the directory, which must be missing, empty or an unfinished clone. Throws
  * ClusterError otherwise.
  */
-export function requireCloneDestination(disk: Disk, directory: ClusterDirectory): void {
+export function requireUsableCloneDirectory(disk: Disk, directory: ClusterDirectory): void {
   const { path } = directory;
   if (!disk.exists(path) || directory.isUnfinishedClone) return;
   if (disk.isDirectory(path) && disk.list(path).length === 0) return;

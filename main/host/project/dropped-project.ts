@@ -11,8 +11,8 @@ import { decodeBase64 } from '../../core/bytes.ts';
 import { loadProject, listReferencedFiles } from './load-project.ts';
 import { parseProjectFile } from './project-file.ts';
 import { getProjectSecuritySettings, type ProjectStartOptions } from './project-launch.ts';
-import type { Project, ProjectRecordSchema } from './project.ts';
-import { openSeedRecords } from './seed-records.ts';
+import type { Project, ProjectTopicSchema } from './project.ts';
+import { openSeedRecordSource } from './seed-records.ts';
 
 const fileName = 'project.json';
 const defaultBrokers = 3;
@@ -32,7 +32,7 @@ export function summarizeProject(where: string, text: string): ProjectSummary {
   };
 }
 
-export type ProjectWorkspaceFactory = {
+export type WorkspaceFactory = {
   create(settings: LocalWorkspace): Promise<string>;
   directoryOf(id: string): ClusterDirectory;
 };
@@ -41,16 +41,19 @@ export type ProjectWorkspaceFactory = {
  * Creates a stopped workspace from an uploaded project, and returns its id and any warnings. If an uploaded file is
  * invalid, throws without creating the workspace.
  */
-export async function createProjectWorkspace(
+export async function createWorkspaceFromProjectFile(
   upload: ProjectUpload,
-  workspaces: ProjectWorkspaceFactory,
+  workspaces: WorkspaceFactory,
 ): Promise<{ id: string; warnings: readonly string[] }> {
   const project = loadUpload(upload);
   // Validate the topics' seed data files now, because the user cannot edit them after they have been uploaded and
   // saved. No schema is registered yet, so the validation uses a dummy schema id.
-  const unregistered = (schema: ProjectRecordSchema | null) => schema && { ...schema, id: 1 };
+  const unregistered = (schema: ProjectTopicSchema | null) => schema && { ...schema, id: 1 };
   for (const topic of project.topics) {
-    await openSeedRecords(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
+    await openSeedRecordSource(project, topic, {
+      key: unregistered(topic.keySchema),
+      value: unregistered(topic.schema),
+    });
   }
   const {
     brokers = defaultBrokers,
@@ -95,7 +98,7 @@ export async function createProjectWorkspace(
  * Returns the project file (highwater.yaml) from which the user created this cluster in the UI. Returns null if there
  * is none, or if it has already been applied completely. Throws ClusterError.
  */
-export function readUnappliedProject(directory: ClusterDirectory): ProjectStartOptions | null {
+export function readPendingProjectFile(directory: ClusterDirectory): ProjectStartOptions | null {
   const upload = directory.readDocument(fileName, projectUploadSchema);
   return upload && { project: loadUpload(upload), onComplete: () => directory.removeDocument(fileName) };
 }

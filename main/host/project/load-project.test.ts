@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeTextFile } from '../../serde/file-text.ts';
 import { loadProject } from './load-project.ts';
-import { openSeedRecords } from './seed-records.ts';
+import { openSeedRecordSource } from './seed-records.ts';
 import { assertDefined } from '../../core/assert.ts';
 
 const orderSchema = JSON.stringify({
@@ -79,7 +79,7 @@ test.each([
 async function seedOf(settings: string, file: string, content: string | Buffer): Promise<string[]> {
   const loaded = load(`topics:\n  orders: { ${settings} }`, { [file]: content });
   const topic = assertDefined(loaded.topics[0], 'the topic');
-  const records = await openSeedRecords(loaded, topic, {
+  const records = await openSeedRecordSource(loaded, topic, {
     key: null,
     value: topic.schema && { ...topic.schema, id: 9 },
   });

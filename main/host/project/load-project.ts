@@ -21,7 +21,7 @@ import {
   type ProjectFileAcl,
   type ProjectFileTopic,
 } from './project-file.ts';
-import type { Project, ProjectRecordSchema, ProjectTopic } from './project.ts';
+import type { Project, ProjectTopicSchema, ProjectTopic } from './project.ts';
 
 export type ProjectSource = {
   /** The file name to show in error messages and warnings. */
@@ -159,7 +159,7 @@ export function loadSchema(
   reference: ProjectFileTopic['schema'],
   path: YamlPath,
   context: LoadContext,
-): ProjectRecordSchema | null {
+): ProjectTopicSchema | null {
   if (reference === undefined) return null;
   const { file, message = null } = typeof reference === 'string' ? { file: reference } : reference;
   const bytes = readFile(file, path, context);

@@ -4,10 +4,10 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { InputSchema, InputSchemas } from '../../rehearsal/drill-environment.ts';
-import { mentionsRegistry } from '../../rehearsal/program/placeholders.ts';
+import { usesRegistryPlaceholder } from '../../rehearsal/program/placeholders.ts';
 import type { ProgramPlan } from '../../rehearsal/program/program-plan.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import type { Project, ProjectRecordSchema } from './project.ts';
+import type { Project, ProjectTopicSchema } from './project.ts';
 import { readProject, readSchemaFile, resolvePath } from './read-project.ts';
 
 export type ProgramSetupContext = {
@@ -18,13 +18,16 @@ export type ProgramSetupContext = {
   readonly applyProject: (project: Project) => Promise<void>;
 };
 
-type ProgramFiles = { readonly project: Project | null; readonly schema: ProjectRecordSchema | null };
+type ProgramFiles = { readonly project: Project | null; readonly schema: ProjectTopicSchema | null };
 
 /**
  * Reads and validates the project file and the schema file that are configured for the program under test. Throws
  * ClusterError or ProjectFileError.
  */
-export function readProgramFiles(disk: Disk, { file, schema, message, directory }: ProgramPlan): ProgramFiles {
+export function readProgramProjectAndSchema(
+  disk: Disk,
+  { file, schema, message, directory }: ProgramPlan,
+): ProgramFiles {
   return {
     project: file === null ? null : readProject(disk, resolvePath(directory, file)),
     schema: schema === null ? null : readSchemaFile(disk, resolvePath(directory, schema), message),
@@ -39,12 +42,12 @@ export async function prepareClusterForProgram(
   { disk, handlers, enableRegistry, applyProject }: ProgramSetupContext,
   plan: ProgramPlan,
 ): Promise<ReadonlyMap<string, InputSchemas>> {
-  const { project, schema } = readProgramFiles(disk, plan);
+  const { project, schema } = readProgramProjectAndSchema(disk, plan);
   const needsRegistry = schema !== null || plan.registryPort !== null || project?.cluster.schemaRegistry === true;
-  if (needsRegistry || mentionsRegistry(plan)) await enableRegistry(plan.registryPort);
+  if (needsRegistry || usesRegistryPlaceholder(plan)) await enableRegistry(plan.registryPort);
   if (project !== null) await applyProject(adaptProject(project, plan));
   const register = async (
-    found: ProjectRecordSchema | null | undefined,
+    found: ProjectTopicSchema | null | undefined,
     subject: string,
   ): Promise<InputSchema | null> => {
     if (!found) return null;

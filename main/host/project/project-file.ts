@@ -12,9 +12,9 @@ import {
   positiveIntegerSchema,
   scalarOrObjectSchema,
 } from '../../rehearsal/drills/drill-values.ts';
-import { keySkews } from '../../serde/generator/key-skews.ts';
+import { keyDistributions } from '../../serde/generator/key-skews.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../../serde/yaml/yaml-file.ts';
-import { checkProjectShape } from './project-shape.ts';
+import { checkProjectFileStructure } from './project-shape.ts';
 
 /** An optional setting, with the description that code editors show through the generated JSON Schema. */
 const setting = <Schema extends v.GenericSchema>(schema: Schema, description: string) =>
@@ -71,7 +71,7 @@ const generate = v.strictObject({
   keys: setting(positiveIntegerSchema, 'The number of different keys. Default: 1000.'),
   keyField: setting(text, 'Takes the key from this field of the value.'),
   skew: setting(
-    v.picklist(keySkews),
+    v.picklist(keyDistributions),
     'The key distribution: uniform, or 80 % of the records on 5 keys or on a single key.',
   ),
 });
@@ -114,7 +114,7 @@ export const projectSchema = v.pipe(
 );
 
 export type ProjectFile = v.InferOutput<typeof projectSchema>;
-export type ProjectClusterSection = v.InferOutput<typeof cluster>;
+export type ProjectFileCluster = v.InferOutput<typeof cluster>;
 export type ProjectFileTopic = v.InferOutput<typeof topic>;
 export type ProjectFileAcl = v.InferOutput<typeof acl>;
 
@@ -134,6 +134,6 @@ export function parseProjectFile(source: string, where: string): ParsedYamlFile<
     subject: 'a project',
     charactersMax: maxProjectFileLength,
     toError: (problems) => new ProjectFileError(where, problems),
-    checkShape: checkProjectShape,
+    checkShape: checkProjectFileStructure,
   });
 }

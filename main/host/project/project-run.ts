@@ -12,14 +12,14 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { ProjectStartOptions } from './project-launch.ts';
-import { seedTopic, type BackgroundSeedTask } from './project-seeding.ts';
-import { applyTopics } from './project-topics.ts';
+import { seedTopic, type BackgroundTopicSeedingTask } from './project-seeding.ts';
+import { createOrUpdateProjectTopics } from './project-topics.ts';
 import type { ProjectReport } from './project-report.ts';
-import type { ProjectRecordSchema, ProjectTopic, MutableProjectReport } from './project.ts';
+import type { ProjectTopicSchema, ProjectTopic, MutableProjectReport } from './project.ts';
 import { openSeedingProgressStore } from './seed-progress.ts';
 import type { RegisteredSchema, SeedRecordSchemas } from './seed-records.ts';
 
-export type ProjectApplierOptions = ProjectStartOptions & {
+export type ProjectFileApplierOptions = ProjectStartOptions & {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly directory: ClusterDirectory;
@@ -28,13 +28,13 @@ export type ProjectApplierOptions = ProjectStartOptions & {
   readonly onProblem: (message: string) => void;
 };
 
-export class ProjectApplier {
-  readonly #options: ProjectApplierOptions;
+export class ProjectFileApplier {
+  readonly #options: ProjectFileApplierOptions;
   readonly #client: ClusterClient;
   readonly #report: MutableProjectReport;
   #isStopped = false;
 
-  constructor(options: ProjectApplierOptions) {
+  constructor(options: ProjectFileApplierOptions) {
     const { runtime, bootstrap, launch } = options;
     this.#options = options;
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });
@@ -62,8 +62,8 @@ export class ProjectApplier {
       },
     };
     await this.#applyAcls();
-    const created = await applyTopics(context);
-    const background: BackgroundSeedTask[] = [];
+    const created = await createOrUpdateProjectTopics(context);
+    const background: BackgroundTopicSeedingTask[] = [];
     for (const topic of project.topics) {
       const schemas = await this.#registerSchemas(topic);
       const later = await seedTopic(context, topic, { schemas, isNew: created.has(topic.name) });
@@ -114,7 +114,7 @@ export class ProjectApplier {
     return key === 'incompatible' || value === 'incompatible' ? null : { key, value };
   }
 
-  async #register(schema: ProjectRecordSchema, path: YamlPath): Promise<RegisteredSchema | 'incompatible'> {
+  async #register(schema: ProjectTopicSchema, path: YamlPath): Promise<RegisteredSchema | 'incompatible'> {
     const { project, handlers } = this.#options;
     const { subject, kind, text } = schema;
     const sent = { subject, kind, text, references: [] };

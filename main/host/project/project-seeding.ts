@@ -8,10 +8,10 @@ import { pause } from '../../runtime/pause.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
 import type { Project, ProjectTopic, MutableProjectReport } from './project.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
-import { openSeedRecords, buildTopicSeedingError, type SeedRecordSchemas } from './seed-records.ts';
-import { findSeedRetentionWarning } from './seed-retention.ts';
+import { openSeedRecordSource, buildTopicSeedingError, type SeedRecordSchemas } from './seed-records.ts';
+import { findExpiredSeedRecordsWarning } from './seed-retention.ts';
 import { openTopicForSeeding, type TopicSeedingDependencies } from './seed-target.ts';
-import { writeSeed, type TopicSeedingOutcome, type WriteSeedRecordsOptions } from './write-seed.ts';
+import { writeSeedRecords, type TopicSeedingOutcome, type WriteSeedRecordsOptions } from './write-seed.ts';
 
 export type SeedingContext = TopicSeedingDependencies & {
   readonly handlers: Pick<EndpointHandlers, 'topic.configs'>;
@@ -26,7 +26,7 @@ export type SeedingContext = TopicSeedingDependencies & {
 /**
  * Writes a topic's seed records at the configured rate, and resolves with whether all were written. It never rejects.
  */
-export type BackgroundSeedTask = () => Promise<boolean>;
+export type BackgroundTopicSeedingTask = () => Promise<boolean>;
 
 const batchRecordsMax = 2000;
 const pacedBatchesPerSecond = 2;
@@ -40,7 +40,7 @@ export async function seedTopic(
   context: SeedingContext,
   topic: ProjectTopic,
   { schemas, isNew }: { readonly schemas: SeedRecordSchemas | null; readonly isNew: boolean },
-): Promise<BackgroundSeedTask | null> {
+): Promise<BackgroundTopicSeedingTask | null> {
   const { project, store, report, clock } = context;
   const { name, seed } = topic;
   if (seed === null) return null;
@@ -63,13 +63,13 @@ export async function seedTopic(
     return skip(`${name} is not seeded, because it already has records; delete the topic to seed it`);
   }
   if (schemas === null) return skip(`${name} is not seeded, because its schema was not registered`);
-  const records = await openSeedRecords(project, topic, schemas);
+  const records = await openSeedRecordSource(project, topic, schemas);
   const write = { target, store, records, source, schemaIds: `${schemas.key?.id ?? ''},${schemas.value?.id ?? ''}` };
   const incomplete = (reason: string) =>
     `the seed of ${name} is incomplete: it was interrupted, and ${reason}; ${reseedAdvice}`;
   const rate = seed.kind === 'generate' ? seed.rate : undefined;
   if (rate === undefined) {
-    const outcome = await writeSeed({
+    const outcome = await writeSeedRecords({
       ...write,
       batchRecordsMax,
       beforeBatch: () => Promise.resolve(!context.isStopped()),
@@ -80,13 +80,15 @@ export async function seedTopic(
     const verb = outcome.wasResumed ? 'finished seeding' : 'seeded';
     report.changes.push(`${verb} ${name} with ${plural(outcome.total, 'record')}`);
     const warning =
-      seed.kind === 'file' ? await findSeedRetentionWarning(context.handlers, name, records, clock.wallMs()) : null;
+      seed.kind === 'file'
+        ? await findExpiredSeedRecordsWarning(context.handlers, name, records, clock.wallMs())
+        : null;
     if (warning !== null) report.warnings.push(locate(warning));
     return null;
   }
   report.changes.push(`generating ${plural(rate, 'record')} per second into ${name}`);
   return async () => {
-    const outcome = await writeSeed({ ...write, ...pacing(rate, context, clock.monotonicMs()) }).catch(
+    const outcome = await writeSeedRecords({ ...write, ...pacing(rate, context, clock.monotonicMs()) }).catch(
       (error: unknown): TopicSeedingOutcome => ({ kind: 'rejected', reason: errorMessage(error) }),
     );
     if (outcome.kind === 'abandoned') context.onProblem(locate(incomplete(outcome.reason)));

@@ -8,7 +8,7 @@ type ShapeProblem = { readonly path: YamlPath; readonly message: string };
 const entriesOf = (value: unknown): Map<string, unknown> =>
   new Map(typeof value === 'object' && value !== null ? Object.entries(value) : []);
 
-export function checkProjectShape(value: unknown): ShapeProblem[] {
+export function checkProjectFileStructure(value: unknown): ShapeProblem[] {
   const file = entriesOf(value);
   const convert = 'convert it with: highwater init --from FILE';
   if (file.has('services')) return [{ path: ['services'], message: `this is a compose file; ${convert}` }];

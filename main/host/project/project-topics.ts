@@ -9,7 +9,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Project, ProjectTopic, MutableProjectReport } from './project.ts';
 
-export type ApplyTopicsContext = {
+export type ProjectTopicUpdateContext = {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly client: ClusterClient;
@@ -24,7 +24,7 @@ const metadataTimeoutMs = 10_000;
  * Creates or updates the project's topics. Resolves with the names of the created topics once the new partitions have
  * leaders. Throws ClusterError.
  */
-export async function applyTopics(context: ApplyTopicsContext): Promise<ReadonlySet<string>> {
+export async function createOrUpdateProjectTopics(context: ProjectTopicUpdateContext): Promise<ReadonlySet<string>> {
   const { runtime, bootstrap, client, project, report } = context;
   const { topics } = project;
   const created = new Set(
@@ -51,7 +51,7 @@ export async function applyTopics(context: ApplyTopicsContext): Promise<Readonly
 }
 
 async function applyLayout(
-  context: ApplyTopicsContext,
+  context: ProjectTopicUpdateContext,
   { name, replicaAssignment, replicationFactor, partitions = replicaAssignment?.length }: ProjectTopic,
   current: readonly (readonly number[])[],
 ): Promise<void> {
@@ -88,7 +88,7 @@ async function applyLayout(
   });
 }
 
-async function applyConfigs(context: ApplyTopicsContext, { name, configs }: ProjectTopic): Promise<void> {
+async function applyConfigs(context: ProjectTopicUpdateContext, { name, configs }: ProjectTopic): Promise<void> {
   const { handlers, project, report } = context;
   const described = await handlers['topic.configs']({ topic: name });
   const own = new Map(
@@ -117,7 +117,7 @@ async function applyConfigs(context: ApplyTopicsContext, { name, configs }: Proj
  * of the setting in the project file.
  */
 async function attemptChange(
-  { project, report }: ApplyTopicsContext,
+  { project, report }: ProjectTopicUpdateContext,
   [name, key]: readonly [topic: string, key: string],
   change: string,
   apply: () => Promise<void>,

@@ -5,9 +5,9 @@ import type { SchemaKind } from '../../contract/endpoints/schemas.ts';
 import type { FirstTopic } from '../../cluster/topics/first-topic.ts';
 import type { FileImportChoices } from '../../serde/import/read-file.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
-import type { ProjectClusterSection, ProjectFileTopic } from './project-file.ts';
+import type { ProjectFileCluster, ProjectFileTopic } from './project-file.ts';
 
-export type ProjectRecordSchema = {
+export type ProjectTopicSchema = {
   readonly subject: string;
   readonly kind: SchemaKind;
   readonly text: string;
@@ -26,14 +26,14 @@ export type GeneratedSeedData = { readonly kind: 'generate' } & NonNullable<Proj
 
 export type ProjectTopic = FirstTopic & {
   readonly configs: Readonly<Record<string, string>>;
-  readonly schema: ProjectRecordSchema | null;
-  readonly keySchema: ProjectRecordSchema | null;
+  readonly schema: ProjectTopicSchema | null;
+  readonly keySchema: ProjectTopicSchema | null;
   readonly seed: FileSeedData | GeneratedSeedData | null;
 };
 
 export type Project = {
   readonly name: string | null;
-  readonly cluster: Omit<ProjectClusterSection, 'racks' | 'configs'> & {
+  readonly cluster: Omit<ProjectFileCluster, 'racks' | 'configs'> & {
     readonly racks?: readonly (string | null)[] | undefined;
     readonly configs: Readonly<Record<string, string>>;
   };

@@ -6,7 +6,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { decodeTextFile } from '../../serde/file-text.ts';
 import { loadProject, loadSchema } from './load-project.ts';
-import type { Project, ProjectRecordSchema } from './project.ts';
+import type { Project, ProjectTopicSchema } from './project.ts';
 
 /** Throws ClusterError or ProjectFileError. */
 export function readProject(disk: Disk, path: string): Project {
@@ -17,7 +17,7 @@ export function readProject(disk: Disk, path: string): Project {
 }
 
 /** Reads and checks a schema file. `message` selects a Protobuf message type. Throws ClusterError. */
-export function readSchemaFile(disk: Disk, file: string, message: string | null): ProjectRecordSchema | null {
+export function readSchemaFile(disk: Disk, file: string, message: string | null): ProjectTopicSchema | null {
   return loadSchema('', { file, message: message ?? undefined }, [], {
     read: (path) => readExistingFile(disk, resolve(path)),
     problem: (_, text) => {

@@ -11,18 +11,18 @@ import { rowToRecord } from '../../serde/import/import-records.ts';
 import { readRows, type ImportSource, type InspectedFile } from '../../serde/import/read-file.ts';
 import { UnreadableFile } from '../../serde/import/unreadable-file.ts';
 import { isObject, JsonNumber, JsonParseError, parseJson, type Json } from '../../serde/json/json-tree.ts';
-import type { PackedRecord } from '../../serde/records/packed-records.ts';
+import type { RecordToProduce } from '../../serde/records/packed-records.ts';
 import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
 import { addConfluentFraming } from '../../serde/schemas/framing.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 import { createMessageWriter, type ValueWriter } from '../../serde/schemas/message-writer.ts';
 import { SchemaValueError } from '../../serde/schemas/value-problem.ts';
-import type { FileSeedData, GeneratedSeedData, Project, ProjectRecordSchema, ProjectTopic } from './project.ts';
+import type { FileSeedData, GeneratedSeedData, Project, ProjectTopicSchema, ProjectTopic } from './project.ts';
 
-export type RegisteredSchema = ProjectRecordSchema & { readonly id: number };
+export type RegisteredSchema = ProjectTopicSchema & { readonly id: number };
 export type SeedRecordSchemas = { readonly key: RegisteredSchema | null; readonly value: RegisteredSchema | null };
 
-export type SeedRecord = PackedRecord & {
+export type SeedRecord = RecordToProduce & {
   /** Names the record in errors, such as "line 7 of orders.jsonl". */
   readonly origin: string;
 };
@@ -47,7 +47,7 @@ export function buildTopicSeedingError(
  * Returns the seed records of a topic. Every record of a seed file is validated first, so that an invalid record cannot
  * leave the topic partly seeded. Throws ClusterError.
  */
-export async function openSeedRecords(
+export async function openSeedRecordSource(
   project: Project,
   topic: ProjectTopic,
   schemas: SeedRecordSchemas,

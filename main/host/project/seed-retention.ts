@@ -2,12 +2,12 @@
 // the topic would not be seeded again.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
-import { getRetentionMsIfExpired } from '../../contract/retention-configs.ts';
+import { findExceededRetentionMs } from '../../contract/retention-configs.ts';
 import { formatPeriod } from '../../rehearsal/timeline/format.ts';
 import type { SeedRecordSource } from './seed-records.ts';
 
 /** Returns a warning if the oldest seed record is past the topic's retention, and null otherwise. */
-export async function findSeedRetentionWarning(
+export async function findExpiredSeedRecordsWarning(
   handlers: Pick<EndpointHandlers, 'topic.configs'>,
   topic: string,
   records: SeedRecordSource,
@@ -19,7 +19,7 @@ export async function findSeedRetentionWarning(
   }
   if (oldest === Infinity) return null;
   const { configs } = await handlers['topic.configs']({ topic });
-  const retentionMs = getRetentionMsIfExpired(configs, oldest, nowMs);
+  const retentionMs = findExceededRetentionMs(configs, oldest, nowMs);
   if (retentionMs === null) return null;
   return (
     `the seed of ${topic} has timestamps older than the topic's retention (${formatPeriod(retentionMs)}), so ` +

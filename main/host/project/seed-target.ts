@@ -6,16 +6,20 @@ import { listOffsets } from '../../cluster/client/partition-leaders.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { waitUntilAvailable } from '../../cluster/topics/first-topics.ts';
-import { recordsPerReadMax, unlimitedPreviewBytes, type RawMessageView } from '../../contract/endpoints/messages.ts';
+import {
+  recordsPerReadMax,
+  previewBytesForWholeRecord,
+  type RawMessageView,
+} from '../../contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
-import { RecordPacker, type PackedRecord } from '../../serde/records/packed-records.ts';
+import { RecordPacker, type RecordToProduce } from '../../serde/records/packed-records.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 
 export type StoredRecord = Pick<RawMessageView, 'key' | 'value'>;
 
-export type SeedTarget = {
+export type TopicSeedingTarget = {
   readonly topicId: string;
   /**
    * Returns each partition's high watermark. Waits until the high watermarks include all records that were written
@@ -31,7 +35,7 @@ export type SeedTarget = {
    * Writes a batch of records. Returns the index and error of the first record that was not acknowledged, or null if
    * all were.
    */
-  write(records: readonly PackedRecord[]): Promise<{ readonly index: number; readonly reason: string } | null>;
+  write(records: readonly RecordToProduce[]): Promise<{ readonly index: number; readonly reason: string } | null>;
 };
 
 export type TopicSeedingDependencies = {
@@ -43,7 +47,10 @@ export type TopicSeedingDependencies = {
 const latestTimestamp = -1;
 
 /** Throws ClusterError if the topic does not exist. */
-export async function openTopicForSeeding(connection: TopicSeedingDependencies, topic: string): Promise<SeedTarget> {
+export async function openTopicForSeeding(
+  connection: TopicSeedingDependencies,
+  topic: string,
+): Promise<TopicSeedingTarget> {
   const { client, handlers } = connection;
   await client.refresh([topic]);
   const topicId = client.topic(topic)?.topicId;
@@ -115,7 +122,7 @@ async function readBetween(
         scanMax: recordsPerReadMax,
         waitMs: 0,
         control: true,
-        previewBytes: unlimitedPreviewBytes,
+        previewBytes: previewBytesForWholeRecord,
       });
       if (messages.length === 0 || messages.some((message, index) => message.offset !== offset + index)) return null;
       for (const { key, value } of messages) records.push({ key, value });

@@ -4,7 +4,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { TopicSeedingProgress } from './seed-progress.ts';
 import type { SeedRecord } from './seed-records.ts';
 import type { StoredRecord } from './seed-target.ts';
-import { writeSeed } from './write-seed.ts';
+import { writeSeedRecords } from './write-seed.ts';
 
 /**
  * These records deliberately include duplicates, to test that a resumed write does not skip a record just because an
@@ -24,7 +24,7 @@ function createWorld(step: () => void) {
   const logs: StoredRecord[][] = [[], [], []];
   let progress: TopicSeedingProgress | null = null;
   const write = (batchRecordsMax: number, records = seed, schemaIds = '1') =>
-    writeSeed({
+    writeSeedRecords({
       batchRecordsMax,
       schemaIds,
       source: 'seed',

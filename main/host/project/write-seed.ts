@@ -9,10 +9,10 @@ import { encodeBase64 } from '../../core/bytes.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
 import type { SeedRecord, SeedRecordSource } from './seed-records.ts';
-import type { SeedTarget, StoredRecord } from './seed-target.ts';
+import type { TopicSeedingTarget, StoredRecord } from './seed-target.ts';
 
 export type WriteSeedRecordsOptions = {
-  readonly target: SeedTarget;
+  readonly target: TopicSeedingTarget;
   readonly store: SeedProgressStore;
   readonly records: SeedRecordSource;
   readonly schemaIds: string;
@@ -36,7 +36,7 @@ export type TopicSeedingOutcome =
 const batchBytesMax = 512 * 1024;
 const changedSeed = { kind: 'abandoned', reason: 'its records or its schema have since changed' } as const;
 
-export async function writeSeed(write: WriteSeedRecordsOptions): Promise<TopicSeedingOutcome> {
+export async function writeSeedRecords(write: WriteSeedRecordsOptions): Promise<TopicSeedingOutcome> {
   const { target, store, schemaIds } = write;
   const saved = store.get(target.topicId);
   const endOffsets = await target.endOffsets();

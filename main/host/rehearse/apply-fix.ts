@@ -1,20 +1,20 @@
 // Computes a cluster's brokers, topics and settings (a ClusterShape) as they would be after the health check's
 // suggested fixes. No real cluster is changed. Pure.
 
-import { isTrueSetting } from '../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import type {
   ClusterShape,
   ConfigValues,
   ClusterShapePartition,
   ClusterShapeTopic,
 } from '../../contract/cluster-shape.ts';
-import type { Finding, HealthFixAction } from '../../contract/findings.ts';
+import type { HealthFinding, HealthFixAction } from '../../contract/findings.ts';
 
 /**
  * Whether the fix for a health check finding can be tried on a local copy of the cluster. Only fixes that move replicas
  * or change topic settings can.
  */
-export function isFixApplicable({ fix }: Finding): boolean {
+export function isFixApplicable({ fix }: HealthFinding): boolean {
   return fix.actions.length > 0 && fix.actions.every(({ kind }) => kind !== 'abort-transaction');
 }
 
@@ -50,7 +50,7 @@ function withSettings(topic: ClusterShapeTopic, settings: ConfigValues | undefin
     explicitSettings: { ...topic.explicitSettings, ...settings },
     effectiveSettings: { ...topic.effectiveSettings, ...settings },
     minInSyncReplicas: minimum === undefined ? topic.minInSyncReplicas : Number(minimum),
-    allowsUncleanElection: unclean === undefined ? topic.allowsUncleanElection : isTrueSetting(unclean),
+    allowsUncleanElection: unclean === undefined ? topic.allowsUncleanElection : isBooleanSettingTrue(unclean),
   };
 }
 

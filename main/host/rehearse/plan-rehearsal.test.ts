@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import {
   buildTestBroker,
-  clusterShape,
+  buildTestClusterShape,
   buildTestGroup,
   buildTestTopic,
 } from '../../contract/cluster-shape.test-kit.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
+import type { HealthCheckReport, HealthFinding } from '../../contract/findings.ts';
 import type { OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
-import { buildComparisonRows, describeCloneResultLimits } from '../../rehearsal/timeline/rehearsal-words.ts';
+import { buildOutageComparisonRows, describeRehearsalCaveats } from '../../rehearsal/timeline/rehearsal-words.ts';
 import { compareOutageOutcomes } from './compare-outcomes.ts';
 import { planOutageRehearsal } from './plan-rehearsal.ts';
-import { planRehearsalLoad } from './rehearsal-drill.ts';
+import { planRehearsalTraffic } from './rehearsal-drill.ts';
 
 const orders = buildTestTopic('orders', [[2]]);
-const weakShape = clusterShape({
+const weakShape = buildTestClusterShape({
   topics: [orders, buildTestTopic('sound')],
   groups: [buildTestGroup('billing', [orders])],
 });
-const singleReplica: Finding = {
+const singleReplica: HealthFinding = {
   id: 'single-replica',
   check: 'single-replica',
   level: 'critical',
@@ -41,7 +41,7 @@ const nothingFails: OutageObservation = {
   cannotCommit: new Map(),
 };
 
-function reportOf(shape: ClusterShape, ...findings: Finding[]): HealthCheckReport {
+function reportOf(shape: ClusterShape, ...findings: HealthFinding[]): HealthCheckReport {
   return { shape, findings, notChecked: [], passed: [] };
 }
 
@@ -50,7 +50,7 @@ describe('planRehearsal', () => {
     const plan = planOutageRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
     expect(plan).toMatchObject({ stoppedIds: [2], downIds: [], availableFixes: ['Add replicas.'] });
     expect(plan.prediction).toMatchObject({ offline: ['orders-0'], groupsStopped: ['billing'] });
-    const { producers, groups } = planRehearsalLoad(plan);
+    const { producers, groups } = planRehearsalTraffic(plan);
     expect(producers.map(({ topic }) => topic)).toEqual(['orders', 'sound']);
     expect(groups).toMatchObject([{ name: 'billing', topic: 'orders' }]);
   });
@@ -71,7 +71,7 @@ describe('planRehearsal', () => {
   });
 
   it('reproduces the source’s stopped brokers, lagging replicas and current leaders in the clone', () => {
-    const shape = clusterShape({
+    const shape = buildTestClusterShape({
       brokers: [
         buildTestBroker(1, 'a'),
         buildTestBroker(2, 'b'),
@@ -97,7 +97,7 @@ describe('planRehearsal', () => {
   it('predicts the outage only for the cloned topics and their groups when a cluster is too large to clone fully', () => {
     const topics = Array.from({ length: 1000 }, (_, index) => buildTestTopic(`topic-${index}`, [[2]]));
     const groups = topics.map((topic) => buildTestGroup(`reads-${topic.name}`, [topic]));
-    const plan = planOutageRehearsal(reportOf(clusterShape({ topics, groups })), withoutBroker2, false);
+    const plan = planOutageRehearsal(reportOf(buildTestClusterShape({ topics, groups })), withoutBroker2, false);
     const cloned = plan.clone.topics.filter(({ name }) => name.startsWith('topic-'));
     expect(cloned.length).toBeLessThan(1000);
     expect(plan.prediction.offline).toEqual(cloned.map(({ name }) => `${name}-0`));
@@ -118,7 +118,7 @@ describe('compareOutcomes', () => {
   it('reports mismatches in both directions: predicted but not observed, and observed but not predicted', () => {
     const unwritable = new Map([['sound-1', 'NOT_ENOUGH_REPLICAS']]);
     const result = compareOutageOutcomes(plan, { ...nothingFails, unwritable, isQuorumLost: true });
-    expect(buildComparisonRows(result).map(({ differences }) => differences)).toEqual([
+    expect(buildOutageComparisonRows(result).map(({ differences }) => differences)).toEqual([
       ['Predicted but not observed: orders-0'],
       ['Observed but not predicted: sound-1'],
       ['Predicted but not observed: billing'],
@@ -133,13 +133,17 @@ describe('compareOutcomes', () => {
       effectiveSettings: null,
       minInSyncReplicas: null,
     };
-    const unreadPlan = planOutageRehearsal(reportOf(clusterShape({ topics: [unread] })), withoutBroker2, false);
-    expect(describeCloneResultLimits(compareOutageOutcomes(unreadPlan, nothingFails))).toContain('may not carry over');
-    expect(describeCloneResultLimits(compareOutageOutcomes(plan, nothingFails))).toContain('The outcomes carry over');
+    const unreadPlan = planOutageRehearsal(
+      reportOf(buildTestClusterShape({ topics: [unread] })),
+      withoutBroker2,
+      false,
+    );
+    expect(describeRehearsalCaveats(compareOutageOutcomes(unreadPlan, nothingFails))).toContain('may not carry over');
+    expect(describeRehearsalCaveats(compareOutageOutcomes(plan, nothingFails))).toContain('The outcomes carry over');
   });
 
   it('shows "not measured" in every row if the outage test ended before observing the cluster', () => {
-    const rows = buildComparisonRows(compareOutageOutcomes(plan, null));
+    const rows = buildOutageComparisonRows(compareOutageOutcomes(plan, null));
     expect(new Set(rows.map(({ observed }) => observed))).toEqual(new Set(['not measured']));
   });
 });

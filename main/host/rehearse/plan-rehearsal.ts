@@ -2,9 +2,9 @@
 // outcome. Pure.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { CloneDeviation, ClonePlan } from '../../contract/clone-views.ts';
+import type { CloneDifference, ClonePlan } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeGroup } from '../../contract/cluster-shape.ts';
-import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
+import type { HealthCheckReport, HealthFinding } from '../../contract/findings.ts';
 import { toClusterBeforeOutage } from '../../contract/outage/from-shape.ts';
 import type { GroupBeforeOutage } from '../../contract/outage/outage-cluster.ts';
 import { formatOutageTarget, parseOutageTarget, type OutageTarget } from '../../contract/outage/outage-targets.ts';
@@ -13,7 +13,7 @@ import { explainWhyRehearsalUnavailable, type OutageToRehearse } from '../../con
 import { groupBy } from '../../core/group-by.ts';
 import { planClone } from '../clone/plan-clone.ts';
 import { applyFixActions, isFixApplicable } from './apply-fix.ts';
-import { planCloneInitialState } from './reproduce-state.ts';
+import { planInitialStateForClone } from './reproduce-state.ts';
 
 export type OutageRehearsalPlan = {
   readonly without: readonly string[];
@@ -36,7 +36,7 @@ export type OutageRehearsalPlan = {
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];
   readonly availableFixes: readonly string[];
-  readonly notes: readonly CloneDeviation[];
+  readonly notes: readonly CloneDifference[];
 };
 
 /** Size limits for the local copy of the cluster on which an outage is tested. They keep the test short on a laptop. */
@@ -71,7 +71,7 @@ export function planOutageRehearsal(
   }
   const actions = appliesFix ? fixes.flatMap(({ fix }) => fix.actions) : [];
   const source = applyFixActions(report.shape, actions);
-  const state = planCloneInitialState(source);
+  const state = planInitialStateForClone(source);
   const brokerIds = targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : []));
   const clone = planFittingClone(state.shape, [...brokerIds, ...state.downIds], affectedTopics);
   const racks = targets.flatMap((target) => (target.kind === 'rack' ? [target.name] : []));
@@ -82,7 +82,7 @@ export function planOutageRehearsal(
   const tested = toClusterBeforeOutage({ ...cloned, groups });
   const fixTexts = [...new Set(fixes.map(({ fix }) => fix.text))];
   const untested = source.groups.filter((group) => !groups.includes(group)).map(({ groupId }) => groupId);
-  const untestedNote: CloneDeviation = { kind: 'left-out', text: 'Groups that were not tested', subjects: untested };
+  const untestedNote: CloneDifference = { kind: 'left-out', text: 'Groups that were not tested', subjects: untested };
   return {
     without: targets.map(formatOutageTarget),
     clone,
@@ -97,7 +97,7 @@ export function planOutageRehearsal(
   };
 }
 
-function requireRehearsable({ findings }: HealthCheckReport, findingId: string): Finding {
+function requireRehearsable({ findings }: HealthCheckReport, findingId: string): HealthFinding {
   const finding = findings.find(({ id }) => id === findingId);
   if (finding === undefined) {
     const ids = findings.filter((each) => explainWhyRehearsalUnavailable(each) === null).map(({ id }) => id);
@@ -109,7 +109,7 @@ function requireRehearsable({ findings }: HealthCheckReport, findingId: string):
   return finding;
 }
 
-function outageOf(finding: Finding | null): string[] {
+function outageOf(finding: HealthFinding | null): string[] {
   const { rack = null, brokers = [] } = finding?.outage ?? {};
   return rack === null ? brokers.map((id) => `broker:${id}`) : [`rack:${rack}`];
 }
@@ -131,7 +131,7 @@ function listHarmedTopics({ offline, writesRefused }: OutagePrediction): string[
 /**
  * Returns the health check findings that concern any of the given topics and can be demonstrated by stopping brokers.
  */
-function findRelatedFindings({ findings }: HealthCheckReport, topics: readonly string[]): Finding[] {
+function findRelatedFindings({ findings }: HealthCheckReport, topics: readonly string[]): HealthFinding[] {
   const harmed = new Set(topics);
   return findings.filter(({ outage, affected }) => outage !== null && affected.topics.some((name) => harmed.has(name)));
 }

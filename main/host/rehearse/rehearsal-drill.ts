@@ -14,7 +14,7 @@ import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
  * Callbacks that check the cloned cluster before and during a simulated outage. Each resolves with a description of its
  * result.
  */
-export type OutageMeasurementSteps = {
+export type OutageMeasurementCallbacks = {
   checkBaseline(): Promise<string>;
   waitForReaction(downIds: readonly number[]): Promise<string>;
   observe(): Promise<string>;
@@ -31,7 +31,12 @@ const groupsMax = 4;
 const recordsPerSecond = 50;
 const warmUpMs = 60_000;
 
-export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }: OutageRehearsalPlan): RehearsalLoad {
+export function planRehearsalTraffic({
+  clone,
+  affectedTopics,
+  groups,
+  prediction,
+}: OutageRehearsalPlan): RehearsalLoad {
   const stopped = new Set(prediction.groupsStopped);
   const ordered = groups.toSorted((a, b) => Number(stopped.has(b.groupId)) - Number(stopped.has(a.groupId)));
   const ordinary = new Map(
@@ -65,7 +70,7 @@ export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }:
 export function buildOutageDrillPlan(
   plan: OutageRehearsalPlan,
   load: RehearsalLoad,
-  measurements: OutageMeasurementSteps,
+  measurements: OutageMeasurementCallbacks,
 ): DrillPlan {
   const { downIds, stoppedIds, without, appliedFixes } = plan;
   const step = (action: DrillAction): PlannedStep => ({ action, as: null, text: describeStep(action) });

@@ -13,7 +13,7 @@ import { mergeDrillProgress } from '../../rehearsal/drills/drill-progress.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { TemporaryClusterStarter } from './run-rehearsal.ts';
 
-export type RehearsalServices = {
+export type OutageRehearsalDependencies = {
   readonly startClone: TemporaryClusterStarter;
   /**
    * The directory of the built-in failure scenarios. It also holds the script that animates a recorded run in HTML
@@ -22,7 +22,7 @@ export type RehearsalServices = {
   readonly catalogDirectory: string;
 };
 
-export type OutageRehearsalServiceOptions = RehearsalServices & {
+export type OutageRehearsalServiceOptions = OutageRehearsalDependencies & {
   readonly runtime: Runtime;
   check(): Promise<HealthCheckReport> | HealthCheckReport;
   push(progress: RehearsalProgress): void;
@@ -117,9 +117,9 @@ export class OutageRehearsalService {
     const record = this.#view?.[run] ?? null;
     if (record === null) throw new ClusterError('UNKNOWN_RUN', 'there is no such rehearsal', 'run it again');
     const { renderHtmlReport } = await import('../../rehearsal/drills/report/html-report.ts');
-    const { loadReplayPlayerScript } = await import('../../rehearsal/drills/report/replay.ts');
+    const { loadReportAnimationScript } = await import('../../rehearsal/drills/report/replay.ts');
     const { runtime, catalogDirectory } = this.#options;
-    const text = renderHtmlReport(record, loadReplayPlayerScript(runtime.disk, catalogDirectory));
+    const text = renderHtmlReport(record, loadReportAnimationScript(runtime.disk, catalogDirectory));
     return { fileName: `${record.runId}.html`, text };
   }
 }

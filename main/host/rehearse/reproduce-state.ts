@@ -7,17 +7,17 @@
 // An out-of-sync replica cannot be reproduced by stopping its broker, because the broker's other replicas would leave
 // their ISRs too. The replica is instead assigned to an extra placeholder broker, and the placeholder is stopped.
 
-import type { CloneDeviation } from '../../contract/clone-views.ts';
+import type { CloneDifference } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker, ClusterShapePartition } from '../../contract/cluster-shape.ts';
 
-export type CloneInitialStatePlan = {
+export type InitialStatePlanForClone = {
   readonly shape: ClusterShape;
   /** The nodes to stop before the outage begins. */
   readonly downIds: readonly number[];
-  readonly notes: readonly CloneDeviation[];
+  readonly notes: readonly CloneDifference[];
 };
 
-export function planCloneInitialState(source: ClusterShape): CloneInitialStatePlan {
+export function planInitialStateForClone(source: ClusterShape): InitialStatePlanForClone {
   const voters = source.quorum?.voters ?? [];
   const fenced = source.brokers.filter(({ isFenced }) => isFenced).map(({ id }) => id);
   const isBroker = (id: number): boolean => source.brokers.some((broker) => broker.id === id);
@@ -53,7 +53,7 @@ export function planCloneInitialState(source: ClusterShape): CloneInitialStatePl
   // If the original cluster's voters could not be read, `predictOutage` assumes that a controller survives. To match
   // that assumption, give the cloned cluster a dedicated controller that is never stopped.
   const quorum = source.quorum ?? { leaderId: controllerId, voters: [{ id: controllerId, isCaughtUp: true }] };
-  const notes: CloneDeviation[] = [];
+  const notes: CloneDifference[] = [];
   if (source.quorum === null) {
     const text = `The source's quorum is unknown, so node ${controllerId} is the only controller and stays up`;
     notes.push({ kind: 'changed', text, subjects: [] });

@@ -13,13 +13,15 @@ import { OutageObserver, type OutageObservation } from '../../rehearsal/outage/o
 import { plural } from '../../rehearsal/timeline/format.ts';
 import { describeRehearsalOutcome } from '../../rehearsal/timeline/rehearsal-words.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { buildCloneLaunchOptions, createCloneTopics } from '../clone/apply-plan.ts';
+import { buildLaunchOptionsForClone, createTopicsInClone } from '../clone/apply-plan.ts';
 import { compareOutageOutcomes } from './compare-outcomes.ts';
 import type { OutageRehearsalPlan } from './plan-rehearsal.ts';
-import { buildOutageDrillPlan, planRehearsalLoad } from './rehearsal-drill.ts';
+import { buildOutageDrillPlan, planRehearsalTraffic } from './rehearsal-drill.ts';
 
 /** Starts an ephemeral cluster. Throws ClusterError if it cannot start. */
-export type TemporaryClusterStarter = (launch: ReturnType<typeof buildCloneLaunchOptions>) => Promise<TemporaryCluster>;
+export type TemporaryClusterStarter = (
+  launch: ReturnType<typeof buildLaunchOptionsForClone>,
+) => Promise<TemporaryCluster>;
 
 export type OutageRehearsalOptions = {
   readonly runtime: Runtime;
@@ -60,13 +62,13 @@ export async function runOutageRehearsal(
   };
   throwIfCancelled();
   onActivity(`Starting a clone with ${plural(plan.clone.brokers.length, 'broker')}.`);
-  const launch = buildCloneLaunchOptions(plan.clone);
+  const launch = buildLaunchOptionsForClone(plan.clone);
   const { world, close } = await options.startClone({ ...launch, configs: { ...launch.configs, ...timeouts } });
   const client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-rehearsal' });
   try {
     throwIfCancelled();
     onActivity(`Creating ${plural(plan.clone.topics.length, 'topic')}.`);
-    await createCloneTopics(
+    await createTopicsInClone(
       { runtime, bootstrap: world.bootstrap, client, onProgress: throwIfCancelled },
       plan.clone.topics,
     );
@@ -82,7 +84,7 @@ export async function runOutageRehearsal(
 
 async function runOutage(plan: OutageRehearsalPlan, world: DrillEnvironment, options: OutageRehearsalOptions) {
   const { runtime, signal, onProgress } = options;
-  const load = planRehearsalLoad(plan);
+  const load = planRehearsalTraffic(plan);
   const observer = new OutageObserver({
     runtime,
     bootstrap: world.bootstrap,

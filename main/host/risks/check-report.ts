@@ -11,7 +11,7 @@ import {
 import { checkDisks } from './disk-check.ts';
 import { retentionOf, type HealthCheckInput, type HealthCheckDataKind } from './evidence.ts';
 import { checkGroups } from './group-checks.ts';
-import { checkLogs } from './log-checks.ts';
+import { checkPartitionLogs } from './log-checks.ts';
 import { checkQuorum } from './quorum-check.ts';
 import { checkReplication } from './replication-checks.ts';
 
@@ -88,16 +88,16 @@ const missingDataImpact: Readonly<
 };
 
 /** The possible `id` values in a health check report's `notChecked` list, such as "topics" or "disk-sizes". */
-export const uncheckedDataIds: readonly string[] = Object.keys(missingDataImpact);
+export const healthCheckDataGapIds: readonly string[] = Object.keys(missingDataImpact);
 
-export function buildCheckReport(evidence: HealthCheckInput): HealthCheckReport {
+export function buildHealthCheckReport(evidence: HealthCheckInput): HealthCheckReport {
   const { shape } = evidence;
   const findings = [
     ...checkReplication(shape),
     ...checkQuorum(shape),
     ...checkGroups(evidence),
     ...checkDisks(evidence),
-    ...checkLogs(evidence),
+    ...checkPartitionLogs(evidence),
   ].sort(
     (a, b) =>
       healthFindingSeverities.indexOf(a.level) - healthFindingSeverities.indexOf(b.level) ||

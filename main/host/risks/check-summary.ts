@@ -4,9 +4,13 @@
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import { healthFindingSeverities, type HealthCheckReport, type FindingLevel } from '../../contract/findings.ts';
+import {
+  healthFindingSeverities,
+  type HealthCheckReport,
+  type HealthFindingSeverity,
+} from '../../contract/findings.ts';
 import { toClusterBeforeOutage } from '../../contract/outage/from-shape.ts';
-import { predictEachOutage, type OutageTableRow } from '../../contract/outage/outage-table.ts';
+import { buildOutageTable, type OutageTableRow } from '../../contract/outage/outage-table.ts';
 import { formatOutageTarget, listOutageTargets, type OutageTarget } from '../../contract/outage/outage-targets.ts';
 import { predictOutage, type OutagePrediction } from '../../contract/outage/predict-outage.ts';
 
@@ -16,7 +20,7 @@ type ClusterFacts = {
   readonly counts: Readonly<Record<'brokers' | 'topics' | 'partitions' | 'groups', number>>;
 };
 
-export type CheckSummary = ClusterFacts &
+export type HealthCheckSummary = ClusterFacts &
   Omit<HealthCheckReport, 'shape'> & {
     /** The predicted effect of stopping each broker and each rack, one at a time. */
     readonly outages: readonly OutageTableRow[];
@@ -36,8 +40,8 @@ function factsOf({ clusterId, readWallMs, brokers, topics, groups }: ClusterShap
   return { clusterId, readWallMs, counts };
 }
 
-export function summarizeCheck({ shape, findings, notChecked, passed }: HealthCheckReport): CheckSummary {
-  return { ...factsOf(shape), findings, notChecked, passed, outages: predictEachOutage(toClusterBeforeOutage(shape)) };
+export function summarizeCheck({ shape, findings, notChecked, passed }: HealthCheckReport): HealthCheckSummary {
+  return { ...factsOf(shape), findings, notChecked, passed, outages: buildOutageTable(toClusterBeforeOutage(shape)) };
 }
 
 /**
@@ -61,12 +65,12 @@ export function summarizeOutage(shape: ClusterShape, targets: readonly OutageTar
  * data that could not be read might hide such a finding. `ignored` lists the ids of the checks, findings and unread
  * data to disregard.
  */
-export function computeCheckVerdict(
+export function computeHealthCheckVerdict(
   { findings, notChecked }: Pick<HealthCheckReport, 'findings' | 'notChecked'>,
-  threshold: FindingLevel,
+  threshold: HealthFindingSeverity,
   ignored: readonly string[],
 ): HealthCheckVerdict {
-  const counts = (level: FindingLevel, id: string, checks: readonly string[]): boolean =>
+  const counts = (level: HealthFindingSeverity, id: string, checks: readonly string[]): boolean =>
     healthFindingSeverities.indexOf(level) <= healthFindingSeverities.indexOf(threshold) &&
     !ignored.includes(id) &&
     !checks.every((check) => ignored.includes(check));

@@ -1,13 +1,13 @@
 // Checks for log directories that have failed, are nearly full or are filling up, and for topics that never shrink.
 
-import { isTrueSetting } from '../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import type { ClusterShapeTopic } from '../../contract/cluster-shape.ts';
-import type { Finding } from '../../contract/findings.ts';
+import type { HealthFinding } from '../../contract/findings.ts';
 import type { LogDirContents } from '../../cluster/shape/read-brokers.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatBytes, formatDuration, formatPercent, plural } from '../../rehearsal/timeline/format.ts';
-import { timeBetweenSamplesMs, retentionOf, stallThresholdMs, type HealthCheckInput } from './evidence.ts';
-import { formatCountWithWords, buildFindingIfAny } from './finding.ts';
+import { timeBetweenSamplesMs, retentionOf, groupStallThresholdMs, type HealthCheckInput } from './evidence.ts';
+import { formatCountWithPlural, buildFindingsFromDraft } from './finding.ts';
 
 const usedShareWarning = 0.8;
 const usedShareCritical = 0.95;
@@ -22,7 +22,7 @@ const freeSpace =
   'Add disk space, move replicas to other brokers, or lower the retention of the largest topics. retention.bytes ' +
   'applies to each replica of each partition, and can be exceeded by one segment.';
 
-export function checkDisks(evidence: HealthCheckInput): Finding[] {
+export function checkDisks(evidence: HealthCheckInput): HealthFinding[] {
   const dirs = evidence.shape.brokers.flatMap(({ id, logDirs }) => (logDirs ?? []).map((dir) => ({ id, ...dir })));
   const failed = dirs.filter(({ error }) => error !== null);
   const measured = dirs.flatMap(({ id, path, error, totalBytes, usableBytes }) =>
@@ -39,17 +39,17 @@ export function checkDisks(evidence: HealthCheckInput): Finding[] {
   const unbounded = evidence.shape.topics.filter(isUnbounded);
   const brokersOf = (own: readonly { readonly id: number }[]) => ({ brokers: own.map(({ id }) => id) });
   return [
-    ...buildFindingIfAny('disk-filling:failed', {
+    ...buildFindingsFromDraft('disk-filling:failed', {
       level: 'critical',
-      title: `${formatCountWithWords(failed.length, 'log directory has', 'log directories have')} failed`,
+      title: `${formatCountWithPlural(failed.length, 'log directory has', 'log directories have')} failed`,
       consequence: 'The replicas in a failed directory are offline, and a broker stops when its last directory fails.',
       affected: brokersOf(failed),
       details: failed.map(({ id, path, error }) => `broker ${id}, ${path}: ${error}`),
       fix: 'Repair or replace the disk, and restart the broker.',
     }),
-    ...buildFindingIfAny('disk-filling:full', {
+    ...buildFindingsFromDraft('disk-filling:full', {
       level: full.some(({ usedShare }) => usedShare >= usedShareCritical) ? 'critical' : 'warning',
-      title: `${formatCountWithWords(full.length, 'disk is', 'disks are')} at least ${formatPercent(usedShareWarning)} full`,
+      title: `${formatCountWithPlural(full.length, 'disk is', 'disks are')} at least ${formatPercent(usedShareWarning)} full`,
       consequence: brokerStops,
       affected: brokersOf(full),
       details: full.map(
@@ -58,8 +58,8 @@ export function checkDisks(evidence: HealthCheckInput): Finding[] {
       ),
       fix: freeSpace,
     }),
-    ...buildFindingIfAny('disk-filling:growth', {
-      level: timeBetweenSamplesMs(evidence) >= stallThresholdMs ? 'warning' : 'info',
+    ...buildFindingsFromDraft('disk-filling:growth', {
+      level: timeBetweenSamplesMs(evidence) >= groupStallThresholdMs ? 'warning' : 'info',
       title: `${plural(filling.length, 'disk')} may fill up within a day`,
       consequence: `At the rate observed over ${formatDuration(timeBetweenSamplesMs(evidence))}, the logs outgrow the disk before retention limits them. ${brokerStops}`,
       affected: brokersOf(filling),
@@ -69,9 +69,9 @@ export function checkDisks(evidence: HealthCheckInput): Finding[] {
       ),
       fix: freeSpace,
     }),
-    ...buildFindingIfAny('disk-filling:unbounded', {
+    ...buildFindingsFromDraft('disk-filling:unbounded', {
       level: 'info',
-      title: `${formatCountWithWords(unbounded.length, 'topic grows', 'topics grow')} without limit`,
+      title: `${formatCountWithPlural(unbounded.length, 'topic grows', 'topics grow')} without limit`,
       consequence: `Neither retention nor compaction ever removes a record. ${brokerStops}`,
       affected: { topics: unbounded.map(({ name }) => name) },
       details: unbounded.map((topic) => {
@@ -95,7 +95,7 @@ function isUnbounded(topic: ClusterShapeTopic): boolean {
 }
 
 const isTiered = ({ effectiveSettings }: ClusterShapeTopic): boolean =>
-  isTrueSetting(effectiveSettings?.['remote.storage.enable']);
+  isBooleanSettingTrue(effectiveSettings?.['remote.storage.enable']);
 
 /**
  * Returns the topic's local retention by time and by size. Without tiered storage, these equal its total retention.

@@ -1,8 +1,8 @@
 // Test helpers that run the health checks on a hand-built ClusterShape.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import type { HealthCheckReport, Finding } from '../../contract/findings.ts';
-import { buildCheckReport } from './check-report.ts';
+import type { HealthCheckReport, HealthFinding } from '../../contract/findings.ts';
+import { buildHealthCheckReport } from './check-report.ts';
 import type { HealthCheckInput } from './evidence.ts';
 
 /**
@@ -17,7 +17,7 @@ export function buildEarlierClusterSample(shape: ClusterShape, agoMs = 6000): Pi
  * changed for six seconds and has no records close to expiry.
  */
 export function runHealthChecks(shape: ClusterShape, overrides: Partial<HealthCheckInput> = {}): HealthCheckReport {
-  return buildCheckReport({
+  return buildHealthCheckReport({
     shape,
     logDirs: new Map(),
     ...buildEarlierClusterSample(shape),
@@ -36,7 +36,7 @@ export function listHealthFindingIds(shape: ClusterShape, overrides: Partial<Hea
   return runHealthChecks(shape, overrides).findings.map(({ id }) => id);
 }
 
-export function findingOf(shape: ClusterShape, id: string, overrides: Partial<HealthCheckInput> = {}): Finding {
+export function findingOf(shape: ClusterShape, id: string, overrides: Partial<HealthCheckInput> = {}): HealthFinding {
   const found = runHealthChecks(shape, overrides).findings.find((each) => each.id === id);
   if (found === undefined)
     throw new Error(`no finding ${id} among ${listHealthFindingIds(shape, overrides).join(', ')}`);

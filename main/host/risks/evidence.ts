@@ -17,12 +17,12 @@ import { partitionName } from '../../core/ids.ts';
  * A consumer group is reported as about to lose records when its lag, in time or in bytes, reaches this fraction of
  * `retention.ms` or `retention.bytes`.
  */
-export const retentionWarningFraction = 0.8;
+export const retentionLagWarningFraction = 0.8;
 /**
  * A group with members counts as stalled only if a record has been unread for this long. The value is Kafka Connect's
  * default commit interval.
  */
-export const stallThresholdMs = 60_000;
+export const groupStallThresholdMs = 60_000;
 export const producersPerPartitionMax = 1000;
 
 export type HealthCheckDataKind =
@@ -43,9 +43,9 @@ export type HealthCheckInput = ClusterSnapshot & {
   /** An earlier sample, or null if only one was taken. */
   readonly earlier: ClusterSnapshot | null;
   readonly maxTimestamps: ReadonlyMap<string, number>;
-  /** For partitions with lag, the offset below which records are close to expiry. See `retentionWarningFraction`. */
+  /** For partitions with lag, the offset below which records are close to expiry. See `retentionLagWarningFraction`. */
   readonly expiringBelow: ReadonlyMap<string, number>;
-  /** For partitions with lag, the offset below which all records are older than `stallThresholdMs`. */
+  /** For partitions with lag, the offset below which all records are older than `groupStallThresholdMs`. */
   readonly waitingBelow: ReadonlyMap<string, number>;
   /**
    * The offset of the next record that a group would receive, or Infinity if only transaction markers and aborted
@@ -79,13 +79,13 @@ export type GroupPosition = {
   readonly next: number;
 };
 
-export const positionKey = ({ name, next }: Pick<GroupPosition, 'name' | 'next'>): string => `${name}@${next}`;
+export const groupPositionKey = ({ name, next }: Pick<GroupPosition, 'name' | 'next'>): string => `${name}@${next}`;
 
 /**
  * Lists every group's committed offsets, for partitions whose log start and end are known. Offsets for topics that an
  * active group no longer subscribes to are omitted, because no consumer will resume from them.
  */
-export function listPositions(shape: ClusterShape): GroupPosition[] {
+export function listGroupPositions(shape: ClusterShape): GroupPosition[] {
   const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
   return shape.groups.flatMap((group) => {
     const subscribed = new Set(group.subscribedTopics);
@@ -112,7 +112,7 @@ export function hasUnreadRecordsBeforeOffset(
   offset: number | undefined,
 ): boolean {
   if (offset === undefined) return false;
-  const nextRecord = nextRecords.get(positionKey(position));
+  const nextRecord = nextRecords.get(groupPositionKey(position));
   return nextRecord === undefined ? offset - position.next > 1 : nextRecord < offset;
 }
 

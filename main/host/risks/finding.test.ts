@@ -3,12 +3,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { buildFix, buildTopicSettingsAction } from './finding.ts';
+import { buildFix, buildTopicSettingsFixAction } from './finding.ts';
 
 const moves = [0, 1].map((partition) => ({ topic: 'audit', partition, replicas: [1, 2, 3] }));
 const { commands } = buildFix('', [
   { kind: 'move-replicas', moves },
-  buildTopicSettingsAction('audit', { 'min.insync.replicas': '2' }),
+  buildTopicSettingsFixAction('audit', { 'min.insync.replicas': '2' }),
 ]);
 const completed = (partition: number): string => `echo 'Reassignment of partition audit-${partition} is completed.'`;
 const bothCompleted = `${completed(0)}; ${completed(1)}`;

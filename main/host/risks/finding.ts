@@ -10,7 +10,7 @@ import type {
 import type {
   AffectedResources,
   HealthCheckId,
-  Finding,
+  HealthFinding,
   HealthFindingFix,
   HealthFixAction,
 } from '../../contract/findings.ts';
@@ -23,9 +23,9 @@ const bootstrap = '--bootstrap-server "$BOOTSTRAP"';
 
 export type PartitionWithTopic = { readonly topic: ClusterShapeTopic; readonly partition: ClusterShapePartition };
 
-type Draft = Pick<Finding, 'level' | 'title' | 'consequence' | 'details'> & {
+type Draft = Pick<HealthFinding, 'level' | 'title' | 'consequence' | 'details'> & {
   readonly affected: Partial<AffectedResources>;
-  readonly outage?: Finding['outage'];
+  readonly outage?: HealthFinding['outage'];
   /** The suggested fix. A plain string is advice without commands or automatic actions. */
   readonly fix: HealthFindingFix | string;
 };
@@ -34,7 +34,10 @@ type Draft = Pick<Finding, 'level' | 'title' | 'consequence' | 'details'> & {
  * Returns a list with one finding, or an empty list if `draft.details` is empty. The part of `id` before any colon
  * identifies the check.
  */
-export function buildFindingIfAny(id: HealthCheckId | `${HealthCheckId}:${string}`, draft: Draft): Finding[] {
+export function buildFindingsFromDraft(
+  id: HealthCheckId | `${HealthCheckId}:${string}`,
+  draft: Draft,
+): HealthFinding[] {
   const { level, title, consequence, details, affected, outage = null, fix } = draft;
   if (details.length === 0) return [];
   return [
@@ -60,7 +63,7 @@ export function buildFindingIfAny(id: HealthCheckId | `${HealthCheckId}:${string
 export const distinct = <T>(list: readonly T[]): T[] => [...new Set(list)];
 
 /** Formats a count followed by a singular or plural phrase, as in "1 topic has" or "2 topics have". */
-export function formatCountWithWords(count: number, one: string, many: string): string {
+export function formatCountWithPlural(count: number, one: string, many: string): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
@@ -113,7 +116,7 @@ export function kafkaCommand(tool: string, ...args: readonly (string | number)[]
 
 export type ReassignmentOrConfigAction = Exclude<HealthFixAction, { kind: 'abort-transaction' }>;
 
-export const buildTopicSettingsAction = (topic: string, settings: ConfigValues): ReassignmentOrConfigAction => ({
+export const buildTopicSettingsFixAction = (topic: string, settings: ConfigValues): ReassignmentOrConfigAction => ({
   kind: 'set-topic-settings',
   topic,
   settings,

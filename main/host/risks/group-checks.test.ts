@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { clusterShape, buildTestGroup, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
+import { buildTestClusterShape, buildTestGroup, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
 import type { ConfigValues, ClusterShapeGroup, ClusterShapePartition } from '../../contract/cluster-shape.ts';
 import { buildEarlierClusterSample, listHealthFindingIds, findingOf } from './evidence.test-kit.ts';
 
@@ -16,7 +16,10 @@ function committedAt(committed: readonly number[], { group, log, settings }: Opt
   const partitions = committed.map(() => ({ replicas: [1, 2, 3], ...log }));
   const orders = buildTestTopic('orders', partitions, settings);
   const offsets = committed.map((offset, partition) => ({ topic: 'orders', partition, offset }));
-  return clusterShape({ topics: [orders], groups: [buildTestGroup('billing', [orders], { offsets, ...group })] });
+  return buildTestClusterShape({
+    topics: [orders],
+    groups: [buildTestGroup('billing', [orders], { offsets, ...group })],
+  });
 }
 
 describe('the retention check', () => {
@@ -119,7 +122,7 @@ describe('the offset expiry check', () => {
 
   test('warns that a KIP-848 group may lose the offset of an idle partition when its members restart', () => {
     const idleFor = (days: number) => ({
-      maxTimestamps: new Map([['orders-0', clusterShape().readWallMs - days * dayMs]]),
+      maxTimestamps: new Map([['orders-0', buildTestClusterShape().readWallMs - days * dayMs]]),
     });
     const modern = committedAt([100], { group: { type: 'consumer' } });
     expect(listHealthFindingIds(modern, idleFor(8))).toEqual(['offsets-expire:on-restart']);

@@ -2,29 +2,29 @@
 // progress, and committed offsets that may expire.
 
 import type { ClusterShapeGroup } from '../../contract/cluster-shape.ts';
-import type { Finding } from '../../contract/findings.ts';
+import type { HealthFinding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../../rehearsal/timeline/format.ts';
 import {
   maxBrokerSetting,
   hasUnreadRecordsBeforeOffset,
-  listPositions,
+  listGroupPositions,
   timeBetweenSamplesMs,
   retentionOf,
-  retentionWarningFraction,
-  stallThresholdMs,
+  retentionLagWarningFraction,
+  groupStallThresholdMs,
   type HealthCheckInput,
   type GroupPosition,
 } from './evidence.ts';
 import {
-  formatCountWithWords,
+  formatCountWithPlural,
   distinct,
-  buildFindingIfAny,
+  buildFindingsFromDraft,
   buildFix,
   kafkaCommand,
   formatPartitionLines,
-  buildTopicSettingsAction,
+  buildTopicSettingsFixAction,
   topicsOf,
   type PartitionWithTopic,
 } from './finding.ts';
@@ -43,11 +43,11 @@ type GroupPartition = PartitionWithTopic & { readonly group: ClusterShapeGroup }
  */
 type TrackedPosition = GroupPosition & { readonly before: GroupPosition | undefined };
 
-export function checkGroups(evidence: HealthCheckInput): Finding[] {
+export function checkGroups(evidence: HealthCheckInput): HealthFinding[] {
   const keyOf = ({ name, group }: GroupPosition): string => `${name} ${group.groupId}`;
-  const earlier = evidence.earlier === null ? [] : listPositions(evidence.earlier.shape);
+  const earlier = evidence.earlier === null ? [] : listGroupPositions(evidence.earlier.shape);
   const before = new Map(earlier.map((position) => [keyOf(position), position]));
-  const positions = listPositions(evidence.shape).map((each) => ({ ...each, before: before.get(keyOf(each)) }));
+  const positions = listGroupPositions(evidence.shape).map((each) => ({ ...each, before: before.get(keyOf(each)) }));
   // Find the groups that committed between the two reads of the cluster. Such a group is active even if it has no
   // members, because a consumer with manually assigned partitions commits without joining.
   const committing = new Set(positions.filter(hasMoved).map(({ group }) => group));
@@ -84,7 +84,7 @@ const sum = (own: readonly GroupPosition[], of: (position: GroupPosition) => num
 const lagText = (own: readonly GroupPosition[]): string =>
   `lag ${formatCount(sum(own, ({ highWatermark, next }) => highWatermark - next))}`;
 
-function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedPosition[]): Finding[] {
+function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedPosition[]): HealthFinding[] {
   const deleting = positions.filter(({ topic }) => retentionOf(topic)?.deletes !== false);
   const lost = deleting.filter(({ committed, logStartOffset }) => committed < logStartOffset);
   const intact = deleting.filter(({ committed, logStartOffset }) => committed >= logStartOffset);
@@ -97,14 +97,14 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
     buildFix(
       `Let the consumers catch up. To gain time, the fix doubles ${setting}, which needs up to twice the disk space.`,
       topicsOf(own).map((topic) =>
-        buildTopicSettingsAction(topic.name, { [setting]: String(2 * (retentionOf(topic)?.[limit] ?? 0)) }),
+        buildTopicSettingsFixAction(topic.name, { [setting]: String(2 * (retentionOf(topic)?.[limit] ?? 0)) }),
       ),
     );
   const soon = 'Unless the group catches up, retention deletes records that it has not read.';
   const reset =
     'the consumer follows auto.offset.reset: with "latest" it skips every remaining record, and with "none" it fails.';
   return [
-    ...buildFindingIfAny('retention-overtakes-group:lost', {
+    ...buildFindingsFromDraft('retention-overtakes-group:lost', {
       // Deleted unread records are only a warning if all affected groups are known to be empty, because those groups
       // may have been abandoned.
       level: lost.some(({ group }) => group.memberCount !== 0) ? 'critical' : 'warning',
@@ -118,26 +118,26 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
       }),
       fix: resetFix('Recover the missing records from their source, and raise the retention.', lost),
     }),
-    ...buildFindingIfAny('retention-overtakes-group:time', {
+    ...buildFindingsFromDraft('retention-overtakes-group:time', {
       level: 'warning',
-      title: `${formatCountWithWords(groupCount(byTime), 'group is', 'groups are')} about to lose records to retention.ms`,
-      consequence: `The oldest unread record has used up over ${retentionWarningFraction * 100} % of its retention. ${soon}`,
+      title: `${formatCountWithPlural(groupCount(byTime), 'group is', 'groups are')} about to lose records to retention.ms`,
+      consequence: `The oldest unread record has used up over ${retentionLagWarningFraction * 100} % of its retention. ${soon}`,
       ...groupFields(byTime, (own) => {
         const periods = topicsOf(own).map((topic) => formatPeriod(retentionOf(topic)?.retentionMs ?? 0));
         return `${lagText(own)}, retention ${periods.join()}`;
       }),
       fix: doubled(byTime, 'retention.ms', 'retentionMs'),
     }),
-    ...buildFindingIfAny('retention-overtakes-group:size', {
+    ...buildFindingsFromDraft('retention-overtakes-group:size', {
       level: 'warning',
-      title: `${formatCountWithWords(groupCount(bySize), 'group is', 'groups are')} about to lose records to retention.bytes`,
+      title: `${formatCountWithPlural(groupCount(bySize), 'group is', 'groups are')} about to lose records to retention.bytes`,
       consequence: `The unread records fill most of the size limit, or the log start is gaining on the group. ${soon}`,
       ...groupFields(bySize, lagText),
       fix: doubled(bySize, 'retention.bytes', 'retentionBytes'),
     }),
-    ...buildFindingIfAny('retention-overtakes-group:beyond-end', {
+    ...buildFindingsFromDraft('retention-overtakes-group:beyond-end', {
       level: 'warning',
-      title: `${formatCountWithWords(groupCount(beyond), 'group has', 'groups have')} offsets beyond the log end`,
+      title: `${formatCountWithPlural(groupCount(beyond), 'group has', 'groups have')} offsets beyond the log end`,
       consequence:
         'The topic was probably created again or truncated. If the log grows past the offset before a consumer ' +
         `resumes, the records below it are silently skipped. Otherwise ${reset}`,
@@ -156,7 +156,7 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
   const limit = retentionOf(topic)?.retentionBytes ?? -1;
   if (limit < 0 || highWatermark - next <= 1) return false;
   const unreadBytes = ((partition.sizeBytes ?? 0) * (highWatermark - next)) / (highWatermark - logStartOffset);
-  if (unreadBytes >= limit * retentionWarningFraction) return true;
+  if (unreadBytes >= limit * retentionLagWarningFraction) return true;
   if (before === undefined || topic.name.endsWith('-repartition')) return false;
   // `margin` is how far the group is ahead of the log start offset. Warn if the margin has shrunk by half or more since
   // the previous measurement.
@@ -169,7 +169,7 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
  * Builds a fix that suggests offset reset commands. It has no automatic action, because the user must choose the new
  * offsets and stop the consumers first.
  */
-function resetFix(advice: string, positions: readonly GroupPosition[]): Finding['fix'] {
+function resetFix(advice: string, positions: readonly GroupPosition[]): HealthFinding['fix'] {
   const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, own]) => {
     const topics = [...groupBy(own, ({ topic }) => topic.name)].flatMap(([name, same]) => [
       '--topic',
@@ -190,45 +190,45 @@ function checkProgress(
   evidence: HealthCheckInput,
   all: readonly TrackedPosition[],
   committing: ReadonlySet<ClusterShapeGroup>,
-): Finding[] {
+): HealthFinding[] {
   const unmoved = all.filter(
     (each) => hasUnreadRecordsBeforeOffset(evidence, each, each.before?.highWatermark) && !hasMoved(each),
   );
   const stopped = unmoved.filter(
     ({ group, before }) => group.memberCount === 0 && before?.group.memberCount === 0 && !committing.has(group),
   );
-  const isLongEnough = timeBetweenSamplesMs(evidence) >= stallThresholdMs;
+  const isLongEnough = timeBetweenSamplesMs(evidence) >= groupStallThresholdMs;
   const stuck = unmoved.filter(
     (each) =>
       (each.group.memberCount ?? 0) > 0 &&
       (isLongEnough || hasUnreadRecordsBeforeOffset(evidence, each, evidence.waitingBelow.get(each.name))),
   );
-  // A group is certainly stalled on a partition if its offset did not move for `stallThresholdMs`, or if it committed
+  // A group is certainly stalled on a partition if its offset did not move for `groupStallThresholdMs`, or if it committed
   // other partitions in the meantime. Otherwise the group may just have a long commit interval.
   const isCertain = ({ group }: GroupPosition): boolean => isLongEnough || committing.has(group);
   const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];
   const observed = formatDuration(timeBetweenSamplesMs(evidence));
   const inspect = 'Check the consumers’ logs for a record that fails repeatedly, or for a blocked handler.';
   return [
-    ...buildFindingIfAny('stalled-group:no-members', {
+    ...buildFindingsFromDraft('stalled-group:no-members', {
       level: 'warning',
-      title: `${formatCountWithWords(groupCount(stopped), 'group has', 'groups have')} unread records and no members`,
+      title: `${formatCountWithPlural(groupCount(stopped), 'group has', 'groups have')} unread records and no members`,
       consequence: `No offset was committed in ${observed}. The records wait until retention deletes them.`,
       ...groupFields(stopped, lagText),
       fix: 'Start the consumers, or delete the group if it is no longer used.',
     }),
-    ...buildFindingIfAny('stalled-group:stuck', {
+    ...buildFindingsFromDraft('stalled-group:stuck', {
       level: 'warning',
-      title: `${formatCountWithWords(groupCount(certain), 'group has', 'groups have')} members, but an offset is not advancing`,
-      consequence: `Records have waited for over ${formatPeriod(stallThresholdMs)}, and the offset did not move in ${observed}.`,
+      title: `${formatCountWithPlural(groupCount(certain), 'group has', 'groups have')} members, but an offset is not advancing`,
+      consequence: `Records have waited for over ${formatPeriod(groupStallThresholdMs)}, and the offset did not move in ${observed}.`,
       ...groupFields(certain, lagText),
       fix: inspect,
     }),
-    ...buildFindingIfAny('stalled-group:possibly-stuck', {
+    ...buildFindingsFromDraft('stalled-group:possibly-stuck', {
       level: 'info',
       title: `${plural(groupCount(possible), 'group')} may be stalled`,
       consequence:
-        `Records have waited for over ${formatPeriod(stallThresholdMs)}, and nothing was committed in ${observed}. A ` +
+        `Records have waited for over ${formatPeriod(groupStallThresholdMs)}, and nothing was committed in ${observed}. A ` +
         'consumer that commits less often than that looks the same.',
       ...groupFields(possible, lagText),
       fix: `Confirm it with highwater check --observe 60s. ${inspect}`,
@@ -236,7 +236,7 @@ function checkProgress(
   ];
 }
 
-function checkUnassigned({ shape, earlier }: HealthCheckInput): Finding[] {
+function checkUnassigned({ shape, earlier }: HealthCheckInput): HealthFinding[] {
   const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
   const unassignedIn = (group: ClusterShapeGroup | undefined): GroupPartition[] => {
     if (group?.state !== 'Stable') return [];
@@ -254,9 +254,9 @@ function checkUnassigned({ shape, earlier }: HealthCheckInput): Finding[] {
     const before = new Set(unassignedIn(earlierGroups.get(group.groupId)).map(({ partition }) => partition));
     return unassignedIn(group).filter(({ partition }) => before.has(partition));
   });
-  return buildFindingIfAny('stalled-group:unassigned', {
+  return buildFindingsFromDraft('stalled-group:unassigned', {
     level: 'warning',
-    title: `${formatCountWithWords(groupCount(unassigned), 'group leaves', 'groups leave')} partitions unassigned`,
+    title: `${formatCountWithPlural(groupCount(unassigned), 'group leaves', 'groups leave')} partitions unassigned`,
     consequence: 'The group is stable and subscribes to the topic, but no member reads these partitions.',
     ...groupFields(unassigned, () => 'assigned to no member'),
     fix: 'Restart one consumer to force a rebalance. If that does not help, check the assignor and the subscriptions.',
@@ -271,7 +271,7 @@ function checkExpiry(
   evidence: HealthCheckInput,
   all: readonly TrackedPosition[],
   committing: ReadonlySet<ClusterShapeGroup>,
-): Finding[] {
+): HealthFinding[] {
   const { shape, maxTimestamps } = evidence;
   const minutes = maxBrokerSetting(shape, 'offsets.retention.minutes') ?? offsetsRetentionMinutesDefault;
   if (minutes >= longRetentionMinutes) return [];
@@ -299,7 +299,7 @@ function checkExpiry(
   const reset = 'A consumer that starts later then follows auto.offset.reset, and skips or repeats records.';
   const raise = 'raise offsets.retention.minutes on the brokers, which needs a restart.';
   return [
-    ...buildFindingIfAny('offsets-expire:on-restart', {
+    ...buildFindingsFromDraft('offsets-expire:on-restart', {
       level: 'warning',
       title: `${plural(groupCount(idle), 'group')} may lose offsets at the next deployment`,
       consequence:
@@ -308,7 +308,7 @@ function checkExpiry(
       ...groupFields(idle, () => `no record for over ${period}`),
       fix: `Commit idle partitions regularly, keep one member running during deployments, or ${raise}`,
     }),
-    ...buildFindingIfAny('offsets-expire', {
+    ...buildFindingsFromDraft('offsets-expire', {
       level: 'info',
       title: `The offsets of ${plural(unprotected.length, 'group')} may expire`,
       consequence: `Kafka deletes offsets after ${period} unless a member subscribes to their topic. ${reset}`,

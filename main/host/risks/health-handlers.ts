@@ -6,14 +6,14 @@ import type { HealthCheckReport } from '../../contract/findings.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { readCluster } from '../../cluster/shape/read-shape.ts';
+import { readClusterSnapshot } from '../../cluster/shape/read-shape.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { buildCheckReport } from './check-report.ts';
+import { buildHealthCheckReport } from './check-report.ts';
 import { summarizeCheck, summarizeOutage } from './check-summary.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
 import { readHealthCheckInput } from './read-evidence.ts';
 
-export class HealthHandlers {
+export class HealthEndpointHandlers {
   readonly #clock: Clock;
   readonly #connect: () => ClusterClient;
   readonly #clients = new Set<ClusterClient>();
@@ -42,13 +42,13 @@ export class HealthHandlers {
   }
 
   #readShape(): Promise<ClusterShape> {
-    return this.#withClient(async (client) => (await readCluster(client, this.#clock)).shape);
+    return this.#withClient(async (client) => (await readClusterSnapshot(client, this.#clock)).shape);
   }
 
   #check(observeMs: number | undefined): Promise<HealthCheckReport> {
     return this.#withClient(async (client) => {
       const pause = (ms: number) => this.#pause(ms);
-      this.#latestReport = buildCheckReport(
+      this.#latestReport = buildHealthCheckReport(
         await readHealthCheckInput(client, { clock: this.#clock, observeMs, pause }),
       );
       return this.#latestReport;

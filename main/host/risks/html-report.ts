@@ -1,17 +1,17 @@
 // Renders a health check, or one predicted outage, as a self-contained HTML file without scripts. Long lists are
 // collapsed, not truncated.
 
-import { healthCheckNames, type Finding, type HealthCheckDataGap } from '../../contract/findings.ts';
+import { healthCheckNames, type HealthFinding, type HealthCheckDataGap } from '../../contract/findings.ts';
 import { escapeMarkup as text } from '../../rehearsal/escape-markup.ts';
 import { formatReportTime, renderReportPage } from '../../rehearsal/report-page.ts';
 import { formatFindingCounts, describePrediction } from '../../rehearsal/timeline/check-words.ts';
 import { formatCount } from '../../rehearsal/timeline/format.ts';
-import type { CheckSummary, OutageSummary } from './check-summary.ts';
+import type { HealthCheckSummary, OutageSummary } from './check-summary.ts';
 import {
-  formatClusterCounts,
+  formatClusterResourceCounts,
   incompleteChecksText,
-  listUnmentionedAffectedGroups,
-  listOutageSections,
+  listGroupsMissingFromDetails,
+  listOutageReportSections,
   outageTableHeadings,
   outageTableRows,
   formatPassedChecks,
@@ -27,7 +27,7 @@ summary{cursor:pointer;color:var(--soft)}ul{margin:4px 0;padding-left:20px}
 table{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums}td,th{padding:4px 8px;border-bottom:1px solid var(--line);text-align:left}
 th{color:var(--soft);font-weight:500}td:nth-child(2){color:var(--tone);font-weight:600}`;
 
-export function renderCheckReportHtml(cluster: string, summary: CheckSummary): string {
+export function renderCheckReportHtml(cluster: string, summary: HealthCheckSummary): string {
   const { findings, notChecked, passed, outages } = summary;
   const section = (heading: string, parts: readonly string[]): string =>
     parts.length === 0 ? '' : `<h2>${heading}</h2>\n${parts.join('\n')}`;
@@ -51,15 +51,17 @@ export function renderOutageReportHtml(cluster: string, summary: OutageSummary):
   const body = [
     factsHtml(summary),
     ...[...describePrediction(summary), ...summary.unknown.reasons].map((line) => `<p>${text(line)}</p>`),
-    ...listOutageSections(summary).map(([heading, names]) => `<h2>${text(heading)}</h2>${detailsHtml('Names', names)}`),
+    ...listOutageReportSections(summary).map(
+      ([heading, names]) => `<h2>${text(heading)}</h2>${detailsHtml('Names', names)}`,
+    ),
   ];
   const title = `${cluster} without ${summary.without.join(', ')}`;
   return renderReportPage({ title, kind: 'check report', style, body: body.join('\n') });
 }
 
-function factsHtml(summary: CheckSummary | OutageSummary): string {
+function factsHtml(summary: HealthCheckSummary | OutageSummary): string {
   const id = summary.clusterId === null ? '' : `Cluster ${text(summary.clusterId)} · `;
-  return `<p class="soft">${id}${formatClusterCounts(summary)} · ${formatReportTime(summary.readWallMs)} · checked by Highwater</p>`;
+  return `<p class="soft">${id}${formatClusterResourceCounts(summary)} · ${formatReportTime(summary.readWallMs)} · checked by Highwater</p>`;
 }
 
 const listHtml = (lines: readonly string[]): string =>
@@ -71,11 +73,11 @@ function detailsHtml(label: string, lines: readonly string[]): string {
   return `<details${open}><summary>${label} (${formatCount(lines.length)})</summary>${listHtml(lines)}</details>`;
 }
 
-function findingHtml(finding: Finding): string {
+function findingHtml(finding: HealthFinding): string {
   const { level, title, consequence, details, fix } = finding;
   const commands = `<details><summary>Commands (set BOOTSTRAP to the cluster’s address)</summary><pre>${text(fix.commands.join('\n'))}</pre></details>`;
   return `<div class="finding ${level}"><h3><span class="level">${level}</span>${text(title)}</h3>
-<p>${text(consequence)}</p>${detailsHtml('Affected', details)}${detailsHtml('Groups', listUnmentionedAffectedGroups(finding))}
+<p>${text(consequence)}</p>${detailsHtml('Affected', details)}${detailsHtml('Groups', listGroupsMissingFromDetails(finding))}
 <p><b>Fix:</b> ${text(fix.text)}</p>${fix.commands.length === 0 ? '' : commands}</div>`;
 }
 

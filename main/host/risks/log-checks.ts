@@ -3,7 +3,7 @@
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
-import type { Finding } from '../../contract/findings.ts';
+import type { HealthFinding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { schemasTopic, offsetsTopic, transactionsTopic } from '../../core/internal-topics.ts';
@@ -11,12 +11,12 @@ import { formatBytes, formatCount, formatDuration, plural } from '../../rehearsa
 import { producersPerPartitionMax, retentionOf, type HealthCheckInput } from './evidence.ts';
 import {
   findAffectedResources,
-  formatCountWithWords,
-  buildFindingIfAny,
+  formatCountWithPlural,
+  buildFindingsFromDraft,
   buildFix,
   kafkaCommand,
   formatPartitionLines,
-  buildTopicSettingsAction,
+  buildTopicSettingsFixAction,
   topicsOf,
   type PartitionWithTopic,
 } from './finding.ts';
@@ -32,7 +32,7 @@ const secondsTimestampMax = 1e11;
 
 type Named = PartitionWithTopic & { readonly name: string };
 
-export function checkLogs(evidence: HealthCheckInput): Finding[] {
+export function checkPartitionLogs(evidence: HealthCheckInput): HealthFinding[] {
   const all = evidence.shape.topics.flatMap((topic) =>
     topic.partitions.map((partition) => ({ topic, partition, name: partitionName(topic.name, partition.partition) })),
   );
@@ -44,7 +44,7 @@ export function checkLogs(evidence: HealthCheckInput): Finding[] {
   ];
 }
 
-function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all: readonly Named[]): Finding[] {
+function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all: readonly Named[]): HealthFinding[] {
   const nameOf = ({ topic, partition }: HangingTransaction): string => partitionName(topic, partition);
   const fields = (own: readonly HangingTransaction[]) => {
     const names = new Set(own.map(nameOf));
@@ -64,9 +64,9 @@ function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all
   const hanging = hangingTransactions.filter(({ doubt }) => doubt === null);
   const unconfirmed = hangingTransactions.filter(({ doubt }) => doubt !== null);
   return [
-    ...buildFindingIfAny('hanging-transaction', {
+    ...buildFindingsFromDraft('hanging-transaction', {
       level: 'critical',
-      title: `${formatCountWithWords(hanging.length, 'transaction is', 'transactions are')} hanging`,
+      title: `${formatCountWithPlural(hanging.length, 'transaction is', 'transactions are')} hanging`,
       ...fields(hanging),
       fix: {
         text: 'No coordinator will ever end these transactions. Abort them, which discards their records.',
@@ -87,7 +87,7 @@ function checkTransactions({ shape, hangingTransactions }: HealthCheckInput, all
         }),
       },
     }),
-    ...buildFindingIfAny('hanging-transaction:unconfirmed', {
+    ...buildFindingsFromDraft('hanging-transaction:unconfirmed', {
       level: 'warning',
       title: `${plural(unconfirmed.length, 'transaction')} may be hanging`,
       ...fields(unconfirmed),
@@ -111,7 +111,7 @@ function connectTopics({ topics }: ClusterShape): readonly string[] {
     .flatMap(([, own]) => own.map(([name]) => name));
 }
 
-function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[] {
+function checkStateTopics(shape: ClusterShape, all: readonly Named[]): HealthFinding[] {
   const stateTopics = new Set([schemasTopic, offsetsTopic, transactionsTopic, ...connectTopics(shape)]);
   const deletingStateTopics = shape.topics.filter(
     (topic) => stateTopics.has(topic.name) && retentionOf(topic)?.deletes === true,
@@ -120,7 +120,7 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[]
     ({ topic, partition }) => topic.name === offsetsTopic && (partition.sizeBytes ?? 0) > offsetsPartitionBytesMax,
   );
   return [
-    ...buildFindingIfAny('state-topic-cleanup:policy', {
+    ...buildFindingsFromDraft('state-topic-cleanup:policy', {
       level: 'critical',
       title: `Retention can delete the state in ${plural(deletingStateTopics.length, 'topic')}`,
       consequence:
@@ -132,10 +132,10 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[]
       ),
       fix: buildFix(
         'Set cleanup.policy=compact.',
-        deletingStateTopics.map(({ name }) => buildTopicSettingsAction(name, { 'cleanup.policy': 'compact' })),
+        deletingStateTopics.map(({ name }) => buildTopicSettingsFixAction(name, { 'cleanup.policy': 'compact' })),
       ),
     }),
-    ...buildFindingIfAny('state-topic-cleanup:cleaner', {
+    ...buildFindingsFromDraft('state-topic-cleanup:cleaner', {
       level: 'warning',
       title: `${plural(large.length, 'partition')} of ${offsetsTopic} exceeded ${formatBytes(offsetsPartitionBytesMax)}`,
       consequence:
@@ -151,14 +151,14 @@ function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[]
   ];
 }
 
-function checkProducerIds({ producerCounts }: HealthCheckInput, all: readonly Named[]): Finding[] {
+function checkProducerIds({ producerCounts }: HealthCheckInput, all: readonly Named[]): HealthFinding[] {
   const crowded = all.flatMap((each) => {
     const { first = 0, now = null } = producerCounts.get(each.name) ?? {};
     const count = now ?? first;
     return count >= producersPerPartitionMax ? [{ ...each, count, added: count - first }] : [];
   });
   const isGrowing = crowded.some(({ added }) => added > 0);
-  return buildFindingIfAny('producer-ids', {
+  return buildFindingsFromDraft('producer-ids', {
     level: isGrowing ? 'warning' : 'info',
     title: `Producer ids ${isGrowing ? 'are accumulating' : 'have accumulated'} in ${plural(crowded.length, 'topic')}`,
     consequence:
@@ -177,7 +177,7 @@ function checkProducerIds({ producerCounts }: HealthCheckInput, all: readonly Na
   });
 }
 
-function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readonly Named[]): Finding[] {
+function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readonly Named[]): HealthFinding[] {
   const timed = all.flatMap((each) => {
     const [retention, timestamp] = [retentionOf(each.topic), maxTimestamps.get(each.name)];
     return retention?.deletes === true && retention.retentionMs >= 0 && timestamp !== undefined
@@ -197,16 +197,16 @@ function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readon
       `${advice} After that, ${setting} (Kafka 3.6 and later) makes the brokers reject such records.`,
       topicsOf(own)
         .filter((topic) => Number(topic.effectiveSettings?.[setting]) > limitMs(topic))
-        .map((topic) => buildTopicSettingsAction(topic.name, { [setting]: String(limitMs(topic)) })),
+        .map((topic) => buildTopicSettingsFixAction(topic.name, { [setting]: String(limitMs(topic)) })),
     );
   const affected = (own: readonly Named[]) => ({
     topics: own.map(({ topic }) => topic.name),
     partitions: own.map(({ name }) => name),
   });
   return [
-    ...buildFindingIfAny('timestamps-defeat-retention:future', {
+    ...buildFindingsFromDraft('timestamps-defeat-retention:future', {
       level: 'warning',
-      title: `${formatCountWithWords(topicsOf(future).length, 'topic has', 'topics have')} timestamps in the future`,
+      title: `${formatCountWithPlural(topicsOf(future).length, 'topic has', 'topics have')} timestamps in the future`,
       consequence:
         'Retention uses the largest timestamp of a segment. That segment and all later ones are kept until this ' +
         'time has passed, so the partition keeps growing.',
@@ -219,9 +219,9 @@ function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readon
         () => aheadMsMax,
       ),
     }),
-    ...buildFindingIfAny('timestamps-defeat-retention:past', {
+    ...buildFindingsFromDraft('timestamps-defeat-retention:past', {
       level: 'critical',
-      title: `${formatCountWithWords(topicsOf(inSeconds).length, 'topic has', 'topics have')} timestamps that look like seconds`,
+      title: `${formatCountWithPlural(topicsOf(inSeconds).length, 'topic has', 'topics have')} timestamps that look like seconds`,
       consequence:
         'Kafka reads timestamps as milliseconds, so the next retention check deletes these records as decades old.',
       affected: affected(inSeconds),

@@ -2,18 +2,18 @@
 // count.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
-import type { Finding } from '../../contract/findings.ts';
+import type { HealthFinding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { formatList } from '../../rehearsal/timeline/format.ts';
-import { buildFindingIfAny } from './finding.ts';
+import { buildFindingsFromDraft } from './finding.ts';
 
 const frozen =
   'Without a majority of voters, the metadata freezes: no leader is elected and no ISR shrinks, so writes with ' +
   'acks=all time out on every partition that has a replica on a dead broker.';
 
-export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterShape): Finding[] {
+export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterShape): HealthFinding[] {
   if (isQuorumUnreachable === true) {
-    return buildFindingIfAny('fragile-quorum:no-leader', {
+    return buildFindingsFromDraft('fragile-quorum:no-leader', {
       level: 'critical',
       title: 'No active controller is responding',
       consequence: `${frozen} Dead brokers stay listed as in sync, so the cluster looks healthier than it is.`,
@@ -33,7 +33,7 @@ export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterSha
     return `voter ${id}${rack === null ? '' : ` in rack ${rack}`}: ${isCaughtUp ? 'caught up' : 'not caught up'}`;
   });
   if (caughtUp.length - 1 < majority) {
-    return buildFindingIfAny('fragile-quorum:node', {
+    return buildFindingsFromDraft('fragile-quorum:node', {
       level: 'critical',
       title: 'The quorum cannot lose a node',
       consequence: `It needs ${majority} of its ${voters.length} voters, and has ${caughtUp.length} that are caught up. ${frozen}`,
@@ -51,7 +51,7 @@ export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterSha
     const remaining = caughtUp.filter((id) => !ids.includes(id)).length;
     // Skip a rack that contains all brokers, because the rack check already reports such a cluster.
     if (rack === null || own.length === brokers.length || remaining >= majority) return [];
-    return buildFindingIfAny(`fragile-quorum:rack:${rack}`, {
+    return buildFindingsFromDraft(`fragile-quorum:rack:${rack}`, {
       level: 'critical',
       title: `The quorum cannot lose rack ${rack}`,
       consequence: `It needs ${majority} of its ${voters.length} voters, and would keep ${remaining}. ${frozen}`,

@@ -11,7 +11,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { HealthHandlers } from './health-handlers.ts';
+import { HealthEndpointHandlers } from './health-handlers.ts';
 
 const alice = { mechanism: 'SCRAM-SHA-256', user: 'alice', password: 'secret' } as const;
 const loginPort = 9500;
@@ -43,7 +43,7 @@ async function startCluster(properties: Record<string, string> = {}) {
     settle,
     access: new AccessAdmin(client, runtime).handlers(),
     check: (credentials: typeof alice | null = null) =>
-      settle(new HealthHandlers(runtime.clock, () => connect(credentials)).handlers()['health.check']({})),
+      settle(new HealthEndpointHandlers(runtime.clock, () => connect(credentials)).handlers()['health.check']({})),
     async create(name: string, numPartitions: number, settings: Record<string, string> = {}) {
       const configs = Object.entries(settings).map(([key, value]) => ({ name: key, value }));
       const topics = [{ name, numPartitions, replicationFactor: 3, assignments: [], configs }];

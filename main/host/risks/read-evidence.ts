@@ -9,7 +9,7 @@ import { describeProducers } from '../../cluster/client/open-producers.ts';
 import type { TopicPartition } from '../../cluster/client/partition-leaders.ts';
 import { OldestUnreadRecordCache } from '../../cluster/lag/unread-records.ts';
 import { readOffsets } from '../../cluster/shape/read-offsets.ts';
-import { readCluster, resampleCluster } from '../../cluster/shape/read-shape.ts';
+import { readClusterSnapshot, refreshClusterSnapshot } from '../../cluster/shape/read-shape.ts';
 import { describeErrorCode, MissingClusterDataCollector } from '../../cluster/shape/shape-gaps.ts';
 import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -18,12 +18,12 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import {
   maxBrokerSetting,
-  listPositions,
-  positionKey,
+  listGroupPositions,
+  groupPositionKey,
   producersPerPartitionMax,
   retentionOf,
-  retentionWarningFraction,
-  stallThresholdMs,
+  retentionLagWarningFraction,
+  groupStallThresholdMs,
   type HealthCheckInput,
   type HealthCheckDataKind,
   type GroupPosition,
@@ -50,7 +50,7 @@ const producerPartitionsMax = 200;
 const markerLagMax = 10;
 const recordLookupsMax = 20;
 
-export type HealthCheckReadOptions = {
+export type ReadHealthCheckInputOptions = {
   readonly clock: Clock;
   /**
    * The time between the two reads of the cluster, or 0 to read it only once. The default is `observeMsDefault` if
@@ -70,34 +70,34 @@ type Reading = {
 /** Throws ClusterError if no broker responds. */
 export async function readHealthCheckInput(
   client: ClusterClient,
-  options: HealthCheckReadOptions,
+  options: ReadHealthCheckInputOptions,
 ): Promise<HealthCheckInput> {
   const { clock } = options;
-  const first = await readCluster(client, clock);
+  const first = await readClusterSnapshot(client, clock);
   const gaps = new MissingClusterDataCollector<HealthCheckDataKind>();
   const reading = { client, shape: first.shape, gaps };
   const nowMs = first.shape.readWallMs;
-  const lagging = listPositions(first.shape).filter(({ next, highWatermark }) => next < highWatermark);
+  const lagging = listGroupPositions(first.shape).filter(({ next, highWatermark }) => next < highWatermark);
   const maxTimestamps = await readMaxTimestamps(reading);
   const expiringBelow = await readOffsetsByAge(reading, lagging, ({ topic }) => {
     const retention = retentionOf(topic);
     return retention?.deletes === true && retention.retentionMs >= 0
-      ? retention.retentionMs * retentionWarningFraction
+      ? retention.retentionMs * retentionLagWarningFraction
       : null;
   });
-  const waitingBelow = await readOffsetsByAge(reading, lagging, () => stallThresholdMs);
+  const waitingBelow = await readOffsetsByAge(reading, lagging, () => groupStallThresholdMs);
   const nextRecords = await readNextRecords(new OldestUnreadRecordCache(client, clock), lagging);
   const hangingTransactions = await readHangingTransactions(reading);
   const sampled = chooseProducerSample(reading, maxTimestamps);
   const firstCounts = await countProducers(reading, sampled);
 
   const crowded = sampled.filter((each) => (firstCounts.get(nameOf(each)) ?? 0) >= producersPerPartitionMax);
-  const isWritten = [...maxTimestamps.values()].some((timestamp) => timestamp > nowMs - stallThresholdMs);
+  const isWritten = [...maxTimestamps.values()].some((timestamp) => timestamp > nowMs - groupStallThresholdMs);
   const isActive = isWritten || lagging.length > 0 || crowded.length > 0 || hasUnassignedPartitions(first.shape);
   const { observeMs = isActive ? observeMsDefault : 0 } = options;
   if (observeMs > 0) await options.pause(Math.min(observeMs, Math.max(0, nowMs + observeMs - clock.wallMs())));
   else if (isActive) gaps.add('progress', 'only one sample was taken');
-  const second = observeMs > 0 ? await resampleCluster(client, clock, first.shape) : null;
+  const second = observeMs > 0 ? await refreshClusterSnapshot(client, clock, first.shape) : null;
   const secondCounts = second === null ? null : await countProducers(reading, crowded);
   // If data was missing from the first read of the cluster, report that the two reads could not be compared. Skip data
   // that is also missing from the second read, because that is already reported.
@@ -180,7 +180,7 @@ async function readNextRecords(
   lagging: readonly GroupPosition[],
 ): Promise<HealthCheckInput['nextRecords']> {
   const small = lagging.filter(({ next, highWatermark }) => highWatermark - next <= markerLagMax);
-  const views = [...new Map(small.map((position) => [positionKey(position), position]))]
+  const views = [...new Map(small.map((position) => [groupPositionKey(position), position]))]
     .slice(0, recordLookupsMax)
     .map(([key, { topic, partition, next, highWatermark }]) => ({
       key,

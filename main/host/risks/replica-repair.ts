@@ -12,10 +12,10 @@ import type { HealthFindingFix, ReplicaMove } from '../../contract/findings.ts';
 import { BrokerReplicaCounts } from '../../core/replica-spread.ts';
 import { formatList } from '../../rehearsal/timeline/format.ts';
 import {
-  formatCountWithWords,
+  formatCountWithPlural,
   distinct,
   buildFix,
-  buildTopicSettingsAction,
+  buildTopicSettingsFixAction,
   type ReassignmentOrConfigAction,
 } from './finding.ts';
 
@@ -62,7 +62,7 @@ export class ReplicationFixPlanner {
     const changed = repairs.filter(({ settings }) => Object.keys(settings).length > 0);
     const actions: ReassignmentOrConfigAction[] = [
       ...(moves.length === 0 ? [] : [{ kind: 'move-replicas', moves } as const]),
-      ...changed.map(({ topic, settings }) => buildTopicSettingsAction(topic, settings)),
+      ...changed.map(({ topic, settings }) => buildTopicSettingsFixAction(topic, settings)),
     ];
     const sizes = distinct(moves.map(({ replicas }) => replicas.length)).sort((a, b) => a - b);
     const settings = distinct(changed.flatMap((each) => Object.entries(each.settings).map((pair) => pair.join('='))));
@@ -70,7 +70,7 @@ export class ReplicationFixPlanner {
       ...(moves.length === 0
         ? []
         : [
-            `reassigns ${formatCountWithWords(moves.length, 'partition', 'partitions')} to ${sizes.join(' or ')} replicas`,
+            `reassigns ${formatCountWithPlural(moves.length, 'partition', 'partitions')} to ${sizes.join(' or ')} replicas`,
           ]),
       ...(changed.length === 0 ? [] : [`sets ${formatList(settings)}`]),
     ];

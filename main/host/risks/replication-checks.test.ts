@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   buildTestBroker,
-  clusterShape,
+  buildTestClusterShape,
   buildTestGroup,
   buildTestTopic,
 } from '../../contract/cluster-shape.test-kit.ts';
@@ -10,7 +10,7 @@ import type { HealthFixAction } from '../../contract/findings.ts';
 import { listHealthFindingIds, findingOf, runHealthChecks } from './evidence.test-kit.ts';
 
 const minimum = (value: number) => ({ 'min.insync.replicas': String(value) });
-const withTopics = (...topics: ClusterShapeTopic[]): ClusterShape => clusterShape({ topics });
+const withTopics = (...topics: ClusterShapeTopic[]): ClusterShape => buildTestClusterShape({ topics });
 const voters = (...ids: number[]) => ({ leaderId: 1, voters: ids.map((id) => ({ id, isCaughtUp: true })) });
 const inRacks = (racks: string) => [...racks].map((rack, index) => buildTestBroker(index + 1, rack));
 
@@ -29,7 +29,9 @@ function apply(shape: ClusterShape, actions: readonly HealthFixAction[]): Cluste
 
 test('a well-configured cluster has no findings, and passes all fifteen checks', () => {
   const orders = buildTestTopic('orders');
-  const report = runHealthChecks(clusterShape({ topics: [orders], groups: [buildTestGroup('billing', [orders])] }));
+  const report = runHealthChecks(
+    buildTestClusterShape({ topics: [orders], groups: [buildTestGroup('billing', [orders])] }),
+  );
   expect(report).toMatchObject({ findings: [], notChecked: [] });
   expect(report.passed).toHaveLength(15);
 });
@@ -37,7 +39,7 @@ test('a well-configured cluster has no findings, and passes all fifteen checks',
 describe('the single replica check', () => {
   test('reports all single-replica topics and their groups in exactly one finding', () => {
     const [audit, logs] = [buildTestTopic('audit', [[2], [2], [3]]), buildTestTopic('logs', [[2]])];
-    const shape = clusterShape({ topics: [audit, logs], groups: [buildTestGroup('archiver', [audit])] });
+    const shape = buildTestClusterShape({ topics: [audit, logs], groups: [buildTestGroup('archiver', [audit])] });
     expect(listHealthFindingIds(shape)).toEqual(['single-replica']);
     expect(findingOf(shape, 'single-replica')).toMatchObject({
       title: '2 topics have only one replica',
@@ -57,14 +59,14 @@ describe('the single replica check', () => {
       buildTestTopic('audit', [[1]]),
     ];
     expect(
-      listHealthFindingIds(clusterShape({ brokers: [buildTestBroker(1, 'a')], quorum: voters(1), topics })),
+      listHealthFindingIds(buildTestClusterShape({ brokers: [buildTestBroker(1, 'a')], quorum: voters(1), topics })),
     ).toEqual([]);
   });
 
   test('warns about a default replication factor of 1 only if topics are created automatically', () => {
     const withDefaults = (autoCreate: string) => {
       const settings = { 'default.replication.factor': '1', 'auto.create.topics.enable': autoCreate };
-      return clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
+      return buildTestClusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
     };
     expect(listHealthFindingIds(withDefaults('true'))).toEqual(['single-replica:defaults']);
     expect(listHealthFindingIds(withDefaults('false'))).toEqual([]);
@@ -92,14 +94,14 @@ describe('the internal topic check', () => {
   test('a single-replica partition of __consumer_offsets affects only the groups stored in that partition', () => {
     const offsets = buildTestTopic('__consumer_offsets', [[1, 2, 3], [2], [3, 1, 2]], { 'cleanup.policy': 'compact' });
     const groups = ['a', 'b', 'c'].map((groupId) => buildTestGroup(groupId, []));
-    expect(runHealthChecks(clusterShape({ topics: [offsets], groups })).findings).toMatchObject([
+    expect(runHealthChecks(buildTestClusterShape({ topics: [offsets], groups })).findings).toMatchObject([
       { id: 'weak-internal-topic:__consumer_offsets', affected: { groups: ['a'] } },
     ]);
   });
 
   test('reports offsets.topic.replication.factor=1 as a risk only until __consumer_offsets has been created', () => {
     const settings = { 'offsets.topic.replication.factor': '1' };
-    const shape = clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
+    const shape = buildTestClusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
     expect(listHealthFindingIds(shape)).toEqual([]);
     expect(listHealthFindingIds({ ...shape, topics: [] })).toEqual(['weak-internal-topic:defaults']);
   });
@@ -123,7 +125,7 @@ describe('brokers that are not safe to stop', () => {
   test('a broker that is still receiving its replica in a reassignment counts as safe to stop', () => {
     const moving = (inSyncReplicas: number[]) => {
       const partition = { replicas: [1, 2, 3, 4], inSyncReplicas, move: { adding: [4], removing: [3] } };
-      return clusterShape({ brokers: inRacks('abcc'), topics: [buildTestTopic('orders', [partition])] });
+      return buildTestClusterShape({ brokers: inRacks('abcc'), topics: [buildTestTopic('orders', [partition])] });
     };
     expect(listHealthFindingIds(moving([1, 2, 3]))).toEqual([]);
     expect(findingOf(moving([1]), 'unsafe-to-stop:below-minimum').affected.brokers).toEqual([1, 2, 3]);
@@ -132,7 +134,7 @@ describe('brokers that are not safe to stop', () => {
 
 describe('racks', () => {
   const onRacks = (replicas: number[]) =>
-    clusterShape({ brokers: inRacks('abcaab'), topics: [buildTestTopic('orders', [replicas])] });
+    buildTestClusterShape({ brokers: inRacks('abcaab'), topics: [buildTestTopic('orders', [replicas])] });
 
   test.each([
     [[1, 4, 5], ['rack-loss:offline:a']],
@@ -148,12 +150,12 @@ describe('racks', () => {
       buildTestBroker(2, null),
       buildTestBroker(3, null),
     ];
-    expect(listHealthFindingIds(clusterShape({ brokers: brokers('a') }))).toEqual(['rack-loss:no-rack']);
-    expect(listHealthFindingIds(clusterShape({ brokers: brokers(null) }))).toEqual([]);
+    expect(listHealthFindingIds(buildTestClusterShape({ brokers: brokers('a') }))).toEqual(['rack-loss:no-rack']);
+    expect(listHealthFindingIds(buildTestClusterShape({ brokers: brokers(null) }))).toEqual([]);
   });
 
   test('a cluster whose brokers are all in one rack gets a single finding', () => {
-    expect(listHealthFindingIds(clusterShape({ brokers: inRacks('aaa') }))).toEqual(['rack-loss:single-rack']);
+    expect(listHealthFindingIds(buildTestClusterShape({ brokers: inRacks('aaa') }))).toEqual(['rack-loss:single-rack']);
   });
 });
 
@@ -166,11 +168,11 @@ describe('the quorum', () => {
     ['half of the voters in one rack', voters(1, 2, 3, 4), ['fragile-quorum:rack:a']],
     ['two of five voters in one rack', voters(1, 2, 3, 4, 5), []],
   ])('checks whether a quorum with %s survives the loss of one node or rack', (_, quorum, ids) => {
-    expect(listHealthFindingIds(clusterShape({ brokers: inRacks('abcab'), quorum }))).toEqual(ids);
+    expect(listHealthFindingIds(buildTestClusterShape({ brokers: inRacks('abcab'), quorum }))).toEqual(ids);
   });
 
   test('dedicated controllers have unknown racks, so the quorum health check is inconclusive', () => {
-    const { findings, notChecked, passed } = runHealthChecks(clusterShape({ quorum: voters(101, 102, 103) }));
+    const { findings, notChecked, passed } = runHealthChecks(buildTestClusterShape({ quorum: voters(101, 102, 103) }));
     expect(findings).toEqual([]);
     expect(notChecked).toMatchObject([{ id: 'controller-racks' }]);
     expect(passed).not.toContain('fragile-quorum');
@@ -190,7 +192,7 @@ describe('fixes', () => {
     'applying every suggested change resolves all replication problems (broker racks: %s)',
     (racks) => {
       // Use dedicated controllers, so that the result contains no findings about the quorum.
-      const shape = clusterShape({ brokers: inRacks(racks), quorum: voters(101, 102, 103), topics: weak });
+      const shape = buildTestClusterShape({ brokers: inRacks(racks), quorum: voters(101, 102, 103), topics: weak });
       const actions = runHealthChecks(shape).findings.flatMap(({ fix }) => fix.actions);
       expect(listHealthFindingIds(shape).length).toBeGreaterThanOrEqual(4);
       expect(listHealthFindingIds(apply(shape, actions))).toEqual([]);
@@ -211,7 +213,7 @@ describe('fixes', () => {
 
   test('the health check does not suggest lowering min.insync.replicas to 1 on a cluster with two brokers', () => {
     const offsets = buildTestTopic('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
-    const shape = clusterShape({ brokers: inRacks('ab'), topics: [offsets] });
+    const shape = buildTestClusterShape({ brokers: inRacks('ab'), topics: [offsets] });
     expect(findingOf(shape, 'weak-internal-topic:__consumer_offsets').fix).toMatchObject({
       text: expect.stringContaining('Add a third broker'),
       actions: [],

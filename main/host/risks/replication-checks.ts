@@ -1,16 +1,16 @@
 // The checks of replica placement and `min.insync.replicas`. As in Kafka, that setting is capped at the replication
 // factor. For example, a topic with one replica and `min.insync.replicas=2` accepts writes with acks=all.
 
-import { isTrueSetting } from '../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import type { ClusterShape, ClusterShapeBroker } from '../../contract/cluster-shape.ts';
-import type { Finding } from '../../contract/findings.ts';
+import type { HealthFinding } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { formatList, plural } from '../../rehearsal/timeline/format.ts';
 import {
   findAffectedResources,
-  formatCountWithWords,
+  formatCountWithPlural,
   distinct,
-  buildFindingIfAny,
+  buildFindingsFromDraft,
   formatPartitionLines,
   topicsOf,
   type PartitionWithTopic,
@@ -29,7 +29,7 @@ const isSingle = ({ replicas }: PartitionWithReplicas): boolean => replicas.leng
 const hasNoSpare = ({ replicas, minimum }: PartitionWithReplicas): boolean =>
   replicas.length > 1 && minimum === replicas.length;
 
-export function checkReplication(shape: ClusterShape): Finding[] {
+export function checkReplication(shape: ClusterShape): HealthFinding[] {
   const context = { shape, planner: new ReplicationFixPlanner(shape) };
   const all = shape.topics.flatMap((topic) =>
     topic.partitions.map((partition): PartitionWithReplicas => {
@@ -68,7 +68,7 @@ const placementText = ({ replicas, topic }: PartitionWithReplicas): string =>
  * Suggests an outage to rehearse: stopping the live broker that holds the most at-risk replicas. `ids` has one broker
  * id per such replica. Returns null if none of those brokers is live.
  */
-function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): Finding['outage'] {
+function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): HealthFinding['outage'] {
   const live = new Set(brokers.filter(({ isFenced }) => !isFenced).map(({ id }) => id));
   const [worst] = [...groupBy(ids, (id) => id)]
     .filter(([id]) => live.has(id))
@@ -86,23 +86,23 @@ function replicaFields(shape: ClusterShape, placed: readonly PartitionWithReplic
   };
 }
 
-function singleReplica({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
+function singleReplica({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
   const topics = topicsOf(placed);
-  return buildFindingIfAny('single-replica', {
+  return buildFindingsFromDraft('single-replica', {
     level: 'critical',
-    title: `${formatCountWithWords(topics.length, 'topic has', 'topics have')} only one replica`,
+    title: `${formatCountWithPlural(topics.length, 'topic has', 'topics have')} only one replica`,
     consequence: 'Each partition is offline while its broker is down, and its records are lost if that disk fails.',
     ...replicaFields(shape, placed),
     fix: planner.fix('Add replicas.', topics),
   });
 }
 
-function singleReplicaDefaults({ brokers }: ClusterShape): Finding[] {
+function singleReplicaDefaults({ brokers }: ClusterShape): HealthFinding[] {
   const risky = brokers.filter(
     ({ settings }) =>
-      settings?.['default.replication.factor'] === '1' && isTrueSetting(settings['auto.create.topics.enable']),
+      settings?.['default.replication.factor'] === '1' && isBooleanSettingTrue(settings['auto.create.topics.enable']),
   );
-  return buildFindingIfAny('single-replica:defaults', {
+  return buildFindingsFromDraft('single-replica:defaults', {
     level: 'info',
     title: 'Topics that are created automatically get one replica',
     consequence: 'A client that uses a topic that does not exist yet creates it with a single copy of its records.',
@@ -114,9 +114,9 @@ function singleReplicaDefaults({ brokers }: ClusterShape): Finding[] {
   });
 }
 
-function restartStopsWrites({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
+function restartStopsWrites({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
   const topics = topicsOf(placed);
-  return buildFindingIfAny('restart-stops-writes', {
+  return buildFindingsFromDraft('restart-stops-writes', {
     level: 'warning',
     title: `Any restart stops writes to ${plural(topics.length, 'topic')}`,
     consequence:
@@ -133,9 +133,13 @@ const internalTopicEffects: Readonly<Record<string, string>> = {
   __share_group_state: 'share groups cannot store acknowledgements, and stop receiving records',
 };
 
-function weakTopic({ shape, planner }: Context, name: string, placed: readonly PartitionWithReplicas[]): Finding[] {
+function weakTopic(
+  { shape, planner }: Context,
+  name: string,
+  placed: readonly PartitionWithReplicas[],
+): HealthFinding[] {
   const effect = internalTopicEffects[name] ?? 'its partitions accept no writes';
-  return buildFindingIfAny(`weak-internal-topic:${name}`, {
+  return buildFindingsFromDraft(`weak-internal-topic:${name}`, {
     level: 'critical',
     title: placed.some(isSingle) ? `${name} has only one replica` : `Any restart stops writes to ${name}`,
     consequence: `While a broker with one of its replicas is down, ${effect}.`,
@@ -156,7 +160,7 @@ const creationSettings = {
  * Reports broker settings that would create `__consumer_offsets` or `__transaction_state` with a single replica. A
  * topic that already exists is skipped, because these settings apply only at creation.
  */
-function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[] {
+function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): HealthFinding[] {
   if (gaps.some(({ part }) => part === 'topics')) return [];
   const risky = Object.entries(creationSettings)
     .filter(([topic]) => !topics.some(({ name }) => name === topic))
@@ -165,7 +169,7 @@ function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[
       return { topic, setting, ids };
     })
     .filter(({ ids }) => ids.length > 0);
-  return buildFindingIfAny('weak-internal-topic:defaults', {
+  return buildFindingsFromDraft('weak-internal-topic:defaults', {
     level: 'info',
     title: `${plural(risky.length, 'internal topic')} will be created with one replica`,
     consequence: 'The first group or transaction creates the topic, and then depends on a single broker.',
@@ -179,7 +183,7 @@ function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[
  * Reports partitions that are offline or below `min.insync.replicas`, and under-replicated partitions that are exactly
  * at it.
  */
-function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithReplicas[]): Finding[] {
+function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithReplicas[]): HealthFinding[] {
   const inSync = ({ partition }: PartitionWithReplicas) => partition.inSyncReplicas;
   const missing = (each: PartitionWithReplicas) => each.replicas.filter((id) => !inSync(each).includes(id));
   // The ISR size minus the effective `min.insync.replicas`. Kafka caps that setting at the number of replicas,
@@ -204,17 +208,17 @@ function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithRepli
   const needed = atMinimum.flatMap(inSync);
   const neededIds = distinct(needed).sort((a, b) => a - b);
   return [
-    ...buildFindingIfAny('unsafe-to-stop:offline', {
+    ...buildFindingsFromDraft('unsafe-to-stop:offline', {
       level: 'critical',
-      title: `${formatCountWithWords(offline.length, 'partition is', 'partitions are')} offline`,
+      title: `${formatCountWithPlural(offline.length, 'partition is', 'partitions are')} offline`,
       consequence: 'A partition without a leader can be neither read nor written.',
       affected: { ...findAffectedResources(shape, offline), brokers: holders(offline) },
       details: formatPartitionLines(offline, ({ replicas }) => `no leader, replicas on ${brokersText(replicas)}`),
       fix: `${recovery(offline)} Do not remove these brokers or their disks: they hold the only copies.`,
     }),
-    ...buildFindingIfAny('unsafe-to-stop:below-minimum', {
+    ...buildFindingsFromDraft('unsafe-to-stop:below-minimum', {
       level: 'critical',
-      title: `${formatCountWithWords(below.length, 'partition has', 'partitions have')} too few in-sync replicas`,
+      title: `${formatCountWithPlural(below.length, 'partition has', 'partitions have')} too few in-sync replicas`,
       consequence:
         'Writes with acks=all fail now. Writes with acks=1 are acknowledged, but no consumer sees them, so lag looks ' +
         'normal. No broker with one of these replicas is safe to stop.',
@@ -223,11 +227,11 @@ function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithRepli
       outage: worstOutage(shape, below.flatMap(inSync)),
       fix: recovery(below),
     }),
-    ...buildFindingIfAny('unsafe-to-stop:at-minimum', {
+    ...buildFindingsFromDraft('unsafe-to-stop:at-minimum', {
       level: 'warning',
       title: `It is not safe to stop ${brokersText(neededIds)} now`,
       consequence:
-        `${formatCountWithWords(atMinimum.length, 'partition has', 'partitions have')} no in-sync replica to spare. If one more ` +
+        `${formatCountWithPlural(atMinimum.length, 'partition has', 'partitions have')} no in-sync replica to spare. If one more ` +
         'stops, writes with acks=all fail, and a partition that loses its last one goes offline.',
       affected: { ...findAffectedResources(shape, atMinimum), brokers: needed },
       details: formatPartitionLines(atMinimum, stateText),
@@ -237,7 +241,7 @@ function checkCurrentState(shape: ClusterShape, all: readonly PartitionWithRepli
   ];
 }
 
-function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
+function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
   const racks = groupBy(
     shape.brokers.filter(({ isRackKnown }) => isRackKnown),
     ({ rack }) => rack,
@@ -247,7 +251,7 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
   const [first] = named;
   if (first === undefined) return [];
   if (first.brokers.length === shape.brokers.length) return singleRack(first.rack, first.brokers);
-  const ofRack = ({ rack, brokers }: (typeof named)[number]): Finding[] => {
+  const ofRack = ({ rack, brokers }: (typeof named)[number]): HealthFinding[] => {
     const ids = brokers.map(({ id }) => id);
     const outside = ({ replicas }: PartitionWithReplicas): number => replicas.filter((id) => !ids.includes(id)).length;
     const offline = placed.filter((each) => outside(each) === 0);
@@ -263,13 +267,13 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
       ),
     });
     return [
-      ...buildFindingIfAny(`rack-loss:offline:${rack}`, {
+      ...buildFindingsFromDraft(`rack-loss:offline:${rack}`, {
         level: 'critical',
         title: `Losing rack ${rack} takes ${plural(offline.length, 'partition')} offline`,
         consequence: `All replicas are in rack ${rack}. While it is down, they can be neither read nor written.`,
         ...fields(offline),
       }),
-      ...buildFindingIfAny(`rack-loss:writes:${rack}`, {
+      ...buildFindingsFromDraft(`rack-loss:writes:${rack}`, {
         level: refused.some(({ topic }) => topic.isInternal) ? 'critical' : 'warning',
         title: `Losing rack ${rack} stops writes to ${plural(refused.length, 'partition')}`,
         consequence: `Too few replicas are outside rack ${rack}. While it is down, writes with acks=all fail.`,
@@ -279,9 +283,9 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
   };
   return [
     ...named.flatMap(ofRack),
-    ...buildFindingIfAny('rack-loss:no-rack', {
+    ...buildFindingsFromDraft('rack-loss:no-rack', {
       level: 'warning',
-      title: `${formatCountWithWords(rackless.length, 'broker has', 'brokers have')} no rack, although others do`,
+      title: `${formatCountWithPlural(rackless.length, 'broker has', 'brokers have')} no rack, although others do`,
       consequence: 'Neither Kafka nor this check can take an unknown rack into account.',
       affected: { brokers: rackless.map(({ id }) => id) },
       details: rackless.map(({ id }) => `broker ${id}: broker.rack is not set`),
@@ -290,9 +294,9 @@ function rackLoss({ shape, planner }: Context, placed: readonly PartitionWithRep
   ];
 }
 
-function singleRack(rack: string, brokers: readonly ClusterShapeBroker[]): Finding[] {
+function singleRack(rack: string, brokers: readonly ClusterShapeBroker[]): HealthFinding[] {
   const ids = brokers.map(({ id }) => id);
-  return buildFindingIfAny('rack-loss:single-rack', {
+  return buildFindingsFromDraft('rack-loss:single-rack', {
     level: 'warning',
     title: `All brokers are in rack ${rack}`,
     consequence: 'Losing that rack takes the whole cluster offline.',
@@ -303,7 +307,7 @@ function singleRack(rack: string, brokers: readonly ClusterShapeBroker[]): Findi
   });
 }
 
-function singleCopyAcks({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): Finding[] {
+function singleCopyAcks({ shape, planner }: Context, placed: readonly PartitionWithReplicas[]): HealthFinding[] {
   const weak = placed.filter(({ minimum }) => minimum === 1);
   const unclean = weak.filter(({ topic }) => topic.allowsUncleanElection === true);
   const clean = weak.filter(({ topic }) => topic.allowsUncleanElection !== true);
@@ -314,13 +318,13 @@ function singleCopyAcks({ shape, planner }: Context, placed: readonly PartitionW
   });
   const shrinks = 'The ISR can shrink to the leader alone, and acks=all then means one disk.';
   return [
-    ...buildFindingIfAny('single-copy-acks:unclean', {
+    ...buildFindingsFromDraft('single-copy-acks:unclean', {
       level: 'critical',
       title: `${plural(topicsOf(unclean).length, 'topic')} can discard acknowledged records`,
       consequence: `${shrinks} If that leader stops, an unclean election picks a replica that lacks those records.`,
       ...fields(unclean),
     }),
-    ...buildFindingIfAny('single-copy-acks', {
+    ...buildFindingsFromDraft('single-copy-acks', {
       level: 'warning',
       title: `${plural(topicsOf(clean).length, 'topic')} can acknowledge records that have only one copy`,
       consequence: `${shrinks} If that disk fails, acknowledged records are lost.`,

@@ -11,7 +11,7 @@ import type { DescribeProducersRequest } from '../../wire/protocol/messages/desc
 import type { DescribeTopicPartitionsRequest } from '../../wire/protocol/messages/describe-topic-partitions.ts';
 import type { ListOffsetsRequest } from '../../wire/protocol/messages/list-offsets.ts';
 import type { OffsetFetchRequest } from '../../wire/protocol/messages/offset-fetch.ts';
-import { buildCheckReport } from './check-report.ts';
+import { buildHealthCheckReport } from './check-report.ts';
 import { readHealthCheckInput } from './read-evidence.ts';
 
 const brokerIds = [0, 1, 2];
@@ -94,7 +94,7 @@ test('a check of 10,000 partitions and 2,000 groups takes at most 120 requests',
   });
   const runtime = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const client = new ClusterClient({ runtime, bootstrap: [{ host: 'scripted', port: 1 }], clientId: 'check' });
-  const report = buildCheckReport(
+  const report = buildHealthCheckReport(
     await readHealthCheckInput(client, { clock: runtime.clock, pause: () => Promise.resolve() }),
   );
   const sent = send.mock.calls.map(([, api]) => api.name);

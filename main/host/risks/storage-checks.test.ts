@@ -1,18 +1,18 @@
 // Tests the health checks that cover disk usage and log contents.
 
 import { describe, expect, test } from 'vitest';
-import { buildTestBroker, clusterShape, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
+import { buildTestBroker, buildTestClusterShape, buildTestTopic } from '../../contract/cluster-shape.test-kit.ts';
 import type { ConfigValues, ClusterShapeLogDir } from '../../contract/cluster-shape.ts';
 import { listHealthFindingIds, findingOf, runHealthChecks } from './evidence.test-kit.ts';
 
 const withTopic = (name: string, settings: ConfigValues = {}) =>
-  clusterShape({ topics: [buildTestTopic(name, undefined, settings)] });
+  buildTestClusterShape({ topics: [buildTestTopic(name, undefined, settings)] });
 
 describe('disks', () => {
   const dir = { path: '/data', error: null, totalBytes: 100e9, usableBytes: 90e9, replicaBytes: 0 };
   const withDir = (overrides: Partial<ClusterShapeLogDir>) => {
     const first = buildTestBroker(1, 'a', { logDirs: [{ ...dir, ...overrides }] });
-    return clusterShape({ brokers: [first, buildTestBroker(2, 'b'), buildTestBroker(3, 'c')] });
+    return buildTestClusterShape({ brokers: [first, buildTestBroker(2, 'b'), buildTestBroker(3, 'c')] });
   };
 
   test.each([
@@ -84,7 +84,9 @@ describe('state topics', () => {
     [['connection-status', 'connection-config'], false],
   ])('the topics %j are recognized as state topics that must be compacted: %s', (names, isState) => {
     const withPolicy = (policy: string) =>
-      clusterShape({ topics: names.map((name) => buildTestTopic(name, undefined, { 'cleanup.policy': policy })) });
+      buildTestClusterShape({
+        topics: names.map((name) => buildTestTopic(name, undefined, { 'cleanup.policy': policy })),
+      });
     expect(runHealthChecks(withPolicy('compact,delete')).findings).toMatchObject(
       isState ? [{ affected: { topics: names } }] : [],
     );
@@ -94,7 +96,7 @@ describe('state topics', () => {
   test('a __consumer_offsets partition above 1 GB is reported as a sign that the log cleaner has stopped', () => {
     const sized = (sizeBytes: number) => {
       const partitions = [{ replicas: [1, 2, 3], sizeBytes }];
-      return clusterShape({
+      return buildTestClusterShape({
         topics: [buildTestTopic('__consumer_offsets', partitions, { 'cleanup.policy': 'compact' })],
       });
     };
@@ -115,7 +117,7 @@ test.each([
 });
 
 describe('timestamps', () => {
-  const nowMs = clusterShape().readWallMs;
+  const nowMs = buildTestClusterShape().readWallMs;
   const largest = (timestamp: number) => ({ maxTimestamps: new Map([['orders-0', timestamp]]) });
 
   test.each([

@@ -1,17 +1,21 @@
 // The text and tables shared by the terminal output and the HTML report of a health check.
 
-import { healthCheckNames, type Finding, type HealthCheckDataGap } from '../../contract/findings.ts';
-import { describeOutageRowNotes, targetName, verdictLabels } from '../../rehearsal/timeline/check-words.ts';
+import { healthCheckNames, type HealthFinding, type HealthCheckDataGap } from '../../contract/findings.ts';
+import {
+  describeOutageSideEffects,
+  describeOutageTarget,
+  outageVerdictLabels,
+} from '../../rehearsal/timeline/check-words.ts';
 import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
-import type { CheckSummary, OutageSummary } from './check-summary.ts';
+import type { HealthCheckSummary, OutageSummary } from './check-summary.ts';
 
-export function formatClusterCounts({ counts }: Pick<CheckSummary, 'counts'>): string {
+export function formatClusterResourceCounts({ counts }: Pick<HealthCheckSummary, 'counts'>): string {
   const { brokers, topics, partitions, groups } = counts;
   const parts = [plural(brokers, 'broker'), plural(topics, 'topic'), plural(partitions, 'partition')];
   return [...parts, plural(groups, 'group')].join(', ');
 }
 
-export function formatPassedChecks({ passed, notChecked }: CheckSummary): string {
+export function formatPassedChecks({ passed, notChecked }: HealthCheckSummary): string {
   const missing = notChecked.length === 0 ? '' : ', and some data could not be read';
   return `${passed.length} of ${Object.keys(healthCheckNames).length} checks passed${missing}`;
 }
@@ -22,19 +26,19 @@ export function incompleteChecksText({ checks }: HealthCheckDataGap): string {
 
 export const outageTableHeadings = ['Without', 'Restart', 'Offline', 'Writes refused', 'Groups stopped', 'Notes'];
 
-export function outageTableRows({ outages }: CheckSummary): string[][] {
+export function outageTableRows({ outages }: HealthCheckSummary): string[][] {
   return outages.map((row) => [
-    targetName(row.target),
-    verdictLabels[row.verdict],
+    describeOutageTarget(row.target),
+    outageVerdictLabels[row.verdict],
     formatCount(row.offline),
     formatCount(row.writesRefused),
     row.groupsStopped === null ? 'unknown' : formatCount(row.groupsStopped),
-    describeOutageRowNotes(row),
+    describeOutageSideEffects(row),
   ]);
 }
 
 /** Returns the affected groups, unless the finding's details already name them. */
-export function listUnmentionedAffectedGroups({ affected, details }: Finding): readonly string[] {
+export function listGroupsMissingFromDetails({ affected, details }: HealthFinding): readonly string[] {
   const [first] = affected.groups;
   return first === undefined || details[0]?.startsWith(`${first} on `) === true ? [] : affected.groups;
 }
@@ -48,7 +52,7 @@ const causeTexts = {
 /**
  * Returns the lists of partitions and groups that an outage affects, each with its heading. Empty lists are omitted.
  */
-export function listOutageSections(summary: OutageSummary): readonly (readonly [string, readonly string[]])[] {
+export function listOutageReportSections(summary: OutageSummary): readonly (readonly [string, readonly string[]])[] {
   const { offline, writesRefused, uncleanElections, groupCauses, groupsStarved, unknown, already } = summary;
   const marked = (names: readonly string[], before: readonly string[]): string[] => {
     const existing = new Set(before);

@@ -6,7 +6,7 @@ import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts'
 import type { CloneJobView } from '../../contract/clone-views.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { CloneEndpointOutputs } from '../../contract/endpoints/clone.ts';
-import type { AppHandlers, ClusterEndpointApi } from '../../contract/host.ts';
+import type { AppHandlers, ClusterApi } from '../../contract/host.ts';
 import type { WorkspaceView } from '../../contract/workspace-views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -15,12 +15,12 @@ import { canResumeClone } from '../clone/unfinished-clone.ts';
 import { findFreePortRange } from './port-ranges.ts';
 import { listWorkspacePorts, type WorkspaceStore } from './workspace-store.ts';
 
-export type ClusterCloneJobsOptions = {
+export type CloneJobManagerOptions = {
   readonly runtime: Runtime;
   readonly store: WorkspaceStore;
   readonly brokerScript: string;
   /** Returns the API of a workspace's cluster. Throws ClusterError if the workspace is not running. */
-  readonly clusterOf: (id: string) => ClusterEndpointApi;
+  readonly clusterOf: (id: string) => ClusterApi;
   readonly onChange: () => void;
 };
 
@@ -42,13 +42,13 @@ const loadReader = () => import('../clone/read-source.ts');
 const loadBuilder = () => import('../clone/build-clone.ts');
 const loadComparison = () => import('../clone/compare-clusters.ts');
 
-export class CloneJobs {
-  readonly #options: ClusterCloneJobsOptions;
+export class CloneJobManager {
+  readonly #options: CloneJobManagerOptions;
   /** The latest job of each workspace id. */
   readonly #jobs = new Map<string, Job>();
   #isClosed = false;
 
-  constructor(options: ClusterCloneJobsOptions) {
+  constructor(options: CloneJobManagerOptions) {
     this.#options = options;
   }
 
@@ -100,8 +100,8 @@ export class CloneJobs {
   }
 
   async #readerOf(id: string): Promise<CloneBuildOptions['source']> {
-    const { createInProcessRequester } = await loadReader();
-    return createInProcessRequester(() => this.#options.clusterOf(id).handlers, 'read');
+    const { createInProcessRequestFunction } = await loadReader();
+    return createInProcessRequestFunction(() => this.#options.clusterOf(id).handlers, 'read');
   }
 
   #directoryOf(id: string): ClusterDirectory {

@@ -1,14 +1,14 @@
 // The interface that local and external clusters offer to the app.
 
-import type { ClusterEndpointApi } from '../../contract/host.ts';
+import type { ClusterApi } from '../../contract/host.ts';
 import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
 
-export type WorkspaceCluster = {
+export type LocalOrExternalCluster = {
   /** Resolves when the cluster is ready for use. */
   start(): Promise<{ readyMs: number }>;
   /** Stops or disconnects from the cluster, and releases its resources. */
   stop(): Promise<void>;
-  api(): ClusterEndpointApi;
+  api(): ClusterApi;
   figures(): WorkspaceMetrics;
   /** Publishes the URL of the web UI, which `highwater status` prints. Does nothing for an external cluster. */
   setUiUrl(url: string): void;

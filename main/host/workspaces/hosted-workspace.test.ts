@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { WorkspaceCluster } from './hosted-cluster.ts';
+import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { WorkspaceLifecycle } from './hosted-workspace.ts';
 
 function host() {
@@ -9,20 +9,20 @@ function host() {
     uiUrl: () => null,
     onChange: () => undefined,
   });
-  const cluster = (name: string, start = () => Promise.resolve({ readyMs: 1 })): WorkspaceCluster => ({
+  const cluster = (name: string, start = () => Promise.resolve({ readyMs: 1 })): LocalOrExternalCluster => ({
     start,
     stop: () => {
       log.push(`${name} stops`);
       return Promise.resolve();
     },
     api: () => ({
-      handlers: {} as ReturnType<WorkspaceCluster['api']>['handlers'],
+      handlers: {} as ReturnType<LocalOrExternalCluster['api']>['handlers'],
       subscribe: (channel) => {
         if (channel !== 'drill.progress') log.push(`${name} is followed`);
         return () => log.push(`${name} is left`);
       },
     }),
-    figures: () => ({}) as ReturnType<WorkspaceCluster['figures']>,
+    figures: () => ({}) as ReturnType<LocalOrExternalCluster['figures']>,
     setUiUrl: () => undefined,
   });
   return { workspace, cluster, log };
@@ -72,7 +72,7 @@ test('a cluster stopped while starting is not marked as failed', async () => {
 
 test('if close() is called while the cluster is being created, the cluster is never started', async () => {
   const { workspace, cluster, log } = host();
-  let open = (_: WorkspaceCluster): void => undefined;
+  let open = (_: LocalOrExternalCluster): void => undefined;
   const started = workspace.start(() => new Promise((resolve) => (open = resolve)));
   await workspace.close();
   open(cluster('it'));
@@ -82,8 +82,8 @@ test('if close() is called while the cluster is being created, the cluster is ne
 
 test('stop() cancels a start that is still creating the cluster, and a later start succeeds', async () => {
   const { workspace, cluster, log } = host();
-  const opened: ((cluster: WorkspaceCluster) => void)[] = [];
-  const open = () => new Promise<WorkspaceCluster>((resolve) => opened.push(resolve));
+  const opened: ((cluster: LocalOrExternalCluster) => void)[] = [];
+  const open = () => new Promise<LocalOrExternalCluster>((resolve) => opened.push(resolve));
   const first = workspace.start(open);
   await workspace.stop();
   expect(workspace.state).toBe('stopped');

@@ -3,9 +3,9 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { ClusterEndpointApi } from '../../contract/host.ts';
+import type { ClusterApi } from '../../contract/host.ts';
 import type { WorkspaceState, WorkspaceView } from '../../contract/workspace-views.ts';
-import type { WorkspaceCluster } from './hosted-cluster.ts';
+import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 
 export type WorkspaceLifecycleOptions = {
   /** Returns the URL of the web UI, or null if there is none yet. */
@@ -14,7 +14,7 @@ export type WorkspaceLifecycleOptions = {
 };
 
 /** Subscribes to a cluster and returns a function that unsubscribes. */
-type Subscribe = (api: ClusterEndpointApi) => () => void;
+type Subscribe = (api: ClusterApi) => () => void;
 
 export class WorkspaceLifecycle {
   readonly #options: WorkspaceLifecycleOptions;
@@ -22,7 +22,7 @@ export class WorkspaceLifecycle {
   #state: WorkspaceState = 'stopped';
   #problem: string | null = null;
   #run = 0;
-  #cluster: WorkspaceCluster | null = null;
+  #cluster: LocalOrExternalCluster | null = null;
   #isDrilling = false;
   #isClosed = false;
   /** Identifies the `open` call in progress. `stop` clears it, which cancels the start. */
@@ -38,7 +38,7 @@ export class WorkspaceLifecycle {
     return this.#state;
   }
 
-  get cluster(): WorkspaceCluster | null {
+  get cluster(): LocalOrExternalCluster | null {
     return this.#cluster;
   }
 
@@ -68,11 +68,11 @@ export class WorkspaceLifecycle {
    * Creates the cluster by calling `open`, and starts it in the background. Throws if `open` fails, unless the
    * workspace was stopped in the meantime.
    */
-  async start(open: () => Promise<WorkspaceCluster>): Promise<void> {
+  async start(open: () => Promise<LocalOrExternalCluster>): Promise<void> {
     this.#setState('starting');
     const opening = Symbol('opening');
     this.#opening = opening;
-    let cluster: WorkspaceCluster;
+    let cluster: LocalOrExternalCluster;
     try {
       cluster = await open();
     } catch (error) {
@@ -88,7 +88,7 @@ export class WorkspaceLifecycle {
     this.run(cluster).catch(() => undefined);
   }
 
-  attach(cluster: WorkspaceCluster, state: 'starting' | 'stopped'): void {
+  attach(cluster: LocalOrExternalCluster, state: 'starting' | 'stopped'): void {
     const { uiUrl, onChange } = this.#options;
     this.#cluster = cluster;
     this.#run += 1;
@@ -105,7 +105,7 @@ export class WorkspaceLifecycle {
   }
 
   /** Starts a cluster that has already been passed to `attach`. */
-  async run(cluster: WorkspaceCluster): Promise<{ readyMs: number }> {
+  async run(cluster: LocalOrExternalCluster): Promise<{ readyMs: number }> {
     this.#setState('starting');
     // False if the workspace was stopped or restarted while `cluster.start()` was pending.
     const isStarting = () => this.#cluster === cluster && this.#state === 'starting';
@@ -136,7 +136,7 @@ export class WorkspaceLifecycle {
     return this.#lastStop;
   }
 
-  async #stopCluster(cluster: WorkspaceCluster): Promise<void> {
+  async #stopCluster(cluster: LocalOrExternalCluster): Promise<void> {
     this.#setState('stopping');
     try {
       await cluster.stop();

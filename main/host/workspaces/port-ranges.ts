@@ -9,7 +9,7 @@ const rangeStep = 2 * controllerPortOffset;
 const lastPort = 65_535;
 
 /** Returns the client, controller and metrics ports of a cluster whose first client port is `first`. */
-export function portsInClusterRange(first: number, brokers: number): number[] {
+export function listLocalClusterPorts(first: number, brokers: number): number[] {
   const clients = Array.from({ length: brokers }, (_, index) => first + index);
   return [
     ...clients,
@@ -24,7 +24,7 @@ export async function findFreePortRange(
   taken: ReadonlySet<number>,
 ): Promise<number> {
   for (let first = defaultPort; first + metricsPortOffset + brokers <= lastPort; first += rangeStep) {
-    const ports = portsInClusterRange(first, brokers);
+    const ports = listLocalClusterPorts(first, brokers);
     if (ports.some((port) => taken.has(port))) continue;
     const free = await Promise.all(ports.map((port) => isFree(network, port)));
     if (free.every(Boolean)) return first;

@@ -4,7 +4,11 @@
 import * as v from 'valibot';
 import type { ConnectSettingsWithSecrets } from '../../contract/connect-views.ts';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
-import { connectAccessSchema, secretsSchema, workspaceSettingsSchema } from '../../contract/endpoints/workspaces.ts';
+import {
+  connectSettingsWithSecretsSchema,
+  secretsSchema,
+  workspaceSettingsSchema,
+} from '../../contract/endpoints/workspaces.ts';
 import type { WorkspaceSettings } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 
@@ -27,7 +31,7 @@ const body = v.object({
   name: v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60)),
   settings: workspaceSettingsSchema,
   secrets: v.optional(secretsSchema),
-  connect: v.optional(connectAccessSchema),
+  connect: v.optional(connectSettingsWithSecretsSchema),
 });
 
 export function serializeWorkspaceFile({ name, settings, secrets, connect }: WorkspaceFile): string {

@@ -25,7 +25,7 @@ import { workspacesMax } from '../../contract/workspace-views.ts';
 import { buildTopologyBrokers } from './topology-brokers.ts';
 import { readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
 import { copyDirectoryTree, directorySizeBytes } from './copy-tree.ts';
-import { findFreePortRange, portsInClusterRange } from './port-ranges.ts';
+import { findFreePortRange, listLocalClusterPorts } from './port-ranges.ts';
 import { preferencesFileName } from './preference-files.ts';
 import {
   parseWorkspaceFile,
@@ -366,7 +366,7 @@ export class WorkspaceStore {
     const others = this.list().workspaces.filter((each) => each.id !== id);
     const taken = new Set(others.flatMap(({ settings: each }) => listWorkspacePorts(each)));
     const { port, brokers, racks, profile, configs, schemaRegistry, advertise } = settings;
-    const clash = port === null ? undefined : portsInClusterRange(port, brokers).find((each) => taken.has(each));
+    const clash = port === null ? undefined : listLocalClusterPorts(port, brokers).find((each) => taken.has(each));
     if (clash !== undefined) {
       const holder = others.find(({ settings: each }) => listWorkspacePorts(each).includes(clash));
       throw new ClusterError(
@@ -461,7 +461,7 @@ function inheritFromOriginal(copy: Topology, { logDirs, secured, brokers }: Topo
 export function listWorkspacePorts(settings: WorkspaceSettings): number[] {
   return settings.kind === 'external' || settings.port === null
     ? []
-    : portsInClusterRange(settings.port, settings.brokers);
+    : listLocalClusterPorts(settings.port, settings.brokers);
 }
 
 function settingsOf(topology: Topology): LocalWorkspace {

@@ -9,7 +9,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import type { WorkspaceCluster } from './hosted-cluster.ts';
+import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { serializeWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore } from './workspace-store.ts';
 import { WorkspaceManager } from './workspaces.ts';
@@ -36,7 +36,7 @@ const secured: ExternalWorkspace = {
  * Creates the app on a simulated disk. A test can delay or fail a cluster's startup by returning a promise from the
  * `opening` callback. If the callback returns null, a stub cluster is used immediately.
  */
-function open(opening: (id: string) => Promise<WorkspaceCluster> | null = () => null, isEphemeral = false) {
+function open(opening: (id: string) => Promise<LocalOrExternalCluster> | null = () => null, isEphemeral = false) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
   const processes = { pid: 1, isAlive: () => false, lockHolder: () => null } as unknown as Processes;
@@ -45,7 +45,7 @@ function open(opening: (id: string) => Promise<WorkspaceCluster> | null = () => 
     figures: () => null,
     start: () => Promise.resolve({ readyMs: 1 }),
     stop: () => Promise.resolve(),
-  } as unknown as WorkspaceCluster;
+  } as unknown as LocalOrExternalCluster;
   const root = '/highwater';
   const launch = () =>
     new WorkspaceManager({

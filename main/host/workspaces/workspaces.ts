@@ -1,17 +1,17 @@
 // Implements the endpoints that list, change, start and stop workspaces. A workspace is a saved local cluster or a
 // saved connection to an external one. Other requests are routed to the workspace's cluster.
 
-import type { PushChannel, ClusterChannel, PushPayloads } from '../../contract/contract.ts';
+import type { PushChannel, ClusterPushChannel, PushChannelPayloads } from '../../contract/contract.ts';
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
 import type { PreferenceScope } from '../../contract/endpoints/preferences.ts';
-import type { AppApi, AppHandlers, ClusterEndpointApi } from '../../contract/host.ts';
+import type { AppApi, AppHandlers, ClusterApi } from '../../contract/host.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { connectServiceName } from '../../connect/connect-client.ts';
+import { kafkaConnectErrorLabels } from '../../connect/connect-client.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
-import { hideSecretValues, restoreHiddenSecrets, omitSecretSettings } from '../../core/secret-settings.ts';
+import { hideSecretValues, replaceSecretPlaceholders, omitSecretSettings } from '../../core/secret-settings.ts';
 import { resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
 import { ConnectionTestRunner } from '../../cluster/external/connection-tests.ts';
 import { parseRegistryUrls } from '../../registry/client/registry-endpoint.ts';
@@ -19,10 +19,10 @@ import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { convertKeyStoreToPem } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
-import { CloneJobs } from './clone-jobs.ts';
+import { CloneJobManager } from './clone-jobs.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
 import { resolveConnectionSecrets } from './connection-secrets.ts';
-import type { WorkspaceCluster } from './hosted-cluster.ts';
+import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { WorkspaceLifecycle } from './hosted-workspace.ts';
 import { PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
 import { SharedSchemaRegistrySettings } from './shared-registries.ts';
@@ -42,11 +42,11 @@ export type WorkspaceManagerOptions = {
   readonly home: {
     readonly dataDir: string;
     readonly ephemeral: boolean;
-    readonly cluster: WorkspaceCluster;
-    reopen(): Promise<WorkspaceCluster>;
+    readonly cluster: LocalOrExternalCluster;
+    reopen(): Promise<LocalOrExternalCluster>;
   };
   /** Prepares a workspace's local cluster or connects to its external one. Throws ClusterError on failure. */
-  open(workspace: StoredWorkspace, secrets: ConnectionSecrets): Promise<WorkspaceCluster>;
+  open(workspace: StoredWorkspace, secrets: ConnectionSecrets): Promise<LocalOrExternalCluster>;
   /** Validates broker configs as Kafka would. */
   checkConfigs(configs: Readonly<Record<string, string>>): readonly ConfigProblem[];
 };
@@ -75,7 +75,7 @@ export class WorkspaceManager implements AppApi {
   readonly #registries: SharedSchemaRegistrySettings;
   readonly #connect: ConnectSettingsStore;
   readonly #preferences: PreferenceFiles;
-  readonly #clones: CloneJobs;
+  readonly #clones: CloneJobManager;
   readonly #tests: ConnectionTestRunner;
   readonly #hosted = new Map<string, WorkspaceLifecycle>();
   readonly #pushes = new PushDispatcher();
@@ -94,7 +94,7 @@ export class WorkspaceManager implements AppApi {
     this.#connect = new ConnectSettingsStore(this.#store, runtime);
     this.#preferences = new PreferenceFiles(runtime.disk);
     this.#tests = new ConnectionTestRunner(runtime);
-    this.#clones = new CloneJobs({
+    this.#clones = new CloneJobManager({
       runtime,
       store: this.#store,
       brokerScript: options.brokerScript,
@@ -167,7 +167,7 @@ export class WorkspaceManager implements AppApi {
     if (failed !== undefined) throw failed.reason;
   }
 
-  cluster(workspace: string | null): ClusterEndpointApi {
+  cluster(workspace: string | null): ClusterApi {
     const id = workspace ?? this.homeId;
     const cluster = this.#hosted.get(id)?.cluster;
     if (cluster !== null && cluster !== undefined) return cluster.api();
@@ -178,11 +178,11 @@ export class WorkspaceManager implements AppApi {
   subscribe<Name extends PushChannel>(
     channel: Name,
     workspace: string | null,
-    receive: (payload: PushPayloads[Name]) => void,
+    receive: (payload: PushChannelPayloads[Name]) => void,
   ): () => void {
     if (channel === 'workspaces.changed') return this.#pushes.subscribe(channel, receive);
     return this.#workspace(workspace ?? this.homeId).subscribe((api) =>
-      api.subscribe<ClusterChannel>(channel, receive as (payload: PushPayloads[ClusterChannel]) => void),
+      api.subscribe<ClusterPushChannel>(channel, receive as (payload: PushChannelPayloads[ClusterPushChannel]) => void),
     );
   }
 
@@ -276,17 +276,17 @@ export class WorkspaceManager implements AppApi {
       },
       'workspaces.import': async ({ text, name }) => {
         const file = parseWorkspaceFile(text, 'the file');
-        if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, connectServiceName);
+        if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, kafkaConnectErrorLabels);
         const id = await this.#import(file, name);
         if (file.connect !== undefined) this.#connect.write(id, file.connect);
         return notifyChanged({ id });
       },
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
       'workspaces.createFromProject': async ({ name, upload }) => {
-        const { createProjectWorkspace } = await loadProjects();
+        const { createWorkspaceFromProjectFile } = await loadProjects();
         const create = (settings: WorkspaceSettings) => store.create({ name, settings });
         const directoryOf = (id: string) => new ClusterDirectory(store.pathOf(id), this.#options.runtime.disk);
-        return notifyChanged(await createProjectWorkspace(upload, { create, directoryOf }));
+        return notifyChanged(await createWorkspaceFromProjectFile(upload, { create, directoryOf }));
       },
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {
@@ -371,7 +371,7 @@ export class WorkspaceManager implements AppApi {
     await hosted.start(() => (id === this.homeId ? this.#options.home.reopen() : this.#open(workspace)));
   }
 
-  async #open(workspace: StoredWorkspace): Promise<WorkspaceCluster> {
+  async #open(workspace: StoredWorkspace): Promise<LocalOrExternalCluster> {
     const open = () => this.#options.open(workspace, this.#store.secretsOf(workspace.id));
     try {
       return await open();
@@ -486,7 +486,7 @@ export class WorkspaceManager implements AppApi {
 function restoreSecretValues(settings: WorkspaceSettings, before: WorkspaceSettings | null): WorkspaceSettings {
   if (settings.kind === 'external') return settings;
   const known = before?.kind === 'local' ? before.configs : {};
-  const configs = restoreHiddenSecrets(settings.configs, known, (name) => {
+  const configs = replaceSecretPlaceholders(settings.configs, known, (name) => {
     throw new ClusterError('HIDDEN_VALUE', `${name} has no saved value`, 'enter its value');
   });
   return { ...settings, configs };

@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import { listenOnLoopback, serveJson } from '../../../tests/support/loopback-http.ts';
-import { createRemoteSchemaHandlers } from './open-registry.ts';
-import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
+import { createRemoteRegistryHandlers } from './open-registry.ts';
+import { createTestRegistryConnectionOptions, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 import { testRegistryConnection } from './test-registry.ts';
 
 beforeEach(() => {
@@ -22,7 +22,8 @@ afterEach(async () => {
   await stopTestRegistries();
 });
 
-const list = async (url: string) => createRemoteSchemaHandlers(createTestRegistryAccess(url))['schemas.list']({});
+const list = async (url: string) =>
+  createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url))['schemas.list']({});
 
 async function serverTls() {
   const { broker } = await getTestCertificates();
@@ -72,7 +73,7 @@ test('tunnels HTTPS through HTTPS_PROXY, still verifies the server, and honors N
 
   vi.stubEnv('HTTPS_PROXY', `http://ann:wrong-secret@${address}`);
   const steps: string[] = [];
-  await testRegistryConnection(createTestRegistryAccess(url), ({ message, advice }) =>
+  await testRegistryConnection(createTestRegistryConnectionOptions(url), ({ message, advice }) =>
     steps.push(`${message}; ${advice}`),
   );
   expect(steps.join()).toMatch(/the proxy .* requires a valid login.*check HTTPS_PROXY/);

@@ -5,6 +5,6 @@ import { resolveRegistryEndpoint, type RegistryConnectionOptions } from './regis
 import { RemoteRegistry } from './remote-registry.ts';
 
 /** Creates the `schemas.*` handlers without sending any request. Throws ClusterError if the settings are invalid. */
-export function createRemoteSchemaHandlers(access: RegistryConnectionOptions): SchemaHandlers {
+export function createRemoteRegistryHandlers(access: RegistryConnectionOptions): SchemaHandlers {
   return new RemoteRegistry(resolveRegistryEndpoint(access)).handlers();
 }

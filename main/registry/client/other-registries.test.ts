@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { serveJson } from '../../../tests/support/loopback-http.ts';
-import { createRemoteSchemaHandlers } from './open-registry.ts';
-import { createTestRegistryAccess } from './registry.test-kit.ts';
+import { createRemoteRegistryHandlers } from './open-registry.ts';
+import { createTestRegistryConnectionOptions } from './registry.test-kit.ts';
 
 type CannedResponses = Readonly<Record<string, readonly [status: number, body: unknown]>>;
 
@@ -12,7 +12,7 @@ async function startMockRegistry(cannedResponses: CannedResponses, otherwise: re
     const [status, body] = cannedResponses[`${request.method} ${request.url}`] ?? otherwise;
     return { status, body };
   });
-  return createRemoteSchemaHandlers(createTestRegistryAccess(url, { login: 'none' }));
+  return createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url, { login: 'none' }));
 }
 
 const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields });

@@ -6,9 +6,9 @@ import { afterEach, expect, test } from 'vitest';
 import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import { listenOnLoopback } from '../../../tests/support/loopback-http.ts';
 import type { ConnectionStep } from '../../contract/connection-views.ts';
-import { createRemoteSchemaHandlers } from './open-registry.ts';
+import { createRemoteRegistryHandlers } from './open-registry.ts';
 import type { RegistryConnectionOptions } from './registry-endpoint.ts';
-import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
+import { createTestRegistryConnectionOptions, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 import { testRegistryConnection } from './test-registry.ts';
 
 afterEach(stopTestRegistries);
@@ -49,11 +49,13 @@ test('fails over to the next address when one is down or its proxy returns 503',
   const gone = await startTestRegistry();
   await gone.stop();
   const proxy = await serve(() => ({ status: 503, body: '<html>no upstream</html>' }));
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(`${gone.url}, ${proxy}/,${url}`));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(`${gone.url}, ${proxy}/,${url}`));
   expect((await handlers['schemas.list']({})).subjects).toEqual([]);
-  const silent = createRemoteSchemaHandlers(createTestRegistryAccess(gone.url));
+  const silent = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(gone.url));
   await expect(silent['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_UNREACHABLE' });
-  const guessed = createRemoteSchemaHandlers(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }));
+  const guessed = createRemoteRegistryHandlers(
+    createTestRegistryConnectionOptions(url, {}, { registryPassword: 'guessed' }),
+  );
   await expect(guessed['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_401' });
 });
 
@@ -73,15 +75,15 @@ test('fetches an OAuth token and sends Confluent Cloud’s cluster and identity 
   const cloud = { logicalCluster: 'lsrc-1', identityPool: 'pool-2' };
   const settings = { login: 'oauth', user: 'app', token: { url: tokens, scope: 'schemas' }, cloud } as const;
   const secrets = { registryPassword: 's3cret' };
-  const steps = await stepsOf(createTestRegistryAccess(url, settings, secrets));
+  const steps = await stepsOf(createTestRegistryConnectionOptions(url, settings, secrets));
   expect(steps.map(({ stage, outcome }) => [stage, outcome])).toEqual([
     ['registry-token', 'ok'],
     ['registry', 'ok'],
   ]);
-  expect(await describeFailedSteps(createTestRegistryAccess(url, settings, { registryPassword: 'wrong' }))).toMatch(
-    /^registry-token: no token: .* 401, invalid_client. check the token URL/,
-  );
-  const unnamed = createTestRegistryAccess(url, { ...settings, cloud: undefined }, secrets);
+  expect(
+    await describeFailedSteps(createTestRegistryConnectionOptions(url, settings, { registryPassword: 'wrong' })),
+  ).toMatch(/^registry-token: no token: .* 401, invalid_client. check the token URL/);
+  const unnamed = createTestRegistryConnectionOptions(url, { ...settings, cloud: undefined }, secrets);
   expect(await describeFailedSteps(unnamed)).toMatch(/^registry-login: .* the logical cluster and the identity pool$/);
 });
 
@@ -90,44 +92,52 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
   const own = { key: broker.privateKey, cert: broker.certificate, ca: authority.certificate, requestCert: true };
   const { url } = await startTestRegistry({ tls: own });
   const tls = { authority: authority.certificate, certificate: client.certificate };
-  const mutual = createTestRegistryAccess(url, { tls }, { registryKey: client.privateKey });
+  const mutual = createTestRegistryConnectionOptions(url, { tls }, { registryKey: client.privateKey });
   expect(await describeFailedSteps(mutual)).toBe('');
   // Consecutive requests with a client certificate also succeed.
-  const handlers = createRemoteSchemaHandlers(mutual);
+  const handlers = createRemoteRegistryHandlers(mutual);
   for (let count = 0; count < 3; count++) expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 
-  expect(await describeFailedSteps(createTestRegistryAccess(url))).toMatch(
+  expect(await describeFailedSteps(createTestRegistryConnectionOptions(url))).toMatch(
     /signed by CN=Test authority, which is not trusted here .*add that CA to the registry’s certificates/,
   );
-  expect(await describeFailedSteps(createTestRegistryAccess(url, { tls: { ...tls, certificate: null } }))).toMatch(
-    /client certificate/,
+  expect(
+    await describeFailedSteps(createTestRegistryConnectionOptions(url, { tls: { ...tls, certificate: null } })),
+  ).toMatch(/client certificate/);
+  expect(await describeFailedSteps(createTestRegistryConnectionOptions(url, { tls }))).toContain(
+    'requires its private key',
   );
-  expect(await describeFailedSteps(createTestRegistryAccess(url, { tls }))).toContain('requires its private key');
-  expect(await describeFailedSteps(createTestRegistryAccess(url.replace('https', 'http')))).toContain(`use ${url}`);
+  expect(await describeFailedSteps(createTestRegistryConnectionOptions(url.replace('https', 'http')))).toContain(
+    `use ${url}`,
+  );
 });
 
 test('the connection test names the setting to fix for each failure', async () => {
   const { url, stop } = await startTestRegistry();
-  expect(await describeFailedSteps(createTestRegistryAccess(url.replace('http', 'https')))).toContain(
+  expect(await describeFailedSteps(createTestRegistryConnectionOptions(url.replace('http', 'https')))).toContain(
     `does not use TLS. change the address to ${url}`,
   );
-  expect(await describeFailedSteps(createTestRegistryAccess(url, { login: 'none' }))).toContain(
+  expect(await describeFailedSteps(createTestRegistryConnectionOptions(url, { login: 'none' }))).toContain(
     'requires a login. choose a login method',
   );
-  expect(await describeFailedSteps(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }))).toContain(
-    'check the account and the secret',
-  );
-  expect(await describeFailedSteps(createTestRegistryAccess(url, {}, { registryPassword: '' }))).toContain(
+  expect(
+    await describeFailedSteps(createTestRegistryConnectionOptions(url, {}, { registryPassword: 'guessed' })),
+  ).toContain('check the account and the secret');
+  expect(await describeFailedSteps(createTestRegistryConnectionOptions(url, {}, { registryPassword: '' }))).toContain(
     'needs a user and a password',
   );
-  expect(await describeFailedSteps(createTestRegistryAccess('registry:8081'))).toContain('write http://host:port');
-  expect(await describeFailedSteps(createTestRegistryAccess(url.replace('://', '://eve:se%3Acret@')))).toContain(
-    'in their own fields',
+  expect(await describeFailedSteps(createTestRegistryConnectionOptions('registry:8081'))).toContain(
+    'write http://host:port',
   );
+  expect(
+    await describeFailedSteps(createTestRegistryConnectionOptions(url.replace('://', '://eve:se%3Acret@'))),
+  ).toContain('in their own fields');
   const shop = await serve(() => ({ status: 200, body: '<html>' }));
-  const both = await stepsOf(createTestRegistryAccess(`${url},${shop}`));
+  const both = await stepsOf(createTestRegistryConnectionOptions(`${url},${shop}`));
   expect(both.map(({ outcome }) => outcome)).toEqual(['ok', 'failed']);
   expect(both[1]?.message).toContain('not as a schema registry');
   await stop();
-  expect(await describeFailedSteps(createTestRegistryAccess(url))).toMatch(/nothing is listening on .* check the port/);
+  expect(await describeFailedSteps(createTestRegistryConnectionOptions(url))).toMatch(
+    /nothing is listening on .* check the port/,
+  );
 });

@@ -17,7 +17,7 @@ const timeoutMs = 4000;
  * Explains a network error and suggests a fix. `server` is the word that the advice uses for the server, such as
  * "registry" or "worker".
  */
-export async function explainUnreachable(
+export async function explainUnreachableServer(
   url: URL,
   tls: HttpTlsCertificates,
   error: unknown,
@@ -97,7 +97,7 @@ export function explainAccessDenied(status: number, { login, user, cloud }: Regi
   return { message: 'the registry rejected this login', advice: advice[login] };
 }
 
-export function explainNotARegistry({ host }: URL): FailureExplanation {
+export function explainNonRegistryResponse({ host }: URL): FailureExplanation {
   return {
     message: `${host} responds, but not as a schema registry`,
     advice: 'check the port and the path: Apicurio uses /apis/ccompat/v7, and Confluent’s registry has no path',

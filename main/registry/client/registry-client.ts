@@ -2,7 +2,7 @@
 // over to the next address when one does not respond.
 
 import type { HttpResponse } from '../../runtime/node/node-http.ts';
-import { PacedHttpClient, parseRetryAfterMs } from '../../runtime/node/paced-http-client.ts';
+import { RateLimitedHttpClient, parseRetryAfterMs } from '../../runtime/node/paced-http-client.ts';
 import type { RateLimit } from '../../runtime/rate-limiter.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
@@ -41,13 +41,13 @@ const proxyUnavailableStatuses = [502, 503, 504];
 
 export class RegistryClient {
   readonly #endpoint: RegistryEndpoint;
-  readonly #http: PacedHttpClient;
+  readonly #http: RateLimitedHttpClient;
   /** Each request starts with the URL at this index, which is the most recent one to have responded. */
   #preferredIndex = 0;
 
   constructor(endpoint: RegistryEndpoint, rateLimit?: RateLimit) {
     this.#endpoint = endpoint;
-    this.#http = new PacedHttpClient(endpoint.clock, endpoint.tls, rateLimit);
+    this.#http = new RateLimitedHttpClient(endpoint.clock, endpoint.tls, rateLimit);
   }
 
   /**

@@ -34,15 +34,15 @@ export type RegistryConnectionOptions = {
   readonly clusterTls: HttpTlsCertificates | null;
   readonly clock: Clock;
   /** How error messages refer to the server. Defaults to "schema registry". */
-  readonly service?: HttpServiceErrorLabels;
+  readonly service?: ServiceNameInErrors;
 };
 
 /**
  * How errors name an HTTP service, which is a schema registry or Kafka Connect. `noun` is used in messages ("the schema
  * registry needs an address"). `code` is the middle part of error codes such as `BAD_REGISTRY_ADDRESS`.
  */
-export type HttpServiceErrorLabels = { readonly noun: string; readonly code: string };
-const schemaRegistry: HttpServiceErrorLabels = { noun: 'schema registry', code: 'REGISTRY' };
+export type ServiceNameInErrors = { readonly noun: string; readonly code: string };
+const schemaRegistry: ServiceNameInErrors = { noun: 'schema registry', code: 'REGISTRY' };
 
 /** Resolves registry settings to URLs, credentials and TLS options. Throws ClusterError if the settings are invalid. */
 export function resolveRegistryEndpoint(access: RegistryConnectionOptions): RegistryEndpoint {
@@ -109,7 +109,7 @@ export function parseRegistryUrls(text: string, service = schemaRegistry): reado
   );
 }
 
-function addressOf(text: string, { noun, code }: HttpServiceErrorLabels): URL {
+function addressOf(text: string, { noun, code }: ServiceNameInErrors): URL {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !/^https?:$/.test(url.protocol)) {
     const advice = 'write http://host:port or https://host:port';

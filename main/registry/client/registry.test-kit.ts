@@ -45,7 +45,7 @@ export async function startTestRegistry({ unknown, secret, tls, logins = [basic,
   return { url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${server.port}`, requests, stop: server.close };
 }
 
-export function createTestRegistryAccess(
+export function createTestRegistryConnectionOptions(
   url: string,
   settings: Partial<RegistrySettings> = {},
   secrets: Partial<ConnectionSecrets> = {},

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import { createRemoteSchemaHandlers } from './open-registry.ts';
-import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
+import { createRemoteRegistryHandlers } from './open-registry.ts';
+import { createTestRegistryConnectionOptions, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 
 afterEach(stopTestRegistries);
 
@@ -8,7 +8,7 @@ const record = (name: string, type: string) => JSON.stringify({ type: 'record', 
 
 test('an export includes referenced and soft-deleted subjects, reports unreadable ones, and sends only GET requests', async () => {
   const { url, requests } = await startTestRegistry({ secret: /^\/subjects\/denied\/versions\?deleted/ });
-  const registry = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const registry = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   for (const subject of ['part', 'skipped', 'deleted', 'denied']) {
     await registry['schemas.register']({ subject, kind: 'AVRO', text: record(subject, 'int'), references: [] });
   }
@@ -32,6 +32,6 @@ test('an export includes referenced and soft-deleted subjects, reports unreadabl
 
 test('an export fails if the subjects cannot be listed', async () => {
   const { url } = await startTestRegistry({ secret: /^\/subjects\?/ });
-  const registry = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const registry = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   await expect(registry['schemas.export']({ except: [] })).rejects.toMatchObject({ errorCode: expect.any(Number) });
 });

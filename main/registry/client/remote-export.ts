@@ -6,7 +6,7 @@ import { allContextsPrefix } from '../subjects.ts';
 import { isJsonObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
 import { arrayOrEmpty, parseRemoteSchema } from './remote-schema.ts';
 
-export type RemoteExportSource = {
+export type RegistryExportSource = {
   readonly client: RegistryClient;
   readonly hasContexts: boolean;
   /** Returns the subject's own compatibility level, null if it has none, or undefined if that is unknown. */
@@ -14,7 +14,7 @@ export type RemoteExportSource = {
 };
 
 export async function exportRemoteSubjects(
-  source: RemoteExportSource,
+  source: RegistryExportSource,
   except: readonly string[],
 ): Promise<Omit<SchemaEndpointOutputs['schemas.export'], 'level'>> {
   const allContextsQuery = source.hasContexts ? `&subjectPrefix=${encodeURIComponent(allContextsPrefix)}` : '';
@@ -27,7 +27,7 @@ export async function exportRemoteSubjects(
   );
 }
 
-async function readSubject({ client, ownLevelOf }: RemoteExportSource, subject: string): ReturnType<SubjectReader> {
+async function readSubject({ client, ownLevelOf }: RegistryExportSource, subject: string): ReturnType<SubjectReader> {
   const path = `/subjects/${encodeURIComponent(subject)}/versions`;
   const numbers = async (query: string) =>
     arrayOrEmpty(await client.request('GET', `${path}${query}`)).filter((each) => typeof each === 'number');

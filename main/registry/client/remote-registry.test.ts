@@ -2,8 +2,8 @@
 // endpoints.
 
 import { afterEach, expect, test } from 'vitest';
-import { createRemoteSchemaHandlers } from './open-registry.ts';
-import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
+import { createRemoteRegistryHandlers } from './open-registry.ts';
+import { createTestRegistryConnectionOptions, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 
 afterEach(stopTestRegistries);
 
@@ -14,7 +14,7 @@ const sent = (subject: string, text: string) => ({ subject, kind: 'AVRO' as cons
 
 test('manages a subject on a remote registry from registration to deletion', async () => {
   const { url, requests } = await startTestRegistry();
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   expect(await handlers['schemas.list']({})).toEqual({ level: 'BACKWARD', subjects: [] });
   expect(await handlers['schemas.check'](sent('orders-value', avro(id)))).toMatchObject({
     known: null,
@@ -51,7 +51,7 @@ test('manages a subject on a remote registry from registration to deletion', asy
 
 test('resolves an id in the subject’s context, and falls back to the default context', async () => {
   const { url } = await startTestRegistry();
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   await handlers['schemas.register'](sent('refunds-value', avro(id)));
   await handlers['schemas.register'](sent(':.staging:payments-value', avro(id, note)));
   const subjectOf = async (subject: string, reference: number | string) =>
@@ -65,8 +65,8 @@ test('resolves an id in the subject’s context, and falls back to the default c
 
 test('returns a schema with its references inlined', async () => {
   const { url } = await startTestRegistry();
-  const handlers = createRemoteSchemaHandlers(
-    createTestRegistryAccess(url, { login: 'bearer' }, { registryPassword: 'my-token' }),
+  const handlers = createRemoteRegistryHandlers(
+    createTestRegistryConnectionOptions(url, { login: 'bearer' }, { registryPassword: 'my-token' }),
   );
   const money = JSON.stringify({ type: 'record', name: 'Money', fields: [{ name: 'cents', type: 'long' }] });
   await handlers['schemas.register'](sent('money', money));
@@ -83,7 +83,7 @@ test('falls back to older endpoints when a registry lacks the newer ones', async
   const { url } = await startTestRegistry({
     unknown: /^\/schemas\?|\/ids\/\d+\/versions|referencedby|\/versions\?verbose/,
   });
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect((await handlers['schemas.list']({})).subjects).toEqual([{ subject: 'orders-value', latest: null }]);
   expect(await handlers['schemas.rows']({ subjects: ['orders-value', 'gone'] })).toMatchObject([
@@ -96,7 +96,7 @@ test('falls back to older endpoints when a registry lacks the newer ones', async
 
 test('lists the subjects of all contexts', async () => {
   const { url } = await startTestRegistry();
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   for (const subject of ['orders-value', ':.other:orders-value'])
     await handlers['schemas.register'](sent(subject, avro(id)));
   const { subjects } = await handlers['schemas.list']({});
@@ -105,14 +105,14 @@ test('lists the subjects of all contexts', async () => {
 
 test('removing a compatibility level that is not set succeeds', async () => {
   const { url } = await startTestRegistry();
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect(await handlers['schemas.setLevel']({ subject: 'orders-value', level: null })).toBeNull();
 });
 
 test('removing a compatibility level keeps the subject’s other settings', async () => {
   const { url } = await startTestRegistry();
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   const requestConfig = async (method: string, body?: object): Promise<unknown> => {
     const headers = { authorization: 'Bearer my-token', 'content-type': 'application/json' };
@@ -136,7 +136,7 @@ test('removing a compatibility level keeps the subject’s other settings', asyn
 
 test('reports the compatibility level as unknown when access to the registry’s config is denied', async () => {
   const { url } = await startTestRegistry({ secret: /^\/config/ });
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect((await handlers['schemas.list']({})).level).toBeNull();
   expect((await handlers['schemas.rows']({ subjects: ['orders-value'] }))[0]).not.toHaveProperty('level');
@@ -145,7 +145,7 @@ test('reports the compatibility level as unknown when access to the registry’s
 
 test('schemas.forWriting returns the latest version of a subject with its GUID and fields', async () => {
   const { url } = await startTestRegistry();
-  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
+  const handlers = createRemoteRegistryHandlers(createTestRegistryConnectionOptions(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   await handlers['schemas.register'](sent('orders-value', avro(id, { ...note, default: '' })));
   expect(await handlers['schemas.forWriting']({ subject: 'orders-value' })).toMatchObject({

@@ -2,8 +2,8 @@
 // registry lacks part of the REST API, this client falls back to older requests or omits the data.
 
 import type {
-  LatestVersionView,
-  SchemaForReading,
+  LatestSchemaVersionView,
+  SchemaForDecoding,
   SchemaEndpointOutputs,
   SchemaVersionView,
   SubjectView,
@@ -27,7 +27,7 @@ import { ExpiringCache } from './expiring-cache.ts';
 import { isJsonObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
 import { exportRemoteSubjects } from './remote-export.ts';
-import { schemaRequestBody, findRemoteCompatibilityConflict, type SubmittedSchema } from './remote-verdict.ts';
+import { schemaRequestBody, checkCompatibilityOnRemoteRegistry, type SubmittedSchema } from './remote-verdict.ts';
 import { arrayOrEmpty, parseRemoteSchema, type RemoteSchema } from './remote-schema.ts';
 
 /** The number of schemas to request per page. By default, Confluent's registry returns no more than this. */
@@ -54,7 +54,7 @@ const cacheLimits = { ttlMs: 10_000, entriesMax: 5000 };
 
 export class RemoteRegistry {
   readonly #client: RegistryClient;
-  readonly #byId: ExpiringCache<SchemaForReading>;
+  readonly #byId: ExpiringCache<SchemaForDecoding>;
   readonly #byVersion: ExpiringCache<RemoteSchema>;
   #modes: Promise<boolean> | null = null;
 
@@ -263,7 +263,7 @@ export class RemoteRegistry {
   ): Promise<SchemaEndpointOutputs['schemas.check']['conflict']> {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
     const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
-    const conflict = await findRemoteCompatibilityConflict(this.#client, sent, async () =>
+    const conflict = await checkCompatibilityOnRemoteRegistry(this.#client, sent, async () =>
       level.endsWith('_TRANSITIVE')
         ? (await this.#versions(sent.subject)).slice(-checkedVersionsMax).toReversed()
         : ['latest'],
@@ -386,7 +386,7 @@ export class RemoteRegistry {
   }
 
   /** Fetches a schema by GUID. Returns null if the GUID is unknown or the registry does not support GUIDs. */
-  async #byGuid(guid: string): Promise<SchemaForReading | null> {
+  async #byGuid(guid: string): Promise<SchemaForDecoding | null> {
     const response = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(nullIfNotFound);
     const subjectVersions = arrayOrEmpty(response ?? []).filter(isJsonObject);
     const { id, context } =
@@ -399,7 +399,7 @@ export class RemoteRegistry {
    * Fetches a schema by id for decoding, or returns null if the id is unknown. `subject` selects the registry context,
    * and is empty for the default context. Throws ClusterError if a schema with references cannot be resolved or parsed.
    */
-  async #fetchForDecoding(id: number, subject: string): Promise<SchemaForReading | null> {
+  async #fetchForDecoding(id: number, subject: string): Promise<SchemaForDecoding | null> {
     const query = subject === '' ? '' : `?subject=${encodeURIComponent(subject)}`;
     const known = this.#byId.get(`${id}${query}`);
     if (known !== undefined) return known;
@@ -469,7 +469,7 @@ function displayText({ kind, text }: RemoteSchema, parsed: ParsedSchema | null):
   return kind === 'PROTOBUF' && !text.includes('{') ? (parsed?.canonical ?? text) : text;
 }
 
-function latestOf({ kind, id, version, registeredMs }: Omit<RemoteSchema, 'subject'>): LatestVersionView | null {
+function latestOf({ kind, id, version, registeredMs }: Omit<RemoteSchema, 'subject'>): LatestSchemaVersionView | null {
   return id === null || version === null ? null : { kind, id, version, registeredMs };
 }
 

@@ -9,7 +9,7 @@ export type SubmittedSchema = Pick<InputOf<'schemas.check'>, 'subject' | 'kind' 
 /** The newest incompatible version, with the registry's reasons. */
 export type RemoteCompatibilityConflict = { readonly version: number | 'latest'; readonly reasons: readonly string[] };
 
-export async function findRemoteCompatibilityConflict(
+export async function checkCompatibilityOnRemoteRegistry(
   client: RegistryClient,
   sent: SubmittedSchema,
   versionsToCheck: () => Promise<readonly (number | 'latest')[]>,

@@ -4,14 +4,14 @@
 import { afterEach, expect, test } from 'vitest';
 import { serveJson } from '../../../tests/support/loopback-http.ts';
 import { createAdvanceableClock } from '../../../tests/support/skipping-clock.ts';
-import { createRemoteSchemaHandlers } from './open-registry.ts';
-import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
+import { createRemoteRegistryHandlers } from './open-registry.ts';
+import { createTestRegistryConnectionOptions, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 
 afterEach(stopTestRegistries);
 
-function open(...given: Parameters<typeof createTestRegistryAccess>) {
+function open(...given: Parameters<typeof createTestRegistryConnectionOptions>) {
   const clock = createAdvanceableClock(Infinity);
-  return { clock, handlers: createRemoteSchemaHandlers({ ...createTestRegistryAccess(...given), clock }) };
+  return { clock, handlers: createRemoteRegistryHandlers({ ...createTestRegistryConnectionOptions(...given), clock }) };
 }
 
 function record(subject: string, fieldCount: number, name = 'Order') {

@@ -12,8 +12,8 @@ import {
 } from './registry-endpoint.ts';
 import {
   explainAccessDenied,
-  explainUnreachable,
-  explainNotARegistry,
+  explainUnreachableServer,
+  explainNonRegistryResponse,
   type FailureExplanation,
 } from './registry-causes.ts';
 
@@ -64,7 +64,7 @@ async function findRegistryProblem(
   if (url === undefined) return null;
   try {
     const subjects = await new RegistryClient(endpoint).request('GET', '/subjects?offset=0&limit=1');
-    return Array.isArray(subjects) ? null : { stage: 'registry', ...explainNotARegistry(url) };
+    return Array.isArray(subjects) ? null : { stage: 'registry', ...explainNonRegistryResponse(url) };
   } catch (error) {
     if (error instanceof RemoteRegistryError) {
       const status = Math.trunc(error.errorCode / 10 ** (String(error.errorCode).length - 3));
@@ -72,11 +72,11 @@ async function findRegistryProblem(
         ? { stage: 'registry-login', ...explainAccessDenied(status, settings) }
         : {
             stage: 'registry',
-            ...(status === 404 || error.isNotJson ? explainNotARegistry(url) : explainErrorResponse(error)),
+            ...(status === 404 || error.isNotJson ? explainNonRegistryResponse(url) : explainErrorResponse(error)),
           };
     }
     if (!(error instanceof ClusterError)) throw error;
-    return { stage: 'registry', ...(await explainUnreachable(url, endpoint.tls, error.cause)) };
+    return { stage: 'registry', ...(await explainUnreachableServer(url, endpoint.tls, error.cause)) };
   }
 }
 

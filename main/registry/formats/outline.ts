@@ -2,7 +2,7 @@
 // meaning of values, such as a decimal's scale or a time unit. Pure.
 
 /** One field or type in a flattened schema. */
-export type OutlineEntry = {
+export type FlattenedSchemaEntry = {
   /** Identifies the entry across versions. For a Protobuf field it uses the field number, which survives a rename. */
   readonly key: string;
   readonly name: string;
@@ -20,12 +20,12 @@ const expansionsMax = 2000;
  * expanded everywhere it is used, which can make the list exponentially long. After `expansionsMax` expansions, a type
  * that has been expanded before is skipped.
  */
-export class NestedTypeExpansionLimiter<Type> {
+export class TypeExpansionLimiter<Type> {
   readonly #enclosing = new Set<Type>();
   readonly #expanded = new Set<Type>();
   #expansions = 0;
 
-  expand(type: Type, partsOf: () => readonly OutlineEntry[]): readonly OutlineEntry[] {
+  expand(type: Type, partsOf: () => readonly FlattenedSchemaEntry[]): readonly FlattenedSchemaEntry[] {
     if (this.#enclosing.has(type) || this.#enclosing.size >= depthMax) return [];
     if (this.#expansions++ >= expansionsMax && this.#expanded.has(type)) return [];
     this.#enclosing.add(type);
@@ -40,8 +40,8 @@ export class NestedTypeExpansionLimiter<Type> {
  * Merges the entries of a flattened schema that have the same key. Keys repeat when, for example, several branches of a
  * union have a field of the same name.
  */
-export function mergeOutlineEntries(parts: readonly OutlineEntry[]): readonly OutlineEntry[] {
-  const byKey = new Map<string, { readonly first: OutlineEntry; readonly texts: Set<string> }>();
+export function mergeFlattenedSchemaEntries(parts: readonly FlattenedSchemaEntry[]): readonly FlattenedSchemaEntry[] {
+  const byKey = new Map<string, { readonly first: FlattenedSchemaEntry; readonly texts: Set<string> }>();
   for (const part of parts) {
     const known = byKey.get(part.key) ?? { first: part, texts: new Set<string>() };
     byKey.set(part.key, known);
@@ -52,7 +52,7 @@ export function mergeOutlineEntries(parts: readonly OutlineEntry[]): readonly Ou
 
 /** Lists a schema's fields, each with a human-readable description of its type. */
 export function listSchemaFields(schema: {
-  outline(): readonly OutlineEntry[];
+  outline(): readonly FlattenedSchemaEntry[];
 }): readonly { readonly name: string; readonly text: string }[] {
   return schema.outline().map(({ name, text }) => ({ name, text }));
 }
@@ -67,7 +67,10 @@ export type SchemaChange = {
   readonly warning: string | null;
 };
 
-export function diffSchemaFields(old: readonly OutlineEntry[], next: readonly OutlineEntry[]): readonly SchemaChange[] {
+export function diffSchemaFields(
+  old: readonly FlattenedSchemaEntry[],
+  next: readonly FlattenedSchemaEntry[],
+): readonly SchemaChange[] {
   const was = new Map(old.map((part) => [part.key, part]));
   const is = new Set(next.map(({ key }) => key));
   return [
@@ -79,7 +82,7 @@ export function diffSchemaFields(old: readonly OutlineEntry[], next: readonly Ou
   ];
 }
 
-function changed(was: OutlineEntry, is: OutlineEntry): readonly SchemaChange[] {
+function changed(was: FlattenedSchemaEntry, is: FlattenedSchemaEntry): readonly SchemaChange[] {
   const renamed = was.name === is.name ? [] : [change('changed', `${was.name} was renamed to ${is.name}`)];
   if (was.text === is.text) return renamed;
   const isOtherUnit = was.unit !== is.unit && was.unit !== null && is.unit !== null;

@@ -1,7 +1,7 @@
 // Parses an Avro, Protobuf or JSON schema. Pure.
 
 import { JsonParseError } from '../../serde/json/json-tree.ts';
-import { throwInvalidSchemaOnStackOverflow } from '../../serde/schemas/invalid-schema.ts';
+import { withSchemaStackOverflowGuard } from '../../serde/schemas/invalid-schema.ts';
 import { parseAvro } from './avro/avro-schema.ts';
 import { parseJsonSchema } from './json-schema/json-schema.ts';
 import { parseProtobuf } from './protobuf/protobuf-schema.ts';
@@ -10,7 +10,7 @@ import { InvalidSchema, type ParsedSchema, type ParseOptions, type SchemaType } 
 /** Parses a schema of the given type. Throws InvalidSchema if the text is not a valid schema. */
 export function parseSchema(type: SchemaType, text: string, options: ParseOptions): ParsedSchema {
   try {
-    return guarded(throwInvalidSchemaOnStackOverflow(() => parsers[type](text, options)));
+    return guarded(withSchemaStackOverflowGuard(() => parsers[type](text, options)));
   } catch (error) {
     if (error instanceof JsonParseError)
       throw new InvalidSchema(`it is not valid JSON: ${error.message}`, { cause: error });
@@ -28,13 +28,13 @@ function guarded(schema: ParsedSchema): ParsedSchema {
   const wrapper: ParsedSchema = {
     type: schema.type,
     canonical: schema.canonical,
-    normalized: () => throwInvalidSchemaOnStackOverflow(() => schema.normalized()),
-    formatted: (format) => throwInvalidSchemaOnStackOverflow(() => schema.formatted(format)),
-    comparisonKey: () => throwInvalidSchemaOnStackOverflow(() => schema.comparisonKey()),
-    standalone: () => throwInvalidSchemaOnStackOverflow(() => schema.standalone()),
-    outline: () => throwInvalidSchemaOnStackOverflow(() => schema.outline()),
+    normalized: () => withSchemaStackOverflowGuard(() => schema.normalized()),
+    formatted: (format) => withSchemaStackOverflowGuard(() => schema.formatted(format)),
+    comparisonKey: () => withSchemaStackOverflowGuard(() => schema.comparisonKey()),
+    standalone: () => withSchemaStackOverflowGuard(() => schema.standalone()),
+    outline: () => withSchemaStackOverflowGuard(() => schema.outline()),
     incompatibilities: (writer, isLenient) =>
-      throwInvalidSchemaOnStackOverflow(() => schema.incompatibilities(originals.get(writer) ?? writer, isLenient)),
+      withSchemaStackOverflowGuard(() => schema.incompatibilities(originals.get(writer) ?? writer, isLenient)),
   };
   originals.set(wrapper, schema);
   return wrapper;

@@ -1,6 +1,6 @@
 // Defines the interface that parsed Avro, Protobuf and JSON schemas share.
 
-import type { OutlineEntry } from './outline.ts';
+import type { FlattenedSchemaEntry } from './outline.ts';
 
 export { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 
@@ -56,7 +56,7 @@ export type ParsedSchema = {
    */
   standalone(): string;
   /** Returns a flat list of the schema's fields. */
-  outline(): readonly OutlineEntry[];
+  outline(): readonly FlattenedSchemaEntry[];
   /** Returns the reasons why this schema cannot read data written with `writer`, which must have the same format. */
   incompatibilities(writer: ParsedSchema, isLenient: boolean): readonly Incompatibility[];
 };

@@ -5,7 +5,7 @@ import { createValueGenerator } from '../../serde/generator/value-generator.ts';
 import { printJson } from '../../serde/json/json-tree.ts';
 import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
 import { createMessageWriter, encodeJsonText, type WriterSchema } from '../../serde/schemas/message-writer.ts';
-import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
+import { buildSchemaWithReferenceChain, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { listSchemaFields } from '../formats/outline.ts';
 import { startHttpServer } from './http/http-server.ts';
 import { dispatchRequest } from './http/routes.ts';
@@ -114,7 +114,7 @@ test.each(['AVRO', 'PROTOBUF', 'JSON'] as const)(
   'causes no internal error for a %s schema with 5,000 types, each referring to the next',
   async (kind) => {
     for (const length of [5000, 5001]) {
-      const { body } = await register(`chain-${kind}`, kind, buildChainedTypesSchema(kind, length));
+      const { body } = await register(`chain-${kind}`, kind, buildSchemaWithReferenceChain(kind, length));
       expect(body).toMatch(/"id":\d+|40901|42201.*a chain that is too long/);
     }
   },
@@ -128,7 +128,7 @@ test('rejects an Avro default value that would expand infinitely', async () => {
 test.each(['AVRO', 'JSON'] as const)(
   'limits the field list of a %s schema whose nested types would expand to 2^40 fields',
   async (kind) => {
-    await register(`paths-${kind}`, kind, buildChainedTypesSchema(kind, 40, 2));
+    await register(`paths-${kind}`, kind, buildSchemaWithReferenceChain(kind, 40, 2));
     expect(latest(`paths-${kind}`).fields().length).toBeLessThan(5000);
   },
 );

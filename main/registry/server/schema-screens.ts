@@ -3,7 +3,7 @@
 import type {
   ExportedSchema,
   SchemaChangeView,
-  SchemaForReading,
+  SchemaForDecoding,
   SchemaVersionView,
   SubjectView,
 } from '../../contract/endpoints/schemas.ts';
@@ -82,7 +82,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
       await logged.write(() => deleteSubject(state, subject, false));
       return null;
     },
-    'schemas.byIds': ({ ids }) => ids.flatMap((id): readonly SchemaForReading[] => forReading(id)),
+    'schemas.byIds': ({ ids }) => ids.flatMap((id): readonly SchemaForDecoding[] => forReading(id)),
     'schemas.byGuids': ({ guids }) =>
       guids.flatMap((guid) =>
         registry
@@ -128,12 +128,12 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     return diffSchemaFields(registry.parsed(old).outline(), registry.parsed(next).outline());
   }
 
-  function forReading(id: number): readonly SchemaForReading[] {
+  function forReading(id: number): readonly SchemaForDecoding[] {
     const [version] = state.withId('.', id);
     return version === undefined ? [] : [readingView(version)];
   }
 
-  function readingView(schema: SchemaVersion): SchemaForReading {
+  function readingView(schema: SchemaVersion): SchemaForDecoding {
     const { id, schemaType: kind, subject, version } = schema;
     return { id, kind, text: registry.parsed(schema).standalone(), subject, version };
   }

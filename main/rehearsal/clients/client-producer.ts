@@ -7,7 +7,7 @@ import { pollUntil } from '../../cluster/client/poll-until.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { BatchBuilder, type NewRecord, type NewRecordHeader } from '../../wire/records/batch-builder.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { waitAtMost } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProducerSettings } from './producer-presets.ts';
@@ -65,7 +65,7 @@ export class BatchingProducer {
 
   /** Fetches the metadata of the topics. Throws if no broker responds or a topic does not exist. */
   async start(topics: readonly string[]): Promise<void> {
-    await prepareCompression(this.#options.settings.compressionType);
+    await loadCompressionCodec(this.#options.settings.compressionType);
     // Poll, because the metadata of a new topic takes a moment to reach every broker.
     await pollUntil(this.#options.runtime.clock, async () => {
       await this.#client.refresh(topics);

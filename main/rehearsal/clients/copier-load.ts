@@ -11,7 +11,7 @@ import { Copier, parseSourcePartitionAndOffset, type CopierOptions } from './cop
 export type CopierOutputCounts = { readonly copies: number; readonly lost: number; readonly duplicated: number };
 
 /** An input record and the offsets of its copies in the output. */
-export type InputRecordCopies = {
+export type InputRecordWithOutputOffsets = {
   readonly partition: number;
   readonly offset: number;
   readonly copies: readonly number[];
@@ -40,7 +40,7 @@ export class CopierWorkload {
    * Each record of the input topic, with the offsets of its copies in the output topic. Empty until `countCopies` has
    * run.
    */
-  copiesByInput: readonly InputRecordCopies[] = [];
+  copiesByInput: readonly InputRecordWithOutputOffsets[] = [];
 
   constructor(options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>) {
     this.#options = options;

@@ -5,7 +5,7 @@ import type { ClientTimelineEvent, ProducerSample } from '../../contract/drill-v
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Random, Runtime, Timer } from '../../runtime/runtime.ts';
 import { BatchingProducer, type ProducerEvent } from './client-producer.ts';
-import { formatRecordName, type HistoryEvent } from '../delivery-checks/history.ts';
+import { formatRecordIdPrefix, type HistoryEvent } from '../delivery-checks/history.ts';
 import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
 import { createKeyGenerator, type KeyGenerator, stripHotKeySuffix } from './keys.ts';
 
@@ -28,7 +28,7 @@ export type SentRecord = {
   isRefused: boolean;
 };
 
-export type ClientTimelineEventInput = Omit<ClientTimelineEvent, 'count' | 'untilMs'>;
+export type NewClientTimelineEvent = Omit<ClientTimelineEvent, 'count' | 'untilMs'>;
 
 export type PacedProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -37,7 +37,7 @@ export type PacedProducerOptions = {
   readonly plan: ProducerPlan;
   readonly topic: string;
   readonly history: HistoryEvent[];
-  addMark(mark: ClientTimelineEventInput): void;
+  addMark(mark: NewClientTimelineEvent): void;
 };
 
 const tickMs = 10;
@@ -230,7 +230,7 @@ export class PacedProducer {
     const { plan, topic, history } = this.#options;
     const number = this.sentRecords.length;
     const name = { producer: plan.name, number };
-    const value = Buffer.from(formatRecordName(name).padEnd(plan.valueBytes, '.'), 'latin1');
+    const value = Buffer.from(formatRecordIdPrefix(name).padEnd(plan.valueBytes, '.'), 'latin1');
     const sentMs = this.#nowMs;
     const key = this.#nextKey();
     const sentRecord: SentRecord = {

@@ -6,12 +6,12 @@ import { ClusterError, requireOk } from '../../cluster/cluster-error.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { findCodecToLoad } from '../../wire/records/validation.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { parseRecordName, type FinalLog, type StoredRecord } from '../delivery-checks/history.ts';
+import { parseRecordIdPrefix, type FinalLog, type StoredRecord } from '../delivery-checks/history.ts';
 
 const earliest = -2;
 const latest = -1;
@@ -29,7 +29,7 @@ export async function readRecordIds(
   fromOffset: number,
 ): Promise<{ names: StoredRecord[]; nextOffset: number }> {
   const codec = findCodecToLoad(records);
-  if (codec !== null) await prepareCompression(codec);
+  if (codec !== null) await loadCompressionCodec(codec);
   const names: StoredRecord[] = [];
   let nextOffset = fromOffset;
   for (const batch of iterateBatches(records)) {
@@ -38,7 +38,7 @@ export async function readRecordIds(
     const cursor = new RecordCursor(batch);
     while (cursor.next()) {
       if (cursor.offset < fromOffset) continue;
-      const name = parseRecordName(cursor.value()?.toString('latin1', 0, recordIdBytesMax) ?? '');
+      const name = parseRecordIdPrefix(cursor.value()?.toString('latin1', 0, recordIdBytesMax) ?? '');
       if (name !== null) names.push({ ...name, offset: cursor.offset, leaderEpoch: batch.partitionLeaderEpoch });
     }
   }

@@ -6,7 +6,7 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ErrorCode, errorName, isRetriable } from '../../wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../wire/protocol/messages/fetch.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import { forEachBatch } from '../../wire/records/record-batch.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -30,7 +30,7 @@ export async function readTopic(
   topic: string,
   visit: TopicRecordVisitor,
 ): Promise<readonly number[]> {
-  await prepareCompression();
+  await loadCompressionCodec();
   await client.refresh([topic]);
   const partitions = client.topic(topic)?.partitions ?? [];
   const ends: number[] = [];

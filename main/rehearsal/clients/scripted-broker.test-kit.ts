@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
-import { route } from '../../wire/net/route.ts';
+import { defineRoute } from '../../wire/net/route.ts';
 import { RpcServer } from '../../wire/net/server.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
@@ -13,9 +13,9 @@ import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
 import type { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 
-export type ArrivedBatch = { partition: number; sequence: number; epoch: number; values: string[]; atMs: number };
+export type ReceivedBatch = { partition: number; sequence: number; epoch: number; values: string[]; atMs: number };
 /** Returns the error code for the n-th batch, or null to append it. */
-export type ProduceErrorCallback = (number: number, batch: ArrivedBatch) => number | null;
+export type ProduceErrorCallback = (number: number, batch: ReceivedBatch) => number | null;
 
 export type ScriptedBrokerOptions = {
   readonly node: number;
@@ -44,8 +44,8 @@ export function scriptedBrokerAddress(node: number): { host: string; port: numbe
 export async function startScriptedBroker(world: SimulatedWorld, options: ScriptedBrokerOptions) {
   const { node, nodes, script = () => null } = options;
   const leader = options.leader ?? (() => ({ leaderId: node, leaderEpoch: 3 }));
-  const arrived: ArrivedBatch[] = [];
-  const log: ArrivedBatch[] = [];
+  const arrived: ReceivedBatch[] = [];
+  const log: ReceivedBatch[] = [];
   const metadataRequestedAtMs: number[] = [];
   const { clock, network } = world.runtimeFor(node);
   const server: RpcServer = new RpcServer({
@@ -55,7 +55,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
     listener: 'client',
     onProblem: (problem) => expect.unreachable(JSON.stringify(problem)),
     routes: [
-      route(
+      defineRoute(
         apiVersionsApi,
         {},
         createApiVersionsHandler({
@@ -63,7 +63,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
           features: () => ({ supported: [], finalized: [], finalizedEpoch: -1 }),
         }),
       ),
-      route(metadataApi, {}, () => {
+      defineRoute(metadataApi, {}, () => {
         metadataRequestedAtMs.push(world.nowMs);
         const partitions = [0, 1, 2].map((partitionIndex) => ({ partitionIndex, ...leader() }));
         return {
@@ -75,8 +75,8 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
               : [{ name: 'orders', topicId, partitions }],
         };
       }),
-      route(initProducerIdApi, {}, () => ({ producerId: 77, producerEpoch: 0 })),
-      route(produceApi, { isPipelined: true }, (_context, request) => {
+      defineRoute(initProducerIdApi, {}, () => ({ producerId: 77, producerEpoch: 0 })),
+      defineRoute(produceApi, { isPipelined: true }, (_context, request) => {
         const partitionResponses = (request.topicData[0]?.partitionData ?? []).map(({ index, records }) => {
           const batch = read(index, records as Buffer, world.nowMs);
           arrived.push(batch);
@@ -93,7 +93,7 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
   return { arrived, log, metadataRequestedAtMs };
 }
 
-function read(partition: number, records: Buffer, atMs: number): ArrivedBatch {
+function read(partition: number, records: Buffer, atMs: number): ReceivedBatch {
   const batch = new RecordBatch(Buffer.from(records));
   expect(batch.isValid).toBe(true);
   const values = [...readBatchRecords(batch)].map((record) => String(record.value));

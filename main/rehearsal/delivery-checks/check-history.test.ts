@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from './check-history.ts';
 import {
-  parseRecordName,
-  formatRecordName,
+  parseRecordIdPrefix,
+  formatRecordIdPrefix,
   type FinalLog,
   type ClientHistory,
   type HistoryEvent,
@@ -367,11 +367,11 @@ describe('deleted records, compaction and group ownership', () => {
 });
 
 it("parseRecordName reads the producer name and record number that formatRecordName puts in a record's value", () => {
-  expect(parseRecordName(`${formatRecordName({ producer: 'p', number: 12 })}padding`)).toEqual({
+  expect(parseRecordIdPrefix(`${formatRecordIdPrefix({ producer: 'p', number: 12 })}padding`)).toEqual({
     producer: 'p',
     number: 12,
   });
-  expect(parseRecordName('something else')).toBeNull();
+  expect(parseRecordIdPrefix('something else')).toBeNull();
 });
 
 it('an idempotent retry acknowledged by a later leader does not count as two leaders in one epoch', () => {

@@ -11,15 +11,15 @@ import {
   type HistoryEventOfType,
   type FinalLog,
   type ClientHistory,
-  type HistoryCounts,
-  type HistoryReport,
+  type DeliveryCheckCounts,
+  type DeliveryCheckReport,
   type DeliveryViolationKind,
-  type HistoryViolation,
+  type DeliveryViolation,
   type ProducerDeliverySettings,
   type StoredRecord,
   type TopicPartition,
 } from './history.ts';
-import { checkDeletionCompactionAndOwnership } from './check-topics.ts';
+import { checkLogCleanupAndAssignments } from './check-topics.ts';
 import { checkTransactions } from './check-transactions.ts';
 import { isLossPermitted, classifyLoss, type LossClassification } from './loss-excuse.ts';
 
@@ -28,7 +28,7 @@ export const violationCountMax = 100;
 /** The record that was read at an offset, with the time and leader epoch of the read that first returned it. */
 type Seen = { readonly name: string; readonly atMs: number; readonly leaderEpoch: number | null };
 
-export function checkHistory(history: ClientHistory): HistoryReport {
+export function checkHistory(history: ClientHistory): DeliveryCheckReport {
   return new HistoryCheck(history).run();
 }
 
@@ -38,7 +38,7 @@ class HistoryCheck {
   readonly #history: ClientHistory;
   readonly #producers: Map<string, ProducerDeliverySettings>;
   readonly #logs: Map<string, FinalLog>;
-  readonly #violations: HistoryViolation[] = [];
+  readonly #violations: DeliveryViolation[] = [];
   #violationCount = 0;
   readonly #counts = {
     sent: 0,
@@ -55,7 +55,7 @@ class HistoryCheck {
     read: 0,
     commits: 0,
     transactions: { committed: 0, aborted: 0, unknown: 0 },
-  } satisfies HistoryCounts;
+  } satisfies DeliveryCheckCounts;
 
   constructor(history: ClientHistory) {
     this.#history = history;
@@ -63,7 +63,7 @@ class HistoryCheck {
     this.#logs = new Map(history.logs.map((each) => [formatTopicPartition(each), each]));
   }
 
-  run(): HistoryReport {
+  run(): DeliveryCheckReport {
     const { events, logs } = this.#history;
     const sent = new Set<string>();
     for (const event of events) {
@@ -78,7 +78,7 @@ class HistoryCheck {
     for (const event of events) if (event.type === 'transaction') this.#counts.transactions[event.outcome]++;
     const report = this.#violation.bind(this);
     checkTransactions(this.#history, report);
-    checkDeletionCompactionAndOwnership(this.#history, report);
+    checkLogCleanupAndAssignments(this.#history, report);
     return { counts: this.#counts, violations: this.#violations, violationCount: this.#violationCount };
   }
 

@@ -9,11 +9,11 @@ import {
   type HistoryEventOfType,
   type FinalLog,
   type ClientHistory,
-  type HistoryViolationCallback,
+  type DeliveryViolationCallback,
 } from './history.ts';
 import { isLossPermitted } from './loss-excuse.ts';
 
-export function checkDeletionCompactionAndOwnership(history: ClientHistory, report: HistoryViolationCallback): void {
+export function checkLogCleanupAndAssignments(history: ClientHistory, report: DeliveryViolationCallback): void {
   checkLogStarts(history, report);
   for (const log of history.logs) if (log.isCompacted) checkKeys(log, history, report);
   checkOwners(history, report);
@@ -23,7 +23,7 @@ export function checkDeletionCompactionAndOwnership(history: ClientHistory, repo
 /**
  * Checks that no fetch reports a log start offset below a DeleteRecords that was acknowledged before the fetch started.
  */
-function checkLogStarts(history: ClientHistory, report: HistoryViolationCallback): void {
+function checkLogStarts(history: ClientHistory, report: DeliveryViolationCallback): void {
   const deleted = new Map<string, HistoryEventOfType<'recordsDeleted'>[]>();
   for (const event of history.events) {
     if (event.type !== 'recordsDeleted') continue;
@@ -66,7 +66,7 @@ function tookPartInDeletion(
  * Checks that compaction kept the latest record of each key, among those acknowledged with acks=all. Such a record may
  * be missing only if a newer one replaced it or Kafka permits the loss.
  */
-function checkKeys(log: FinalLog, history: ClientHistory, report: HistoryViolationCallback): void {
+function checkKeys(log: FinalLog, history: ClientHistory, report: DeliveryViolationCallback): void {
   const newest = new Map<string, number>();
   for (const { key, offset } of log.records) {
     if (key !== undefined) newest.set(key, Math.max(offset, newest.get(key) ?? -1));
@@ -93,7 +93,7 @@ function checkKeys(log: FinalLog, history: ClientHistory, report: HistoryViolati
   }
 }
 
-function checkOwners(history: ClientHistory, report: HistoryViolationCallback): void {
+function checkOwners(history: ClientHistory, report: DeliveryViolationCallback): void {
   const owners = new Map<string, HistoryEventOfType<'owned'>>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
@@ -127,7 +127,7 @@ function mayBeRecreated({ group, atMs }: HistoryEventOfType<'owned'>, { events }
  * Checks that no member still holds a partition after it was assigned to another member. Only events from the same
  * coordinator are compared, because a former coordinator may still accept the previous owner's heartbeats.
  */
-function checkHolders(history: ClientHistory, report: HistoryViolationCallback): void {
+function checkHolders(history: ClientHistory, report: DeliveryViolationCallback): void {
   const owners = new Map<string, HistoryEventOfType<'owned'>[]>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;

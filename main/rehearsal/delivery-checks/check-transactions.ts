@@ -9,13 +9,13 @@ import {
   formatTopicPartition,
   type FinalLog,
   type ClientHistory,
-  type HistoryViolationCallback,
+  type DeliveryViolationCallback,
   type TransactionEvent,
   type TransactionOutputRecord,
 } from './history.ts';
 import { isLossPermitted, mayHaveLostRecords } from './loss-excuse.ts';
 
-export function checkTransactions(history: ClientHistory, report: HistoryViolationCallback): void {
+export function checkTransactions(history: ClientHistory, report: DeliveryViolationCallback): void {
   checkEpochs(history, report);
   const transactions = history.events.filter((event) => event.type === 'transaction');
   if (transactions.length === 0) return;
@@ -36,7 +36,7 @@ type Facts = {
   readonly history: ClientHistory;
   readonly logs: ReadonlyMap<string, FinalLog>;
   readonly visible: ReadonlySet<string>;
-  readonly report: HistoryViolationCallback;
+  readonly report: DeliveryViolationCallback;
 };
 
 function checkOne(event: TransactionEvent, { history, logs, visible, report }: Facts): void {
@@ -76,7 +76,7 @@ function mayStayOpen(topic: string, history: ClientHistory): boolean {
  * Checks that each new producer instance of a transactional id gets an unused producer epoch. A reused epoch would not
  * fence the previous instance.
  */
-function checkEpochs(history: ClientHistory, report: HistoryViolationCallback): void {
+function checkEpochs(history: ClientHistory, report: DeliveryViolationCallback): void {
   // A coordinator that lost part of its log may reuse epochs.
   if (mayHaveLostRecords(transactionsTopic, history)) return;
   const holders = new Map<string, string>();
@@ -97,7 +97,7 @@ function checkEpochs(history: ClientHistory, report: HistoryViolationCallback): 
 function checkReads(
   history: ClientHistory,
   transactions: readonly TransactionEvent[],
-  report: HistoryViolationCallback,
+  report: DeliveryViolationCallback,
 ): void {
   const aborted = new Set<string>();
   for (const { outcome, records } of transactions) {
@@ -157,7 +157,7 @@ function checkOffsets(
   log: FinalLog,
   committed: number,
   copies: ReadonlyMap<number, TransactionOutputRecord>,
-  report: HistoryViolationCallback,
+  report: DeliveryViolationCallback,
 ): void {
   for (const { offset } of log.records) {
     if (offset < committed && !copies.has(offset)) {

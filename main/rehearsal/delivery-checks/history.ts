@@ -187,7 +187,7 @@ export type IsrSnapshot = TopicPartition & {
 };
 
 /** A power loss, in which a broker's disk lost its unsynced data. Killing a process loses no data. */
-export type DiskLoss = { readonly atMs: number; readonly broker: number };
+export type UnsyncedDataLoss = { readonly atMs: number; readonly broker: number };
 
 /**
  * A broker's registration after an unclean shutdown. Under KIP-966, this removes the broker from the ISR and the
@@ -204,7 +204,7 @@ export type ClientHistory = {
    * may lose data. If the list is empty, no loss of an acks=all record is excused.
    */
   readonly inSync: readonly IsrSnapshot[];
-  readonly diskLosses: readonly DiskLoss[];
+  readonly diskLosses: readonly UnsyncedDataLoss[];
   /**
    * The unclean shutdowns. Each `atMs` is when the broker registered again. Set this field only if `inSync` has a
    * snapshot for every partition change, because the checker then relies on a complete ISR history.
@@ -244,9 +244,9 @@ export type DeliveryViolationKind =
   | 'epoch-given-twice'
   | 'offsets-apart';
 
-export type HistoryViolation = TopicPartition & { readonly rule: DeliveryViolationKind; readonly message: string };
+export type DeliveryViolation = TopicPartition & { readonly rule: DeliveryViolationKind; readonly message: string };
 
-export type HistoryCounts = {
+export type DeliveryCheckCounts = {
   readonly sent: number;
   readonly acknowledged: number;
   readonly failed: number;
@@ -287,16 +287,16 @@ export type HistoryCounts = {
 
 export type HistoryEventOfType<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 
-export type HistoryViolationCallback = (
+export type DeliveryViolationCallback = (
   rule: DeliveryViolationKind,
   topicPartition: TopicPartition,
   message: string,
 ) => void;
 
-export type HistoryReport = {
-  readonly counts: HistoryCounts;
+export type DeliveryCheckReport = {
+  readonly counts: DeliveryCheckCounts;
   /** The first `violationCountMax` violations. `violationCount` is the total. */
-  readonly violations: readonly HistoryViolation[];
+  readonly violations: readonly DeliveryViolation[];
   readonly violationCount: number;
 };
 
@@ -304,11 +304,11 @@ export const formatTopicPartition = ({ topic, partition }: TopicPartition): stri
 export const recordIdToString = ({ producer, number }: SentRecordId): string => `${producer}#${number}`;
 
 /** Formats a record's id, such as `checkout#12;`, for the start of the record's value. */
-export function formatRecordName({ producer, number }: SentRecordId): string {
+export function formatRecordIdPrefix({ producer, number }: SentRecordId): string {
   return `${producer}#${number};`;
 }
 
-export function parseRecordName(text: string): SentRecordId | null {
+export function parseRecordIdPrefix(text: string): SentRecordId | null {
   const match = /^([^#;]+)#(\d+);/.exec(text);
   return match === null ? null : { producer: match[1] ?? '', number: Number(match[2]) };
 }

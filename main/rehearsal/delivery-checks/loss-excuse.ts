@@ -3,7 +3,7 @@
 // - All in-sync replicas shut down uncleanly, and an unclean election followed (KIP-966).
 // - The topic allows unclean elections, and one took place.
 
-import type { DiskLoss, ClientHistory, IsrSnapshot } from './history.ts';
+import type { UnsyncedDataLoss, ClientHistory, IsrSnapshot } from './history.ts';
 
 type GuaranteedWrite = {
   readonly topic: string;
@@ -31,7 +31,7 @@ export type LossClassification =
   | 'unclean-election';
 
 type Facts = Pick<ClientHistory, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
-type Step = { readonly atMs: number; readonly fact: IsrSnapshot | null; readonly end: DiskLoss | null };
+type Step = { readonly atMs: number; readonly fact: IsrSnapshot | null; readonly end: UnsyncedDataLoss | null };
 
 export function isLossPermitted(write: GuaranteedWrite, facts: Facts): boolean {
   return classifyLoss(write, facts) !== 'violation';
@@ -64,7 +64,7 @@ export function mayHaveLostRecords(topic: string, facts: Facts): boolean {
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
 }
 
-function inOrder(write: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: readonly DiskLoss[]): Step[] {
+function inOrder(write: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: readonly UnsyncedDataLoss[]): Step[] {
   return [
     ...facts.map((fact) => ({ atMs: fact.atMs, fact, end: null })),
     ...ends.filter((end) => end.atMs > write.atMs).map((end) => ({ atMs: end.atMs, fact: null, end })),

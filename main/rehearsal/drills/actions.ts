@@ -10,17 +10,17 @@ import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillAction, BrokerActionKind, DrillPlan, NetworkFaultPeer } from './drill-plan.ts';
 import { removeLeftoverDrillTopic } from './earlier-run.ts';
-import type { TrackedDrillEnvironment } from './run-changes.ts';
+import type { DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import type { BrokerRole } from './roles.ts';
-import { injectFaultOnProgramRequest } from './disturb-step.ts';
+import { injectFaultWhenProgramSends } from './disturb-step.ts';
 
-export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
+export type DrillActionResult = { readonly detail: string; readonly brokerId: number | null };
 
-/** The actions that `performAction` handles. */
+/** The actions that `performDrillAction` handles. */
 export type ClusterOrClientAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' | 'measure' }>;
 
-export type ActionContext = {
-  readonly world: TrackedDrillEnvironment;
+export type DrillActionContext = {
+  readonly world: DrillEnvironmentWithChangeTracker;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
   /**
@@ -30,7 +30,10 @@ export type ActionContext = {
   resolve(role: BrokerRole): number;
 };
 
-export async function performAction(action: ClusterOrClientAction, context: ActionContext): Promise<ActionResult> {
+export async function performDrillAction(
+  action: ClusterOrClientAction,
+  context: DrillActionContext,
+): Promise<DrillActionResult> {
   const { world, resolve } = context;
   switch (action.kind) {
     case 'broker': {
@@ -59,14 +62,14 @@ export async function performAction(action: ClusterOrClientAction, context: Acti
   }
 }
 
-function peerOf(peer: NetworkFaultPeer, { resolve }: ActionContext): FaultPeer {
+function peerOf(peer: NetworkFaultPeer, { resolve }: DrillActionContext): FaultPeer {
   return typeof peer === 'string' ? peer : resolve(peer);
 }
 
 async function actOnBroker(
   verb: BrokerActionKind,
   brokerId: number,
-  { control }: TrackedDrillEnvironment,
+  { control }: DrillEnvironmentWithChangeTracker,
 ): Promise<void> {
   switch (verb) {
     case 'powerLoss':
@@ -83,7 +86,10 @@ async function actOnBroker(
   }
 }
 
-async function heal(brokerId: number | null, { control, own }: TrackedDrillEnvironment): Promise<ActionResult> {
+async function heal(
+  brokerId: number | null,
+  { control, own }: DrillEnvironmentWithChangeTracker,
+): Promise<DrillActionResult> {
   const faults = control.listFaults().filter((each) => brokerId === null || each.fault.brokerId === brokerId);
   for (const { id } of faults) await control.clearFault(id);
   const frozen = own.frozen.filter((id) => (brokerId ?? id) === id);
@@ -93,8 +99,11 @@ async function heal(brokerId: number | null, { control, own }: TrackedDrillEnvir
 
 type LoadAction = Exclude<ClusterOrClientAction, { kind: 'broker' | 'fault' | 'dropMessages' | 'heal' }>;
 
-async function actOnLoad(action: LoadAction, { world, client, clients }: ActionContext): Promise<ActionResult> {
-  const resultWithDetail = (detail: string): ActionResult => ({ detail, brokerId: null });
+async function actOnLoad(
+  action: LoadAction,
+  { world, client, clients }: DrillActionContext,
+): Promise<DrillActionResult> {
+  const resultWithDetail = (detail: string): DrillActionResult => ({ detail, brokerId: null });
   switch (action.kind) {
     case 'startProducer':
       await clients.startProducer(action.producer);
@@ -172,7 +181,7 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
       program.feed.flow();
       return 'processing records';
     case 'disturb':
-      return injectFaultOnProgramRequest(program, action);
+      return injectFaultWhenProgramSends(program, action);
   }
 }
 
@@ -197,7 +206,7 @@ async function actOnCopier(
  */
 export async function createDrillTopics(
   plan: DrillPlan,
-  { world, client, resolve }: Pick<ActionContext, 'world' | 'client' | 'resolve'>,
+  { world, client, resolve }: Pick<DrillActionContext, 'world' | 'client' | 'resolve'>,
   onMade: (topicId: string) => void,
 ): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>();

@@ -3,8 +3,8 @@
 
 import type { ClusterView, JournalEvent, PartitionView } from '../../contract/views.ts';
 import { formatCount, formatDuration, plural } from '../timeline/format.ts';
-import type { PartitionName, WaitCondition } from './drill-plan.ts';
-import { resolveRole, type BrokerRole, type BrokerLookupContext } from './roles.ts';
+import type { DrillTopicPartition, WaitCondition } from './drill-plan.ts';
+import { resolveRoleToBrokerId, type BrokerRole, type BrokerRoleResolutionContext } from './roles.ts';
 
 /** A producer's counters and state, as read by `checkWaitCondition`. */
 export type ObservedProducerState = {
@@ -18,17 +18,17 @@ export type ObservedProducerState = {
 
 export type ObservedGroupState = { readonly consumed: number; lag(): number };
 
-export type CopierCounts = { readonly copied: number; readonly fenced: number };
+export type ObservedCopierState = { readonly copied: number; readonly fenced: number };
 
 export type ObservedSchemaRegistrations = { readonly acknowledged: readonly unknown[] };
 
-export type RunObservations = {
+export type DrillObservations = {
   readonly nowMs: number;
   readonly view: ClusterView;
-  readonly roles: BrokerLookupContext;
+  readonly roles: BrokerRoleResolutionContext;
   producer(name: string): ObservedProducerState | null;
   group(name: string): ObservedGroupState | null;
-  copier(name: string): CopierCounts | null;
+  copier(name: string): ObservedCopierState | null;
   registrar(name: string): ObservedSchemaRegistrations | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
   readonly lastFault: PreFaultSnapshot;
@@ -62,7 +62,7 @@ export function takePreFaultSnapshot(view: ClusterView, atMs: number): PreFaultS
 }
 
 /** Client counters that are all zero. Use them as the baseline to count records from the start of the run. */
-export const zeroClientCounters: ClientCounterSnapshot = {
+export const emptyClientCounters: ClientCounterSnapshot = {
   acknowledged: 0,
   failed: 0,
   refused: 0,
@@ -73,9 +73,9 @@ export const zeroClientCounters: ClientCounterSnapshot = {
 
 export function captureClientCounters(
   wait: WaitCondition,
-  facts: Pick<RunObservations, 'producer' | 'group' | 'copier' | 'registrar'>,
+  facts: Pick<DrillObservations, 'producer' | 'group' | 'copier' | 'registrar'>,
 ): ClientCounterSnapshot {
-  if (!('by' in wait)) return zeroClientCounters;
+  if (!('by' in wait)) return emptyClientCounters;
   const producer = facts.producer(wait.by);
   const group = facts.group(wait.by);
   return {
@@ -88,7 +88,7 @@ export function captureClientCounters(
   };
 }
 
-export function checkWaitCondition(wait: WaitCondition, facts: RunObservations): ConditionResult {
+export function checkWaitCondition(wait: WaitCondition, facts: DrillObservations): ConditionResult {
   switch (wait.kind) {
     case 'acknowledged':
     case 'failed': {
@@ -165,7 +165,7 @@ type StateWait = Exclude<
   }
 >;
 
-function checkState(wait: StateWait, facts: RunObservations): ConditionResult {
+function checkState(wait: StateWait, facts: DrillObservations): ConditionResult {
   const { view, lastFault } = facts;
   switch (wait.kind) {
     case 'newLeader': {
@@ -180,7 +180,7 @@ function checkState(wait: StateWait, facts: RunObservations): ConditionResult {
     }
     case 'leader': {
       const leader = partitionOf(facts, wait.of)?.leader ?? -1;
-      const wanted = resolveRole(wait.is, facts.roles);
+      const wanted = resolveRoleToBrokerId(wait.is, facts.roles);
       return { isMet: leader === wanted, seen: leader < 0 ? 'no leader' : `broker ${leader} leads` };
     }
     case 'newController': {
@@ -218,7 +218,7 @@ function checkState(wait: StateWait, facts: RunObservations): ConditionResult {
 
 function checkInSync(
   wait: Extract<WaitCondition, { kind: 'inSync' }>,
-  { view, roles }: RunObservations,
+  { view, roles }: DrillObservations,
 ): ConditionResult {
   const topic = roles.topicName(wait.topic);
   const partitions = view.partitions.filter(
@@ -237,9 +237,9 @@ function checkInSync(
 
 function checkBroker(
   wait: { kind: 'fenced' | 'unfenced' | 'ended'; who: BrokerRole },
-  { view, roles }: RunObservations,
+  { view, roles }: DrillObservations,
 ): ConditionResult {
-  const id = resolveRole(wait.who, roles);
+  const id = resolveRoleToBrokerId(wait.who, roles);
   const broker = view.brokers.find((each) => each.id === id);
   if (broker === undefined) return { isMet: false, seen: String(id) };
   const { registration, process } = broker;
@@ -251,7 +251,7 @@ function checkBroker(
   return { isMet, seen: `broker ${broker.id} is ${registration ?? 'not registered'}` };
 }
 
-function partitionOf({ view, roles }: RunObservations, name: PartitionName): PartitionView | undefined {
+function partitionOf({ view, roles }: DrillObservations, name: DrillTopicPartition): PartitionView | undefined {
   const topic = roles.topicName(name.topic);
   return view.partitions.find((each) => each.topic === topic && each.partition === name.partition);
 }

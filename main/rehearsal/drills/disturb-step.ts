@@ -11,7 +11,7 @@ import type { DrillAction } from './drill-plan.ts';
  * summary of lost and duplicated records. Throws ClusterError if a try is inconclusive, so that a drill cannot pass
  * without having tested anything.
  */
-export async function injectFaultOnProgramRequest(
+export async function injectFaultWhenProgramSends(
   program: ProgramUnderTest,
   { moment, isAtStart, tries, until }: Extract<DrillAction, { kind: 'disturb' }>,
 ): Promise<string> {

@@ -3,7 +3,7 @@
 
 import * as v from 'valibot';
 import { drillChartKinds } from '../../contract/drill-views.ts';
-import { drillCharactersMax } from '../../contract/drill-source.ts';
+import { drillFileCharactersMax } from '../../contract/drill-source.ts';
 import {
   configsSchema,
   positiveIntegerSchema,
@@ -14,7 +14,7 @@ import {
 } from './drill-values.ts';
 import { faultSteps, legacyFaultStepSchemas } from './fault-steps.ts';
 import { portSchema } from '../../contract/program-settings.ts';
-import { programFaultStepSchema, programSchema } from './program-schema.ts';
+import { disturbStepSchema, programUnderTestSchema } from './program-schema.ts';
 import { incidentCauseKinds } from '../../contract/incident-views.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../../serde/yaml/yaml-file.ts';
@@ -203,7 +203,7 @@ const actions = {
    * Injects a fault when a user's program sends a given Kafka request, then waits until the program processes records
    * again.
    */
-  disturb: programFaultStepSchema,
+  disturb: disturbStepSchema,
   killProgram: drillIdentifierSchema,
   /** Waits until the program processes new records from every partition. */
   programWorks: drillIdentifierSchema,
@@ -280,7 +280,7 @@ const question = v.strictObject({
   measure: v.string(),
 });
 
-export const drillSchema = v.pipe(
+export const drillFileSchema = v.pipe(
   v.strictObject({
     name: drillIdentifierSchema,
     title: v.string(),
@@ -317,7 +317,7 @@ export const drillSchema = v.pipe(
     producers: v.optional(v.record(drillIdentifierSchema, producer), {}),
     groups: v.optional(v.record(drillIdentifierSchema, group), {}),
     copiers: v.optional(v.record(drillIdentifierSchema, copier), {}),
-    programs: v.optional(v.record(drillIdentifierSchema, programSchema), {}),
+    programs: v.optional(v.record(drillIdentifierSchema, programUnderTestSchema), {}),
     registrars: v.optional(v.record(drillIdentifierSchema, registrar), {}),
     predict: v.optional(v.array(question), []),
     steps: v.pipe(v.array(step), v.minLength(1), v.maxLength(200)),
@@ -327,7 +327,7 @@ export const drillSchema = v.pipe(
   v.title('Highwater drill'),
 );
 
-export type DrillFile = v.InferOutput<typeof drillSchema>;
+export type DrillFile = v.InferOutput<typeof drillFileSchema>;
 export type DrillFileStep = DrillFile['steps'][number];
 export type DrillFileWaitCondition = v.InferOutput<typeof wait>;
 export type ExpectedValueOrRange = v.InferOutput<typeof bound>;
@@ -346,14 +346,14 @@ export class DrillFileError extends InvalidFileError {
 }
 
 /** The location of a value in a drill file, such as `['steps', 3, 'kill']`. */
-export type DrillFileYamlPath = YamlPath;
+export type DrillFileValuePath = YamlPath;
 
 /** Parses and validates a drill file. `where` names the file in errors. Throws DrillFileError. */
 export function parseDrillFile(source: string, where: string): ParsedYamlFile<DrillFile> {
   return parseYamlFile(source, {
-    schema: drillSchema,
+    schema: drillFileSchema,
     subject: 'a drill',
-    charactersMax: drillCharactersMax,
+    charactersMax: drillFileCharactersMax,
     toError: (problems) => new DrillFileError(where, problems),
   });
 }

@@ -13,14 +13,14 @@ import type { DrillPlan } from './drill-plan.ts';
 import { filterViewByTopics, mergeDrillProgress } from './drill-progress.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
-import type { EarlierRunLookup } from './earlier-run.ts';
+import type { EarlierDrillTopicLookup } from './earlier-run.ts';
 import { needsTemporaryCluster, type TemporaryCluster, type TemporaryClusterFactory } from './fresh-cluster.ts';
 import { DrillRunStore } from './run-store.ts';
 import { CreatedTopicTracker } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
-import { loadReplayPlayerScript } from './report/replay.ts';
+import { loadReportAnimationScript } from './report/replay.ts';
 import { renderHtmlReport } from './report/html-report.ts';
 import { renderJunitReport } from './report/junit-report.ts';
 
@@ -217,7 +217,7 @@ export class DrillService {
     return { runId };
   }
 
-  #earlierRuns(): EarlierRunLookup {
+  #earlierRuns(): EarlierDrillTopicLookup {
     return {
       wasCreatedByDrill: (topicId) => this.#createdTopics.has(topicId),
       hadTopic: (name) => this.#runStore.hadTopic(name),
@@ -245,7 +245,7 @@ export class DrillService {
       case 'html':
         return {
           fileName: `${runId}.html`,
-          text: renderHtmlReport(run, loadReplayPlayerScript(runtime.disk, catalogDirectory)),
+          text: renderHtmlReport(run, loadReportAnimationScript(runtime.disk, catalogDirectory)),
         };
       case 'json':
         return { fileName: `${runId}.json`, text: `${JSON.stringify(run, null, 1)}\n` };

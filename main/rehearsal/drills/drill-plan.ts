@@ -14,7 +14,7 @@ import type {
 import type { ExpectedValueOrRange, DrillFile } from './drill-file.ts';
 import type { BrokerRole } from './roles.ts';
 
-export type PartitionName = { readonly topic: string; readonly partition: number };
+export type DrillTopicPartition = { readonly topic: string; readonly partition: number };
 
 export type WaitCondition =
   | { readonly kind: 'acknowledged' | 'consumed' | 'failed'; readonly by: string; readonly more: number }
@@ -27,8 +27,8 @@ export type WaitCondition =
   | { readonly kind: 'well' | 'unwell'; readonly all: readonly WaitCondition[] }
   | { readonly kind: 'writesResume'; readonly by: string }
   | { readonly kind: 'writesStall'; readonly by: string; readonly forMs: number }
-  | { readonly kind: 'newLeader' | 'offline'; readonly of: PartitionName }
-  | { readonly kind: 'leader'; readonly of: PartitionName; readonly is: BrokerRole }
+  | { readonly kind: 'newLeader' | 'offline'; readonly of: DrillTopicPartition }
+  | { readonly kind: 'leader'; readonly of: DrillTopicPartition; readonly is: BrokerRole }
   | { readonly kind: 'newController' }
   | { readonly kind: 'inSync'; readonly topic: string; readonly partition: number | null; readonly size: number }
   | { readonly kind: 'fenced' | 'unfenced' | 'ended'; readonly who: BrokerRole }
@@ -38,7 +38,7 @@ export type WaitCondition =
   | { readonly kind: 'copierFenced'; readonly by: string }
   | { readonly kind: 'event'; readonly fields: Readonly<Record<string, unknown>> };
 
-export type WaitWithTimeout = { readonly wait: WaitCondition; readonly withinMs: number };
+export type WaitConditionWithTimeout = { readonly wait: WaitCondition; readonly withinMs: number };
 
 export type BrokerActionKind = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume' | 'powerLoss';
 
@@ -46,10 +46,10 @@ export type BrokerActionKind = 'kill' | 'stop' | 'start' | 'restart' | 'pause' |
 export type NetworkFaultPeer = BrokerRole | 'clients' | 'brokers';
 
 export type DrillAction =
-  | (WaitWithTimeout & { readonly kind: 'wait' })
+  | (WaitConditionWithTimeout & { readonly kind: 'wait' })
   | { readonly kind: 'pause'; readonly forMs: number }
   | { readonly kind: 'broker'; readonly verb: BrokerActionKind; readonly who: BrokerRole }
-  | { readonly kind: 'rollingRestart'; readonly between: WaitWithTimeout | null }
+  | { readonly kind: 'rollingRestart'; readonly between: WaitConditionWithTimeout | null }
   | {
       readonly kind: 'fault';
       readonly fault: FaultKind;
@@ -95,7 +95,7 @@ export type DrillAction =
     }
   | { readonly kind: 'killProgram' | 'programWorks'; readonly program: string }
   | { readonly kind: 'config'; readonly topic: string; readonly set: Readonly<Record<string, string>> }
-  | { readonly kind: 'elect'; readonly of: PartitionName; readonly isUnclean: boolean };
+  | { readonly kind: 'elect'; readonly of: DrillTopicPartition; readonly isUnclean: boolean };
 
 export type PlannedStep = {
   readonly action: DrillAction;

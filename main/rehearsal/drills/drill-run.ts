@@ -18,14 +18,14 @@ import { DrillClients } from './drill-clients.ts';
 import { areTopicsReady, listDisplayedTopics } from './drill-topics.ts';
 import type { DrillPlan, IncidentPlan, PlannedStep } from './drill-plan.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
-import { removeEarlierRunResources, type EarlierRunLookup } from './earlier-run.ts';
+import { removeEarlierRunResources, type EarlierDrillTopicLookup } from './earlier-run.ts';
 import { fetchProducerQuota } from './drill-admin.ts';
 import { isCauseRemoved } from './incident-cause.ts';
 import { IncidentMonitor } from './incident-watch.ts';
 import { OnCallSession } from '../incidents/on-call.ts';
-import { performRepair } from './repairs.ts';
+import { performIncidentRepair } from './repairs.ts';
 import { removeClientFreezeEvents } from '../incidents/incident-filter.ts';
-import { DrillChangeTracker, type TrackedDrillEnvironment } from './run-changes.ts';
+import { DrillChangeTracker, type DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import { DrillClock } from './run-clock.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
@@ -50,7 +50,7 @@ export type DrillRunOptions = {
    * Identifies the topics and groups that earlier runs left behind, so that this run can delete them first. Omitted on
    * a temporary cluster.
    */
-  readonly earlier?: EarlierRunLookup;
+  readonly earlier?: EarlierDrillTopicLookup;
   /**
    * Records the client quotas that this drill changes, so that they can be restored. Omitted if the cluster is deleted
    * after the drill.
@@ -92,7 +92,7 @@ class Aborted extends Error {
 
 export class DrillRun {
   readonly onCall: OnCallSession | null;
-  readonly #options: DrillRunOptions & { readonly world: TrackedDrillEnvironment };
+  readonly #options: DrillRunOptions & { readonly world: DrillEnvironmentWithChangeTracker };
   readonly #startedWallMs: number;
   readonly #clock: DrillClock;
   readonly #random: Random;
@@ -255,7 +255,7 @@ export class DrillRun {
       nowMs: () => Math.round(this.#clock.elapsedMs),
       addNote: (text) => this.#clients.addMark({ atMs: this.#clock.nowMs, client: 'on call', kind: 'note', text }),
       repair: (repair, place) =>
-        performRepair(repair, place, {
+        performIncidentRepair(repair, place, {
           control: world.control,
           clients: this.#clients,
           hasProcess: (id) => world.view().brokers.some((each) => each.id === id && each.pid !== null),

@@ -8,14 +8,14 @@ import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { parseSourcePartitionAndOffset } from '../clients/copier.ts';
-import { parseRecordName } from '../delivery-checks/history.ts';
+import { parseRecordIdPrefix } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
 /**
  * The saved information about topics that earlier drills created. It distinguishes their leftover topics, which may be
  * deleted, from the user's own.
  */
-export type EarlierRunLookup = {
+export type EarlierDrillTopicLookup = {
   wasCreatedByDrill(topicId: string): boolean;
   /** Whether the saved results of any earlier drill list a topic with this name. */
   hadTopic(name: string): boolean;
@@ -57,7 +57,7 @@ export async function removeEarlierRunResources(
     readonly prefix: string;
     readonly replaced: readonly string[];
     readonly groups: readonly GroupView[];
-    readonly earlier: EarlierRunLookup;
+    readonly earlier: EarlierDrillTopicLookup;
   },
 ): Promise<void> {
   await client.refresh(null);
@@ -97,5 +97,5 @@ async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: stri
 
 function isDrillRecord({ value }: RawMessageView): boolean {
   const text = Buffer.from(value ?? '', 'base64').toString('latin1');
-  return parseRecordName(text) !== null || parseSourcePartitionAndOffset(text) !== null;
+  return parseRecordIdPrefix(text) !== null || parseSourcePartitionAndOffset(text) !== null;
 }

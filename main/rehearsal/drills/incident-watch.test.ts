@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { areClientsHealthy } from '../../contract/incident-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { zeroClientCounters, type RunObservations } from './conditions.ts';
+import { emptyClientCounters, type DrillObservations } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
 import { IncidentMonitor } from './incident-watch.ts';
 import { DrillClock } from './run-clock.ts';
@@ -37,7 +37,7 @@ type Scenario = {
   readonly consumed?: (seconds: number) => number;
 };
 
-function factsAt(nowMs: number, seconds: number, scenario: Scenario): RunObservations {
+function factsAt(nowMs: number, seconds: number, scenario: Scenario): DrillObservations {
   const pendingMs = scenario.pendingMs?.(seconds) ?? 0;
   return {
     nowMs,
@@ -59,7 +59,7 @@ function factsAt(nowMs: number, seconds: number, scenario: Scenario): RunObserva
     copier: () => null,
     registrar: () => null,
     lastFault: { atMs: 0, leaders: new Map(), quorumEpoch: 0 },
-    baseline: zeroClientCounters,
+    baseline: emptyClientCounters,
     events: [],
   };
 }

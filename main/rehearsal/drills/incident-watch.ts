@@ -7,7 +7,7 @@ import {
   type IncidentReport,
   type OnCallView,
 } from '../../contract/incident-views.ts';
-import { checkWaitCondition, type RunObservations } from './conditions.ts';
+import { checkWaitCondition, type DrillObservations } from './conditions.ts';
 import type { IncidentPlan, WaitCondition } from './drill-plan.ts';
 import type { DrillClock } from './run-clock.ts';
 import { SymptomTracker } from '../incidents/symptoms.ts';
@@ -37,7 +37,7 @@ export class IncidentMonitor {
   #faultTargets: readonly string[] = [];
   /** How badly the clients are affected: 0 while they are healthy, otherwise 1 plus the consumer lag. */
   #severity = 0;
-  #observations: RunObservations | null = null;
+  #observations: DrillObservations | null = null;
   /**
    * The moment to report as the recovery if the fault was removed but the clients are still slow, as on an overloaded
    * machine. Null otherwise.
@@ -56,7 +56,7 @@ export class IncidentMonitor {
     this.#faultTargets = places;
   }
 
-  observe(facts: RunObservations): void {
+  observe(facts: DrillObservations): void {
     const { well } = this.#plan;
     this.#observations = facts;
     const isHealthy = checkWaitCondition({ kind: 'well', all: well }, facts).isMet;

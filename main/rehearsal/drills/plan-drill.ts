@@ -1,13 +1,13 @@
 // Converts a drill file into an executable plan: durations in milliseconds, one action per step, and validated names.
 
 import { incidentCauses } from '../../contract/incident-views.ts';
-import { DrillFileError, parseDrillFile, type DrillFileYamlPath, type DrillFileWaitCondition } from './drill-file.ts';
+import { DrillFileError, parseDrillFile, type DrillFileValuePath, type DrillFileWaitCondition } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
-import { DrillNameValidator, type DrillProblemReporter } from './planning/drill-names.ts';
-import { buildCopierPlans, planGroups, planProducers, buildProgramPlans, planTopics } from './planning/load.ts';
-import { stringifyConfigValues, type PlanningContext } from './planning/planning.ts';
-import { planSteps } from './planning/steps.ts';
-import { planWait } from './planning/waits.ts';
+import { DrillReferenceValidator, type DrillProblemReporter } from './planning/drill-names.ts';
+import { buildCopierPlans, planConsumerGroups, planProducers, buildProgramPlans, planTopics } from './planning/load.ts';
+import { stringifyConfigValues, type DrillPlanningContext } from './planning/planning.ts';
+import { planDrillSteps } from './planning/steps.ts';
+import { planWaitCondition } from './planning/waits.ts';
 import type { BrokerRole } from './roles.ts';
 
 /** Parses a drill file and converts it to a plan. Throws DrillFileError if the file is invalid. */
@@ -17,7 +17,7 @@ export function planDrill(text: string, where: string): DrillPlan {
   const problems: string[] = [];
   const problem: DrillProblemReporter = (path, message) =>
     void problems.push(`${located.at(path)}: ${path.join('.')}: ${message}`);
-  const names = new DrillNameValidator(file, problem);
+  const names = new DrillReferenceValidator(file, problem);
   const planning = { file, names, problem };
   const { cluster, predict, name, title, teaches, story, level, tags, registrars } = file;
   const plan: DrillPlan = {
@@ -36,13 +36,13 @@ export function planDrill(text: string, where: string): DrillPlan {
     configs: stringifyConfigValues(cluster.configs ?? {}),
     topics: planTopics(planning),
     producers: planProducers(planning),
-    groups: planGroups(planning),
+    groups: planConsumerGroups(planning),
     copiers: buildCopierPlans(planning),
     programs: buildProgramPlans(planning),
     registrars: Object.entries(registrars).map(([key, each]) => ({ ...each, name: key })),
     questions: predict,
     // Convert `steps` before `incident`: a step can define an alias for a broker, and `incident` may use that alias.
-    steps: planSteps(file.steps, ['steps'], planning),
+    steps: planDrillSteps(file.steps, ['steps'], planning),
     incident: planIncident(planning),
     expectations: Object.entries(file.expect).map(([measure, bound]) => ({ measure, bound })),
     source: text,
@@ -53,12 +53,12 @@ export function planDrill(text: string, where: string): DrillPlan {
   return plan;
 }
 
-function planIncident(planning: PlanningContext): IncidentPlan | null {
+function planIncident(planning: DrillPlanningContext): IncidentPlan | null {
   const { incident } = planning.file;
   if (incident === undefined) return null;
   const { cause, why, signals } = incident;
-  const conditions = (waits: readonly DrillFileWaitCondition[], path: DrillFileYamlPath) =>
-    waits.flatMap((wait, index) => planWait(wait, [...path, index], planning)?.wait ?? []);
+  const conditions = (waits: readonly DrillFileWaitCondition[], path: DrillFileValuePath) =>
+    waits.flatMap((wait, index) => planWaitCondition(wait, [...path, index], planning)?.wait ?? []);
   return {
     cause: cause.kind,
     at: [cause.at].flat().flatMap((at) => planCauseTarget(incidentCauses[cause.kind].at, at, planning.names) ?? []),
@@ -73,14 +73,14 @@ function planIncident(planning: PlanningContext): IncidentPlan | null {
         command,
       })),
     ),
-    cure: planSteps(incident.cure, ['incident', 'cure'], planning),
+    cure: planDrillSteps(incident.cure, ['incident', 'cure'], planning),
   };
 }
 
 function planCauseTarget(
   kind: 'broker' | 'topic' | 'client',
   at: string,
-  names: DrillNameValidator,
+  names: DrillReferenceValidator,
 ): BrokerRole | string | null {
   const path = ['incident', 'cause', 'at'];
   if (kind === 'broker') return names.role(at, path);

@@ -13,7 +13,7 @@ const topics = v.union([text, v.pipe(v.array(text), v.minLength(1))]);
  * The drill file settings for a user's program under test. Its commands and `env` may contain placeholders such as
  * `{bootstrap}` and `{registry}`.
  */
-export const programSchema = v.strictObject({
+export const programUnderTestSchema = v.strictObject({
   command,
   env: v.optional(v.record(v.string(), v.string()), {}),
   /** The working directory. Defaults to the directory in which the drill is run. */
@@ -57,7 +57,7 @@ export const programSchema = v.strictObject({
   restarts: v.optional(v.boolean(), true),
 });
 
-export const programFaultStepSchema = v.strictObject({
+export const disturbStepSchema = v.strictObject({
   program: text,
   by: v.picklist(probeFaultKinds),
   when: v.picklist(['before', 'after']),

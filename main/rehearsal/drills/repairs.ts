@@ -4,19 +4,19 @@
 import { faultKinds } from '../../core/fault-kinds.ts';
 import type { Fault } from '../../contract/views.ts';
 import type { RepairKind } from '../../contract/incident-views.ts';
-import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 import type { DrillClients } from './drill-clients.ts';
 
-export type RepairContext = {
-  readonly control: ClusterControl;
+export type IncidentRepairContext = {
+  readonly control: ClusterControlOperations;
   readonly clients: DrillClients;
   hasProcess(brokerId: number): boolean;
 };
 
-export async function performRepair(
+export async function performIncidentRepair(
   repair: RepairKind,
   target: string,
-  { control, clients, hasProcess: isThere }: RepairContext,
+  { control, clients, hasProcess: isThere }: IncidentRepairContext,
 ): Promise<void> {
   const brokerId = Number(target);
   switch (repair) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterView } from '../../contract/views.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { parseBrokerRole, resolveRole, type BrokerLookupContext } from './roles.ts';
+import { parseBrokerRole, resolveRoleToBrokerId, type BrokerRoleResolutionContext } from './roles.ts';
 
 test('resolves references such as "leader of orders-0" to broker ids, or returns the reason if none matches', () => {
   const broker = (id: number) => ({ id, process: 'running' });
@@ -12,7 +12,7 @@ test('resolves references such as "leader of orders-0" to broker ids, or returns
     partitions: [{ topic: 'drill-orders', partition: 0, leader: 2, replicas, inSyncReplicas: [2, 3] }],
     groups: [{ groupId: 'drill-billing', coordinator: 1 }],
   } as unknown as ClusterView;
-  const context: BrokerLookupContext = {
+  const context: BrokerRoleResolutionContext = {
     view,
     remembered: new Map([['victim', 1]]),
     random: seededRandom(1),
@@ -21,7 +21,7 @@ test('resolves references such as "leader of orders-0" to broker ids, or returns
   };
   const meaning = (text: string) => {
     const role = parseBrokerRole(text);
-    return typeof role === 'string' ? role : resolveRole(role, context);
+    return typeof role === 'string' ? role : resolveRoleToBrokerId(role, context);
   };
   expect(meaning('leader of orders-0')).toBe(2);
   expect(meaning('the active controller')).toBe(3);

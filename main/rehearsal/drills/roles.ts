@@ -74,7 +74,7 @@ export function roleText(role: BrokerRole): string {
   }
 }
 
-export type BrokerLookupContext = {
+export type BrokerRoleResolutionContext = {
   readonly view: ClusterView;
   /** Maps each broker alias defined earlier in the drill to its broker id. */
   readonly remembered: ReadonlyMap<string, number>;
@@ -85,7 +85,7 @@ export type BrokerLookupContext = {
 };
 
 /** Returns the broker id, or the reason why no broker currently has the role. */
-export function resolveRole(role: BrokerRole, context: BrokerLookupContext): number | string {
+export function resolveRoleToBrokerId(role: BrokerRole, context: BrokerRoleResolutionContext): number | string {
   const { view, remembered } = context;
   switch (role.kind) {
     case 'leader':
@@ -111,7 +111,7 @@ export function resolveRole(role: BrokerRole, context: BrokerLookupContext): num
   }
 }
 
-function resolveReplica(role: Extract<BrokerRole, OfPartition>, context: BrokerLookupContext): number | string {
+function resolveReplica(role: Extract<BrokerRole, OfPartition>, context: BrokerRoleResolutionContext): number | string {
   const { view, remembered } = context;
   const topic = context.topicName(role.topic);
   const partition = view.partitions.find((each) => each.topic === topic && each.partition === role.partition);
@@ -144,6 +144,6 @@ function runningBrokers(view: ClusterView): number[] {
 }
 
 /** Picks one of several candidates with the seeded random generator. */
-function chooseFrom(ids: readonly number[], { random }: BrokerLookupContext): number | null {
+function chooseFrom(ids: readonly number[], { random }: BrokerRoleResolutionContext): number | null {
   return ids.length === 0 ? null : (ids[random.below(ids.length)] ?? null);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ActiveFaults } from '../../cluster/faults/active-faults.ts';
-import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 import type { BrokerView, Fault } from '../../contract/views.ts';
 import { QuotaChangeTracker } from './changed-quotas.ts';
 import { fetchProducerQuota, setQuota } from './drill-admin.ts';
@@ -23,7 +23,7 @@ test("restore() undoes the run's own changes and keeps the user's changes", asyn
   processes.set(5, 'stopped').set(6, 'paused');
   const faults = new ActiveFaults(runtime.clock, () => [...processes.keys()]);
   const become = (process: Process) => (id: number) => Promise.resolve(void processes.set(id, process));
-  const control: ClusterControl = {
+  const control: ClusterControlOperations = {
     start: become('running'),
     resume: become('running'),
     pause: become('paused'),
@@ -67,7 +67,7 @@ test('cleanup after an interrupted run keeps a quota that the user has changed i
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime: world.runtimeFor(200), bootstrap, clientId: 'test' });
   const quotas = new QuotaChangeTracker();
-  const control = { listFaults: () => [] } as unknown as ClusterControl;
+  const control = { listFaults: () => [] } as unknown as ClusterControlOperations;
   const run = () => new DrillChangeTracker({ control, view: () => ({ brokers: [] }) }, quotas);
   const unfinished = run();
   for (const id of ['checkout', 'support', 'billing']) await world.settle(unfinished.setQuota(client, id, 100));
@@ -103,7 +103,7 @@ function votersUnderControl() {
     },
     addFault: () => Promise.reject(new Error('nobody clears it any more')),
     listFaults: () => [],
-  } as unknown as ClusterControl;
+  } as unknown as ClusterControlOperations;
   const own = new DrillChangeTracker({
     control,
     view: () => ({ brokers: [...processes].map(([id, process]) => ({ id, process })) }),

@@ -4,22 +4,22 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 import type { BrokerView, Fault } from '../../contract/views.ts';
 import { QuotaChangeTracker } from './changed-quotas.ts';
 import { setQuota } from './drill-admin.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 
 type Broker = Pick<BrokerView, 'id' | 'process'>;
-type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: readonly Broker[] } };
+type Cluster = { readonly control: ClusterControlOperations; view(): { readonly brokers: readonly Broker[] } };
 
 export class DrillChangeTracker {
   /**
    * A ClusterControl that records the faults that the drill injects and the brokers that it stops. Its `listFaults` and
    * `clearFaults` ignore all other faults.
    */
-  readonly control: ClusterControl;
-  readonly #cluster: ClusterControl;
+  readonly control: ClusterControlOperations;
+  readonly #cluster: ClusterControlOperations;
   readonly #view: Cluster['view'];
   /**
    * The brokers that were not running when the drill began. The drill does not use them, and its cleanup does not start
@@ -110,7 +110,7 @@ export class DrillChangeTracker {
     await Promise.all(down.map(({ id }) => this.#cluster.start(id)));
   }
 
-  #wrapControl(control: ClusterControl): ClusterControl {
+  #wrapControl(control: ClusterControlOperations): ClusterControlOperations {
     const markStopped = (brokerId: number): number => {
       this.#requireActive();
       this.#stoppedByRun.add(brokerId);
@@ -163,7 +163,7 @@ export class DrillChangeTracker {
  * The environment in which a drill runs, extended with `own`, which tracks the drill's own changes to the cluster so
  * that they can be undone.
  */
-export type TrackedDrillEnvironment = DrillEnvironment & { readonly own: DrillChangeTracker };
+export type DrillEnvironmentWithChangeTracker = DrillEnvironment & { readonly own: DrillChangeTracker };
 
 function isDown(process: Broker['process']): boolean {
   return process === 'stopped' || process === 'killed' || process === 'crashed';

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 
-export const runFileExtension = '.hwrun.jsonl';
+export const savedRunFileExtension = '.hwrun.jsonl';
 const format = 'highwater-run/1';
 
 const lineSchema = v.looseObject({ type: v.string() });
@@ -27,7 +27,7 @@ export function serializeRun(run: DrillRunRecord): string {
 }
 
 /** Throws ClusterError if a line is malformed, or if the header or the cluster snapshot is missing. */
-export function parseRunFile(text: string, where: string): DrillRunRecord {
+export function parseSavedRun(text: string, where: string): DrillRunRecord {
   const lists: Record<string, unknown[]> = { step: [], sample: [], mark: [], delta: [], event: [] };
   let head: Record<string, unknown> | null = null;
   let snapshot: unknown = null;
@@ -66,5 +66,5 @@ function parseLine(line: string, where: string, number: number): { type: string;
  * The id under which one fault test of a user's program is saved. The `probe.` prefix distinguishes it from the id of a
  * saved drill.
  */
-export const probeTrialRunId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
-export const isProbeTrialRunId = (runId: string): boolean => runId.startsWith('probe.');
+export const buildProbeTrialId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
+export const isProbeTrialId = (runId: string): boolean => runId.startsWith('probe.');

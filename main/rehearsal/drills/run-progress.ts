@@ -1,7 +1,7 @@
 // The progress of a running drill: its steps, its samples, and the status sentence shown on screen (`narration`).
 
 import type { DrillProgress, DrillSample, DrillStepRecord, DrillRunState } from '../../contract/drill-views.ts';
-import type { CommentarySentence } from '../timeline/run-narrator.ts';
+import type { DrillCommentarySentence } from '../timeline/run-narrator.ts';
 
 /** A sentence of the live commentary stays on screen for this long before a less important sentence may replace it. */
 const narrationMsMin = 1500;
@@ -37,7 +37,7 @@ export class RunProgress {
     this.#narration = narration;
   }
 
-  narrate({ sentence, weight }: CommentarySentence, nowMs: number): void {
+  narrate({ sentence, weight }: DrillCommentarySentence, nowMs: number): void {
     if (weight < this.#narrated.weight && nowMs - this.#narrated.atMs < narrationMsMin) return;
     this.#narrated = { weight, atMs: nowMs };
     this.#narration = sentence;

@@ -4,7 +4,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord, DrillRunSummary } from '../../contract/drill-views.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { isProbeTrialRunId, runFileExtension, parseRunFile, serializeRun } from './run-file.ts';
+import { isProbeTrialId, savedRunFileExtension, parseSavedRun, serializeRun } from './run-file.ts';
 
 /** The oldest runs beyond this limit are deleted. */
 const runsKeptMax = 40;
@@ -54,10 +54,10 @@ export class DrillRunStore {
     const { disk, runsDirectory } = this.#options;
     const files = disk.isDirectory(runsDirectory) ? disk.list(runsDirectory) : [];
     const runs = files
-      .filter((file) => file.endsWith(runFileExtension))
+      .filter((file) => file.endsWith(savedRunFileExtension))
       .flatMap((file) => {
         try {
-          return [this.#summarized(this.read(file.slice(0, -runFileExtension.length)))];
+          return [this.#summarized(this.read(file.slice(0, -savedRunFileExtension.length)))];
         } catch {
           // Skip a file that cannot be read or parsed, but do not delete it.
           return [];
@@ -87,13 +87,13 @@ export class DrillRunStore {
     const path = this.#path(runId);
     const { disk } = this.#options;
     if (!disk.exists(path)) throw new ClusterError('UNKNOWN_RUN', `there is no run ${runId}`);
-    return parseRunFile(Buffer.from(disk.readFile(path)).toString('utf8'), path);
+    return parseSavedRun(Buffer.from(disk.readFile(path)).toString('utf8'), path);
   }
 
   #path(runId: string): string {
     if (!/^[a-z0-9.-]+$/.test(runId)) throw new ClusterError('UNKNOWN_RUN', `"${runId}" is not the name of a run`);
     const { runsDirectory, probesDirectory } = this.#options;
-    return `${isProbeTrialRunId(runId) ? probesDirectory : runsDirectory}/${runId}${runFileExtension}`;
+    return `${isProbeTrialId(runId) ? probesDirectory : runsDirectory}/${runId}${savedRunFileExtension}`;
   }
 }
 

@@ -5,12 +5,12 @@ import { readFinalLogs } from '../clients/read-back.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillPlan } from './drill-plan.ts';
-import type { TrackedDrillEnvironment } from './run-changes.ts';
+import type { DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import type { DrillClock } from './run-clock.ts';
 
 export type FinishRunOptions = {
   readonly plan: DrillPlan;
-  readonly world: TrackedDrillEnvironment;
+  readonly world: DrillEnvironmentWithChangeTracker;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
   readonly clock: DrillClock;

@@ -5,25 +5,25 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillStepKind } from '../../contract/drill-views.ts';
 import type { Random } from '../../runtime/runtime.ts';
-import { performAction, type ActionResult } from './actions.ts';
+import { performDrillAction, type DrillActionResult } from './actions.ts';
 import type { ClusterRecording } from './cluster-recording.ts';
 import {
   captureClientCounters,
   checkWaitCondition,
-  zeroClientCounters,
+  emptyClientCounters,
   takePreFaultSnapshot,
-  type RunObservations,
+  type DrillObservations,
   type PreFaultSnapshot,
 } from './conditions.ts';
 import type { DrillClients } from './drill-clients.ts';
-import type { DrillAction, WaitWithTimeout } from './drill-plan.ts';
+import type { DrillAction, WaitConditionWithTimeout } from './drill-plan.ts';
 import { prefixedTopicName } from './drill-topics.ts';
-import type { TrackedDrillEnvironment } from './run-changes.ts';
-import { resolveRole, roleText, type BrokerRole, type BrokerLookupContext } from './roles.ts';
+import type { DrillEnvironmentWithChangeTracker } from './run-changes.ts';
+import { resolveRoleToBrokerId, roleText, type BrokerRole, type BrokerRoleResolutionContext } from './roles.ts';
 import type { DrillClock } from './run-clock.ts';
 
 export type StepRunnerOptions = {
-  readonly world: TrackedDrillEnvironment;
+  readonly world: DrillEnvironmentWithChangeTracker;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
   readonly clock: DrillClock;
@@ -45,13 +45,13 @@ export class StepRunner {
   /**
    * Performs one step's action. A non-null `as` becomes an alias by which later steps can refer to the affected broker.
    */
-  async act(action: DrillAction, as: string | null): Promise<ActionResult> {
+  async act(action: DrillAction, as: string | null): Promise<DrillActionResult> {
     const done = await this.#execute(action, as);
     if (as !== null && done.brokerId !== null) this.#brokerAliases.set(as, done.brokerId);
     return done;
   }
 
-  async #execute(action: DrillAction, as: string | null): Promise<ActionResult> {
+  async #execute(action: DrillAction, as: string | null): Promise<DrillActionResult> {
     const { world, client, clients, clock } = this.#options;
     switch (action.kind) {
       case 'wait':
@@ -73,12 +73,12 @@ export class StepRunner {
           return brokerId;
         };
         if (kind === 'fault' || kind === 'repair') this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
-        return clock.pollWhile(performAction(action, { world, client, clients, resolve }));
+        return clock.pollWhile(performDrillAction(action, { world, client, clients, resolve }));
       }
     }
   }
 
-  async #rollingRestart(between: WaitWithTimeout | null): Promise<ActionResult> {
+  async #rollingRestart(between: WaitConditionWithTimeout | null): Promise<DrillActionResult> {
     const { world, clock } = this.#options;
     const ids = world.own.brokerIds;
     for (const brokerId of ids) {
@@ -91,7 +91,7 @@ export class StepRunner {
   }
 
   /** Resolves with a description of the observed state. Throws on timeout. */
-  async #wait({ wait, withinMs }: WaitWithTimeout): Promise<string> {
+  async #wait({ wait, withinMs }: WaitConditionWithTimeout): Promise<string> {
     const baseline = captureClientCounters(wait, this.#clientFacts);
     let seen = '';
     const isMet = () => {
@@ -105,12 +105,12 @@ export class StepRunner {
 
   /** Throws ClusterError if no broker currently has the role. */
   resolve(role: BrokerRole): number {
-    const broker = resolveRole(role, this.#roles());
+    const broker = resolveRoleToBrokerId(role, this.#roles());
     if (typeof broker === 'number') return broker;
     throw new ClusterError('NO_SUCH_ROLE', `${roleText(role)}: ${broker}`);
   }
 
-  #roles(): BrokerLookupContext {
+  #roles(): BrokerRoleResolutionContext {
     const { world, random } = this.#options;
     return {
       view: world.view(),
@@ -129,7 +129,7 @@ export class StepRunner {
   };
 
   /** Returns the current state of the cluster and the clients, for checking wait conditions. */
-  facts(baseline: RunObservations['baseline'] = zeroClientCounters): RunObservations {
+  facts(baseline: DrillObservations['baseline'] = emptyClientCounters): DrillObservations {
     const { clock, recording } = this.#options;
     const roles = this.#roles();
     return {

@@ -2,7 +2,7 @@
 
 import { faultKindDefinition, formatFaultDuration } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';
-import type { DrillAction, NetworkFaultPeer, WaitWithTimeout, WaitCondition } from './drill-plan.ts';
+import type { DrillAction, NetworkFaultPeer, WaitConditionWithTimeout, WaitCondition } from './drill-plan.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { roleText } from './roles.ts';
 
@@ -120,7 +120,7 @@ const brokerVerbs = {
   powerLoss: 'Cut power to',
 } as const;
 
-export function describeWait({ wait, withinMs }: WaitWithTimeout): string {
+export function describeWait({ wait, withinMs }: WaitConditionWithTimeout): string {
   return `${conditionText(wait)}${withinMs === defaultWaitTimeoutMs ? '' : ` (within ${formatFaultDuration(withinMs)})`}`;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ActiveFault, BrokerView, ClusterView, Fault, JournalEntry, JournalEvent } from '../../contract/views.ts';
-import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 import { removeClientFreezeEvents, IncidentFilter } from './incident-filter.ts';
 
 const event = (entry: JournalEntry): JournalEvent => {
@@ -26,7 +26,7 @@ function cluster() {
       events.push(event({ kind: 'fault.added', faultId: active.id, fault }));
       return Promise.resolve(active);
     },
-  } as unknown as ClusterControl;
+  } as unknown as ClusterControlOperations;
   const view = () =>
     ({
       state: [...processes.values()].every((process) => process === 'running') ? 'ready' : 'degraded',

@@ -4,7 +4,7 @@
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';
-import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 
 type ProcessAction = 'paused' | 'killed' | 'stopped';
 type Process = { readonly id: number; readonly state: BrokerView['process'] };
@@ -30,7 +30,7 @@ export class IncidentFilter {
   }
 
   /** Wraps `control` so that the faults injected through it are hidden from the user. */
-  over(control: ClusterControl): ClusterControl {
+  over(control: ClusterControlOperations): ClusterControlOperations {
     return {
       start: (id) => control.start(id),
       resume: (id) => control.resume(id),

@@ -4,22 +4,22 @@
 import {
   areClientsHealthy,
   incidentCauses,
-  formatIncidentChoice,
+  formatCauseOrRepair,
   incidentRepairs,
   type IncidentReport,
 } from '../../contract/incident-views.ts';
 import { formatDuration } from '../timeline/format.ts';
-import { incidentLessonText } from '../timeline/incident-lesson.ts';
+import { formatIncidentFeedback } from '../timeline/incident-lesson.ts';
 
-export function incidentText(report: IncidentReport): string {
+export function formatIncidentReport(report: IncidentReport): string {
   const { cause, at, why, cure, brokeAtMs, feltAtMs, wellAtMs, onCall } = report;
   const after = (atMs: number | null) =>
     atMs === null || brokeAtMs === null ? 'never' : `after ${formatDuration(Math.max(0, atMs - brokeAtMs))}`;
   const isInTime = feltAtMs === null && areClientsHealthy(report);
   const recoveryText = isInTime ? 'before clients were affected' : after(wellAtMs);
-  const lesson = incidentLessonText(report);
+  const lesson = formatIncidentFeedback(report);
   const lines = [
-    `Cause: ${formatIncidentChoice(incidentCauses[cause], at)}`,
+    `Cause: ${formatCauseOrRepair(incidentCauses[cause], at)}`,
     `  ${why}`,
     `  Fix: ${cure}`,
     ...(lesson === null ? [] : [`  ${lesson}`]),
@@ -28,11 +28,11 @@ export function incidentText(report: IncidentReport): string {
   ];
   if (onCall !== null) {
     const diagnosisLines = onCall.diagnoses.map(
-      (each) => `${after(each.atMs)} ${formatIncidentChoice(incidentCauses[each.cause], [each.place])}`,
+      (each) => `${after(each.atMs)} ${formatCauseOrRepair(incidentCauses[each.cause], [each.place])}`,
     );
     const done = onCall.repairs.map((each) => {
       const refusal = each.refusal === null ? '' : ` (failed: ${each.refusal})`;
-      return `${after(each.atMs)} ${formatIncidentChoice(incidentRepairs[each.repair], [each.place])}${refusal}`;
+      return `${after(each.atMs)} ${formatCauseOrRepair(incidentRepairs[each.repair], [each.place])}${refusal}`;
     });
     lines.push(`noticed           ${after(onCall.noticedAtMs)}`, `correct diagnosis ${after(onCall.diagnosedAtMs)}`);
     lines.push(

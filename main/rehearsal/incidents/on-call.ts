@@ -4,7 +4,7 @@
 import { errorMessage } from '../../core/error-message.ts';
 import {
   incidentCauses,
-  formatIncidentChoice,
+  formatCauseOrRepair,
   incidentRepairs as repairChoices,
   type IncidentCauseKind,
   type Diagnosis,
@@ -75,7 +75,7 @@ export class OnCallSession {
     this.notice();
     requireRoom(this.#diagnoses, 'diagnoses');
     this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place });
-    this.#options.addNote(`diagnosis: ${formatIncidentChoice(incidentCauses[cause], [place])}`);
+    this.#options.addNote(`diagnosis: ${formatCauseOrRepair(incidentCauses[cause], [place])}`);
   }
 
   /**
@@ -87,7 +87,7 @@ export class OnCallSession {
     this.notice();
     requireRoom(this.#repairs, 'repairs');
     const atMs = this.#options.nowMs();
-    this.#options.addNote(formatIncidentChoice(repairChoices[repair], [place]));
+    this.#options.addNote(formatCauseOrRepair(repairChoices[repair], [place]));
     this.#repairsInProgress += 1;
     try {
       await this.#options.repair(repair, place);

@@ -1,11 +1,11 @@
 // Limits the bandwidth from brokers to their clients during a lab run, so that the lab's low traffic can saturate a
 // broker. Each limit is an ordinary injected fault, which the user can see and clear.
 
-import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
-import type { KeySkewLabBrokers } from '../../contract/lab-views.ts';
+import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
+import type { KeySkewLabBrokerSetup } from '../../contract/lab-views.ts';
 import { computeLinkCondition } from '../../core/link-conditions.ts';
 
-export type FaultInjector = Pick<ClusterControl, 'addFault' | 'clearFault' | 'listFaults'>;
+export type FaultInjector = Pick<ClusterControlOperations, 'addFault' | 'clearFault' | 'listFaults'>;
 
 export class BrokerBandwidthLimiter {
   readonly #control: FaultInjector;
@@ -15,7 +15,7 @@ export class BrokerBandwidthLimiter {
     this.#control = control;
   }
 
-  async limit({ ids, bytesPerSecond }: KeySkewLabBrokers): Promise<void> {
+  async limit({ ids, bytesPerSecond }: KeySkewLabBrokerSetup): Promise<void> {
     for (const brokerId of ids) {
       const fault = { kind: 'bandwidth', brokerId, peer: 'clients', direction: 'out', bytesPerSecond } as const;
       this.#faultIds.add((await this.#control.addFault(fault)).id);

@@ -21,7 +21,7 @@ import type { HistoryEvent } from '../delivery-checks/history.ts';
 import { BrokerBandwidthLimiter, type FaultInjector } from './broker-links.ts';
 import { increasePartitionCount, removeGroup, removeTopic } from './lab-admin.ts';
 import { SlidingWindowRates } from './rates.ts';
-import { KeyDistributionProducer } from './stream-producer.ts';
+import { KeySkewLabProducer } from './stream-producer.ts';
 
 export type KeySkewLabRunOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
@@ -61,7 +61,7 @@ export class KeySkewLabRun {
   readonly #working = new SlidingWindowRates(ratesMs);
   readonly #fetching = new SlidingWindowRates(ratesMs);
   readonly #links: BrokerBandwidthLimiter;
-  #producer: KeyDistributionProducer | null = null;
+  #producer: KeySkewLabProducer | null = null;
   #layout: KeySkewLabTuning;
   #state: KeySkewLabRunView['state'] = 'preparing';
   #samples: readonly KeySkewLabSample[] = [];
@@ -197,7 +197,7 @@ export class KeySkewLabRun {
 
   async #startProducer(): Promise<void> {
     const { runtime, bootstrap, setup } = this.#options;
-    this.#producer = new KeyDistributionProducer({
+    this.#producer = new KeySkewLabProducer({
       runtime,
       bootstrap,
       topic,

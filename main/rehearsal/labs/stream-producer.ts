@@ -2,15 +2,15 @@
 // Its settings are based on the Java producer's defaults.
 
 import type { KeySkewLabSetup, KeySkewLabTuning } from '../../contract/lab-views.ts';
-import { expandCompositeKeys } from './models/key-load.ts';
-import { createWeightedKeyPicker, expandKeyDistribution } from './models/key-stream.ts';
+import { addSuffixesToHotKeys } from './models/key-load.ts';
+import { createWeightedKeyPicker, listKeysByTraffic } from './models/key-stream.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { BatchingProducer } from '../clients/client-producer.ts';
-import { formatRecordName } from '../delivery-checks/history.ts';
+import { formatRecordIdPrefix } from '../delivery-checks/history.ts';
 import { findProducerPreset, presets } from '../clients/producer-presets.ts';
 
-export type KeyDistributionProducerOptions = {
+export type KeySkewLabProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topic: string;
@@ -29,8 +29,8 @@ const closeMs = 10_000;
  */
 const limitedLinkBatchSize = 65_536;
 
-export class KeyDistributionProducer {
-  readonly #options: KeyDistributionProducerOptions;
+export class KeySkewLabProducer {
+  readonly #options: KeySkewLabProducerOptions;
   readonly #producer: BatchingProducer;
   readonly #nextKey: () => Buffer | null;
   #timer: Timer | null = null;
@@ -38,14 +38,14 @@ export class KeyDistributionProducer {
   #recordsDue = 0;
   #lastTickMs = 0;
 
-  constructor(options: KeyDistributionProducerOptions) {
+  constructor(options: KeySkewLabProducerOptions) {
     this.#options = options;
     const { runtime, bootstrap, setup, layout } = options;
     const defaults = (findProducerPreset('kafka-defaults') ?? presets[0])?.settings;
     if (defaults === undefined) throw new Error('there is no preset');
     const settings = setup.brokers === undefined ? defaults : { ...defaults, batchSize: limitedLinkBatchSize };
     this.#producer = new BatchingProducer({ runtime, bootstrap, clientId: 'lab-shop', settings });
-    const pick = createWeightedKeyPicker(expandCompositeKeys(setup, expandKeyDistribution(setup.stream), layout));
+    const pick = createWeightedKeyPicker(addSuffixesToHotKeys(setup, listKeysByTraffic(setup.stream), layout));
     this.#nextKey = layout.keying.kind === 'none' ? () => null : () => Buffer.from(pick(runtime.random.next()));
   }
 
@@ -71,7 +71,7 @@ export class KeyDistributionProducer {
     this.#lastTickMs = nowMs;
     for (; this.#recordsDue >= 1; this.#recordsDue -= 1) {
       const value = Buffer.from(
-        formatRecordName({ producer: 'shop', number: this.#sent }).padEnd(setup.recordBytes, '.'),
+        formatRecordIdPrefix({ producer: 'shop', number: this.#sent }).padEnd(setup.recordBytes, '.'),
       );
       const isTaken = this.#producer.send({ topic, key: this.#nextKey(), value }, (outcome) =>
         settled(outcome.partition, outcome.type === 'acknowledged' ? outcome.offset : null),

@@ -88,7 +88,7 @@ export function probeWrites(
 }
 
 /** Commits offset 0 of the topic's first partition for a group that has no members. */
-export function probeCommit(client: ClusterClient, groupId: string, topic: string): Promise<ProbeErrorName> {
+export function probeOffsetCommit(client: ClusterClient, groupId: string, topic: string): Promise<ProbeErrorName> {
   return toResponse(async () => {
     await client.refresh([topic]);
     const partitions = [{ partitionIndex: 0, committedOffset: 0, committedMetadata: '' }];
@@ -105,7 +105,7 @@ export function probeCommit(client: ClusterClient, groupId: string, topic: strin
 }
 
 /** Initializes a transactional producer, which the coordinator records in `__transaction_state`. */
-export function probeTransaction(client: ClusterClient, transactionalId: string): Promise<ProbeErrorName> {
+export function probeTransactionCoordinator(client: ClusterClient, transactionalId: string): Promise<ProbeErrorName> {
   return toResponse(async () => {
     await client.refresh([]);
     const found = await client.sendToAny(findCoordinatorApi, {

@@ -15,9 +15,9 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import {
   findCoordinatorKeyForPartition,
-  probeCommit,
+  probeOffsetCommit,
   probeReads,
-  probeTransaction,
+  probeTransactionCoordinator,
   probeWrites,
   type PartitionsOfLeader,
   type ProbeErrorName,
@@ -189,7 +189,7 @@ export class OutageObserver {
         (client, { groupId, hasMembers }) =>
           hasMembers
             ? this.#probeCoordinator(client, this.#partitionOfGroup(groupId))
-            : probeCommit(client, groupId, offsetsTopic),
+            : probeOffsetCommit(client, groupId, offsetsTopic),
       ),
     ]);
     this.#requireOpen();
@@ -210,7 +210,9 @@ export class OutageObserver {
    */
   #probeCoordinator(client: ClusterClient, { topic, partition }: Partition): Promise<ProbeErrorName> {
     const id = findCoordinatorKeyForPartition(partition, this.#partitionCount(topic));
-    return topic === offsetsTopic ? probeCommit(client, id, offsetsTopic) : probeTransaction(client, id);
+    return topic === offsetsTopic
+      ? probeOffsetCommit(client, id, offsetsTopic)
+      : probeTransactionCoordinator(client, id);
   }
 
   /** Sends one request to each leader, and returns the failures. */

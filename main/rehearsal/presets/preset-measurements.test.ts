@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { rotateOrderForRound } from './preset-measurements.ts';
+import { rotateOrderForBenchmarkRound } from './preset-measurements.ts';
 import { medianOf } from './preset-trial.ts';
 
 test('rotateOrderForRound starts each benchmark round with the next producer preset', () => {
   const presets = ['a', 'b', 'c'];
-  expect([1, 2, 3, 4].map((round) => rotateOrderForRound(presets, round).join(''))).toEqual([
+  expect([1, 2, 3, 4].map((round) => rotateOrderForBenchmarkRound(presets, round).join(''))).toEqual([
     'abc',
     'bca',
     'cab',

@@ -5,11 +5,11 @@ import type {
   ProducerBenchmarkView,
   ProducerPresetView,
   ProducerBenchmarkPhase,
-  PresetBenchmarkResult,
+  ProducerPresetBenchmarkResult,
 } from '../../contract/producer-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -23,10 +23,10 @@ import {
   type ProducerSettingName,
 } from '../clients/producer-presets.ts';
 
-export type PresetBenchmarkServiceOptions = {
+export type ProducerBenchmarkServiceOptions = {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
-  readonly control: Pick<ClusterControl, 'kill' | 'start'>;
+  readonly control: Pick<ClusterControlOperations, 'kill' | 'start'>;
   onChange(view: ProducerBenchmarkView): void;
 };
 
@@ -40,15 +40,15 @@ const defaultSeconds = 3;
 const rounds = 3;
 const roundMsMin = 300;
 
-export class PresetBenchmarkService {
-  readonly #options: PresetBenchmarkServiceOptions;
-  readonly #results = new Map<string, PresetBenchmarkResult>();
+export class ProducerBenchmarkService {
+  readonly #options: ProducerBenchmarkServiceOptions;
+  readonly #results = new Map<string, ProducerPresetBenchmarkResult>();
   #waiting: ProducerPreset[] = [];
   #current: ProducerBenchmarkView['current'] = null;
   #problem: string | null = null;
   #abort: AbortController | null = null;
 
-  constructor(options: PresetBenchmarkServiceOptions) {
+  constructor(options: ProducerBenchmarkServiceOptions) {
     this.#options = options;
   }
 
@@ -146,7 +146,7 @@ export class PresetBenchmarkService {
         await runSequentially(trials, (trial) => trial.warmUp());
         const forMs = Math.max(roundMsMin, (runOptions.seconds * 1000) / rounds);
         for (round = 1; round <= rounds; round++) {
-          await runSequentially(rotateOrderForRound(trials, round), (trial) => trial.measureRound(forMs));
+          await runSequentially(rotateOrderForBenchmarkRound(trials, round), (trial) => trial.measureRound(forMs));
         }
         if (runOptions.withKill) await runSequentially(trials, (trial) => trial.measureKill());
       } finally {
@@ -177,7 +177,7 @@ export class PresetBenchmarkService {
 }
 
 /** Rotates the order for each round, so that no preset is always measured first or last. */
-export function rotateOrderForRound<T>(all: readonly T[], round: number): readonly T[] {
+export function rotateOrderForBenchmarkRound<T>(all: readonly T[], round: number): readonly T[] {
   const from = (round - 1) % Math.max(1, all.length);
   return [...all.slice(from), ...all.slice(0, from)];
 }

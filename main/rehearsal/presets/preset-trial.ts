@@ -3,11 +3,11 @@
 
 import type {
   ProducerBenchmarkPhase,
-  PresetBenchmarkResult,
+  ProducerPresetBenchmarkResult,
   ProducerBenchmarkRound,
 } from '../../contract/producer-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
+import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -16,11 +16,16 @@ import { RecordLedger } from '../delivery-checks/record-ledger.ts';
 import { LatencyRecorder } from './latency-sample.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
 import { parseRecordNumber, BenchmarkLoadGenerator, type BenchmarkLoadOptions } from './trial-load.ts';
-import { createTrialTopic, deleteTrialTopic, minInSyncReplicas, benchmarkPartitionCount } from './trial-topic.ts';
+import {
+  createBenchmarkTopic,
+  deleteBenchmarkTopic,
+  minInSyncReplicas,
+  benchmarkPartitionCount,
+} from './trial-topic.ts';
 
 export type ProducerPresetBenchmarkOptions = BenchmarkLoadOptions & {
   readonly client: ClusterClient;
-  readonly control: Pick<ClusterControl, 'kill' | 'start'>;
+  readonly control: Pick<ClusterControlOperations, 'kill' | 'start'>;
   readonly seconds: number;
   readonly withKill: boolean;
   readonly replicationFactor: number;
@@ -51,7 +56,7 @@ export class ProducerPresetBenchmark {
   readonly #rounds: ProducerBenchmarkRound[] = [];
   readonly #latencies = new LatencyRecorder();
   readonly #sums = { acknowledged: 0, batches: 0, requests: 0, uncompressedBytes: 0, compressedBytes: 0 };
-  #kill: PresetBenchmarkResult['kill'] = null;
+  #kill: ProducerPresetBenchmarkResult['kill'] = null;
 
   constructor(options: ProducerPresetBenchmarkOptions) {
     this.#options = options;
@@ -66,7 +71,7 @@ export class ProducerPresetBenchmark {
   async warmUp(): Promise<void> {
     this.#options.onPhase('warm-up');
     const { client, runtime, replicationFactor } = this.#options;
-    await createTrialTopic(client, runtime.clock, this.#topic, replicationFactor);
+    await createBenchmarkTopic(client, runtime.clock, this.#topic, replicationFactor);
     const load = await BenchmarkLoadGenerator.start(this.#options, this.#topic);
     await load.sendAtFullSpeed(warmUpMs);
     await load.producer.close();
@@ -86,7 +91,7 @@ export class ProducerPresetBenchmark {
   }
 
   /** Returns the combined result of all completed `measureRound` calls, or null if there are none yet. */
-  result(): PresetBenchmarkResult | null {
+  result(): ProducerPresetBenchmarkResult | null {
     if (this.#rounds.length === 0) return null;
     const { preset, recordBytes, replicationFactor } = this.#options;
     const { acknowledged, batches, requests, uncompressedBytes, compressedBytes } = this.#sums;
@@ -113,7 +118,7 @@ export class ProducerPresetBenchmark {
 
   /** Deletes the benchmark's topic. */
   close(): Promise<void> {
-    return deleteTrialTopic(this.#options.client, this.#topic);
+    return deleteBenchmarkTopic(this.#options.client, this.#topic);
   }
 
   async #measureSpeed(forMs: number): Promise<number> {
@@ -148,12 +153,12 @@ export function medianOf(values: readonly number[]): number {
 /** Kills a leader under load. Uses a fresh topic, so that all its records belong to this run. */
 async function measureKill(
   options: ProducerPresetBenchmarkOptions,
-): Promise<NonNullable<PresetBenchmarkResult['kill']>> {
+): Promise<NonNullable<ProducerPresetBenchmarkResult['kill']>> {
   options.onPhase('kill');
   const { client, control, runtime, replicationFactor } = options;
   const { clock } = runtime;
   const topic = `highwater-trial-${options.preset.name}-kill`;
-  await createTrialTopic(client, clock, topic, replicationFactor);
+  await createBenchmarkTopic(client, clock, topic, replicationFactor);
   const ledger = new RecordLedger(recordsMax);
   const load = await BenchmarkLoadGenerator.start(options, topic, { ledger });
   const beganMs = clock.monotonicMs();
@@ -175,7 +180,7 @@ async function measureKill(
     return { ...ledger.count(), brokerId: victim, longestSilenceMs: load.longestSilenceAfter(killedMs) };
   } finally {
     await load.producer.close(0);
-    await deleteTrialTopic(client, topic);
+    await deleteBenchmarkTopic(client, topic);
   }
 }
 

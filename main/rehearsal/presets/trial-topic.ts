@@ -22,13 +22,13 @@ export function minInSyncReplicas(replicationFactor: number): number {
 }
 
 /** Creates the topic and resolves when every partition has a leader. Throws ClusterError. */
-export async function createTrialTopic(
+export async function createBenchmarkTopic(
   client: ClusterClient,
   clock: Clock,
   name: string,
   replicationFactor: number,
 ): Promise<void> {
-  await deleteTrialTopic(client, name);
+  await deleteBenchmarkTopic(client, name);
   const configs = [{ name: 'min.insync.replicas', value: String(minInSyncReplicas(replicationFactor)) }];
   const deadlineMs = clock.monotonicMs() + leadersTimeoutMs;
   for (;;) {
@@ -57,7 +57,7 @@ export async function createTrialTopic(
 /**
  * Deletes the topic. Errors are ignored, so it is safe to call after an interrupted benchmark or for a missing topic.
  */
-export async function deleteTrialTopic(client: ClusterClient, name: string): Promise<void> {
+export async function deleteBenchmarkTopic(client: ClusterClient, name: string): Promise<void> {
   await client
     .sendToAny(deleteTopicsApi, { topics: [{ name }], timeoutMs: adminTimeoutMs }, adminTimeoutMs)
     .catch(() => undefined);

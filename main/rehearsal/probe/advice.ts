@@ -218,7 +218,10 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
   }),
 };
 
-export function explainCause(cause: ProgramFailureCause, context: Context): Omit<ProbeFinding, 'cause' | 'moments'> {
+export function explainProgramFailure(
+  cause: ProgramFailureCause,
+  context: Context,
+): Omit<ProbeFinding, 'cause' | 'moments'> {
   return texts[cause](context);
 }
 

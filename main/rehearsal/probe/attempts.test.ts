@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { FaultTrialResult } from '../program/trial.ts';
-import { combineAttempts, needsAnotherAttempt, type TrialRepeatCriteria } from './attempts.ts';
+import { combineFaultAttempts, needsAnotherAttempt, type FaultAttemptContext } from './attempts.ts';
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
-const context: TrialRepeatCriteria = {
+const context: FaultAttemptContext = {
   promise: 'at-least-once',
   commitsEarly: false,
   commits: [],
@@ -30,7 +30,7 @@ const sound: FaultTrialResult = {
 const lost = [{ id: 'r1', partition: 0, offset: 1, copies: 0, handledMs: null }];
 const losing = { ...sound, count: () => ({ ...counts, lost }) };
 const stalled = { ...sound, stoodStill: true };
-const outcomeOf = (...attempts: FaultTrialResult[]) => combineAttempts(killed, attempts, context, 0).outcome;
+const outcomeOf = (...attempts: FaultTrialResult[]) => combineFaultAttempts(killed, attempts, context, 0).outcome;
 
 test('makes two attempts at a kill after OffsetCommit, and more if the program is suspected of committing too early', () => {
   expect(needsAnotherAttempt(killed, [sound], context)).toBe(true);
@@ -61,5 +61,5 @@ test('the outcome is "undecided" if an attempt was inconclusive, for example bec
 test('losing no record when the leader dies is inconclusive for a program that uses acks=1', () => {
   const moment: ProbeMoment = { disturbance: 'unreplicated', api: 'Produce', when: 'before' };
   const producers = [{ acks: 1, isIdempotent: false }];
-  expect(combineAttempts(moment, [sound], { ...context, producers }, 0).outcome).toBe('undecided');
+  expect(combineFaultAttempts(moment, [sound], { ...context, producers }, 0).outcome).toBe('undecided');
 });

@@ -4,10 +4,10 @@
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { meetsGuarantee } from '../program/judge.ts';
 import type { FaultTrialResult } from '../program/trial.ts';
-import { diagnoseCause, type ProbeEvidence } from './explain.ts';
-import { isRequiredTrial } from './moments.ts';
+import { diagnoseCause, type ProgramFailureEvidence } from './explain.ts';
+import { isMandatoryFault } from './moments.ts';
 
-export type TrialRepeatCriteria = Omit<ProbeEvidence, 'lastMs'> & {
+export type FaultAttemptContext = Omit<ProgramFailureEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
   /**
    * Whether the number of output records varies between input records, for example because the program filters some
@@ -43,18 +43,18 @@ const confirmingFailures = 2;
 export function needsAnotherAttempt(
   moment: ProbeMoment,
   attempts: readonly FaultTrialResult[],
-  context: TrialRepeatCriteria,
+  context: FaultAttemptContext,
 ): boolean {
   const last = attempts.at(-1);
   if (last === undefined) return true;
   if (!last.isHealthy || attempts.length >= attemptsMax) return false;
-  const { outcome, cause } = combineAttempts(moment, attempts, context, 0);
+  const { outcome, cause } = combineFaultAttempts(moment, attempts, context, 0);
   if (outcome === 'broken') {
     const failures = attempts.filter((attempt) => violates(attempt, context.promise) || attempt.stoodStill).length;
     return !context.knownCauses.has(cause ?? '') && failures < confirmingFailures;
   }
   if (attempts.some(({ stoodStill }) => stoodStill)) return attempts.length < raceAttempts;
-  if (!isRequiredTrial(moment, context.promise)) return false;
+  if (!isMandatoryFault(moment, context.promise)) return false;
   if (outcome === 'not reached') return attempts.length < 2;
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
@@ -66,10 +66,10 @@ export function needsAnotherAttempt(
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }
 
-export function combineAttempts(
+export function combineFaultAttempts(
   moment: ProbeMoment,
   attempts: readonly FaultTrialResult[],
-  context: TrialRepeatCriteria,
+  context: FaultAttemptContext,
   elapsedMs: number,
 ): ProbeMomentResult {
   const { promise } = context;
@@ -115,7 +115,7 @@ export function combineAttempts(
 function findDoubt(
   moment: ProbeMoment,
   attempts: readonly FaultTrialResult[],
-  context: TrialRepeatCriteria,
+  context: FaultAttemptContext,
 ): string | null {
   const doubt = attempts.find((attempt) => attempt.doubt !== null)?.doubt ?? null;
   if (doubt !== null) return doubt;

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import { buildObservedCommit } from '../program/evidence.test-kit.ts';
-import { explainCause, type TestedProgramTraits } from './advice.ts';
-import { buildFindings, diagnoseCause, type ProbeEvidence } from './explain.ts';
+import { explainProgramFailure, type TestedProgramTraits } from './advice.ts';
+import { buildFindings, diagnoseCause, type ProgramFailureEvidence } from './explain.ts';
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
-const evidence: ProbeEvidence = { commitsEarly: false, commits: [], producers: [], lastMs: 100 };
+const evidence: ProgramFailureEvidence = { commitsEarly: false, commits: [], producers: [], lastMs: 100 };
 const missing = { id: 'r5', topic: 'orders', partition: 0, offset: 5, copies: 0, handledMs: null };
-const lost = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
+const lost = (moment: ProbeMoment, change: Partial<ProgramFailureEvidence>) =>
   diagnoseCause({ moment, stoodStill: false, lost: [missing] }, { ...evidence, ...change });
-const twice = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
+const twice = (moment: ProbeMoment, change: Partial<ProgramFailureEvidence>) =>
   diagnoseCause({ moment, stoodStill: false, lost: [] }, { ...evidence, ...change });
 const traits: TestedProgramTraits = {
   hints: ['librdkafka'],
@@ -65,11 +65,15 @@ test.each<[Partial<TestedProgramTraits>, string]>([
   [{ hints: ['aiokafka', 'faststream-0.6'] }, 'AckPolicy'],
   [{ hints: ['confluent-kafka-go'] }, 'enable.auto.offset.store'],
 ])('given a program with %j, the advice against committing too early mentions %s', (change, text) => {
-  const { advice } = explainCause('commits-first', { when: null, traits: { ...traits, ...change }, lastWords: null });
+  const { advice } = explainProgramFailure('commits-first', {
+    when: null,
+    traits: { ...traits, ...change },
+    lastWords: null,
+  });
   expect(advice).toContain(text);
 });
 
 test('does not mistake confluent-kafka-python for kafka-python', () => {
   const context = { when: null, traits: { ...traits, hints: ['confluent-kafka-python'] }, lastWords: null };
-  expect(explainCause('weak-acks', context).advice).toContain('acks=all');
+  expect(explainProgramFailure('weak-acks', context).advice).toContain('acks=all');
 });

@@ -5,9 +5,9 @@ import type { ProbeFinding, ProbeMoment, ProbeMomentResult, RecordOutcome } from
 import { findFirstCommit, type ObservedCommit } from '../program/observed-commits.ts';
 import type { ProducerSettings } from '../program/request-log.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
-import { explainCause, type ProgramFailureCause, type TestedProgramTraits } from './advice.ts';
+import { explainProgramFailure, type ProgramFailureCause, type TestedProgramTraits } from './advice.ts';
 
-export type ProbeEvidence = {
+export type ProgramFailureEvidence = {
   /**
    * Whether the program under test was seen committing input offsets before writing the corresponding output, before
    * any fault was injected.
@@ -35,7 +35,10 @@ export function hasProducerWithoutAcksAll(producers: readonly ProducerSettings[]
   return producers.some(({ acks }) => acks !== -1);
 }
 
-export function diagnoseCause({ moment, stoodStill, lost }: Broken, evidence: ProbeEvidence): ProgramFailureCause {
+export function diagnoseCause(
+  { moment, stoodStill, lost }: Broken,
+  evidence: ProgramFailureEvidence,
+): ProgramFailureCause {
   const [missing] = lost;
   if (missing !== undefined) return causeOfLoss(moment, missing, evidence);
   const usesTransactions = evidence.commits.some(({ isTransactional }) => isTransactional);
@@ -45,7 +48,11 @@ export function diagnoseCause({ moment, stoodStill, lost }: Broken, evidence: Pr
   return usesTransactions ? 'not-fenced' : 'two-writes';
 }
 
-function causeOfLoss(moment: ProbeMoment, record: RecordOutcome, evidence: ProbeEvidence): ProgramFailureCause {
+function causeOfLoss(
+  moment: ProbeMoment,
+  record: RecordOutcome,
+  evidence: ProgramFailureEvidence,
+): ProgramFailureCause {
   const { commitsEarly, commits, producers, lastMs } = evidence;
   const { disturbance, api } = moment;
   if (['unreplicated', 'broker'].includes(disturbance) && hasProducerWithoutAcksAll(producers)) return 'weak-acks';
@@ -91,7 +98,11 @@ export function buildFindings(
     const indexes = all.toSorted((a, b) => rate(b) - rate(a));
     const first = moments[indexes[0] ?? -1];
     const when = first === undefined ? null : describeInjectedFault(first.moment);
-    return { cause, moments: indexes, ...explainCause(cause, { when, traits, lastWords: first?.lastWords ?? null }) };
+    return {
+      cause,
+      moments: indexes,
+      ...explainProgramFailure(cause, { when, traits, lastWords: first?.lastWords ?? null }),
+    };
   });
   return found.sort((a, b) => b.moments.length - a.moments.length);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { planDrill } from '../drills/plan-drill.ts';
-import { generateDrillForFirstFinding } from './found-drill.ts';
+import { generateDrillForFirstBug } from './found-drill.ts';
 import { createProgramPlan } from '../program/program-plan.ts';
 import { renderProbeReportHtml } from './report-html.ts';
 import { probeReportText } from './report-text.ts';
@@ -76,7 +76,7 @@ const report: ProbeReport = {
 };
 
 test('generates a valid drill file that reproduces the first bug in the report', () => {
-  const drill = planDrill(generateDrillForFirstFinding(report, plan, 2) ?? '', 'found.yaml');
+  const drill = planDrill(generateDrillForFirstBug(report, plan, 2) ?? '', 'found.yaml');
   expect(drill.programs).toEqual([plan]);
   expect(drill.steps.map(({ action }) => action)).toEqual([
     {
@@ -89,7 +89,7 @@ test('generates a valid drill file that reproduces the first bug in the report',
     },
   ]);
   expect(drill.expectations.map(({ measure }) => measure)).toEqual(['recordsLost', 'standstills']);
-  expect(generateDrillForFirstFinding({ ...report, findings: [] }, plan, 2)).toBeNull();
+  expect(generateDrillForFirstBug({ ...report, findings: [] }, plan, 2)).toBeNull();
 });
 
 test('text and HTML reports include each finding with its advice, and the number of untried faults', () => {

@@ -6,7 +6,7 @@ import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../co
 import { describeInjectedFault } from '../timeline/probe-words.ts';
 import { capitalize } from '../timeline/format.ts';
 import { estimateFailureRate } from './explain.ts';
-import { buildProgramDrillEntry, type ProgramPlan } from '../program/program-plan.ts';
+import { toDrillFileProgramSettings, type ProgramPlan } from '../program/program-plan.ts';
 
 export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
   'at-least-once': { recordsLost: 0, standstills: 0 },
@@ -22,15 +22,11 @@ const missRate = 0.002;
 const triesMax = 40;
 
 /** Returns the YAML of a regression test for the first bug in `report`, or null if no bug was found. */
-export function generateDrillForFirstFinding(
-  report: ProbeReport,
-  plan: ProgramPlan,
-  partitions: number,
-): string | null {
+export function generateDrillForFirstBug(report: ProbeReport, plan: ProgramPlan, partitions: number): string | null {
   const [finding] = report.findings;
   if (finding === undefined) return null;
   const [first] = finding.moments;
-  if (first !== undefined) return generateDrillForProbeTrial(report, plan, partitions, first);
+  if (first !== undefined) return generateDrillForFault(report, plan, partitions, first);
   // This finding has no fault to replay: the program was simply observed committing before it wrote its output.
   // Generate a test that checks for such early commits.
   return formatDrill(plan, partitions, {
@@ -46,7 +42,7 @@ export function generateDrillForFirstFinding(
  * Returns the YAML of a regression test that injects the same fault as `report.moments[index]`, or null if the index is
  * out of range.
  */
-export function generateDrillForProbeTrial(
+export function generateDrillForFault(
   report: ProbeReport,
   plan: ProgramPlan,
   partitions: number,
@@ -76,7 +72,7 @@ function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...
       ...texts,
       ...(port === null ? {} : { cluster: { port } }),
       topics: Object.fromEntries([...inputs, ...outputs].map((each) => [each, topic])),
-      programs: { [name]: buildProgramDrillEntry(plan) },
+      programs: { [name]: toDrillFileProgramSettings(plan) },
       steps,
       expect,
     },

@@ -16,14 +16,14 @@ import { ClusterRecording } from '../drills/cluster-recording.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import { findElections } from '../drills/verdict/elections.ts';
 import { findClientInterruptions } from '../timeline/client-gaps.ts';
-import { describeTrialImpact, describeInjectedFault } from '../timeline/probe-words.ts';
+import { describeFaultImpact, describeInjectedFault } from '../timeline/probe-words.ts';
 import { capitalize } from '../timeline/format.ts';
 import { expectationsByGuarantee } from './found-drill.ts';
 import type { ProbeRunListener } from './probe-run.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import type { ProgramUnderTest } from '../program/program-under-test.ts';
 
-export type ProbeTrialRecorderOptions = {
+export type FaultTestRecorderOptions = {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'follow' | 'view'>;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
@@ -46,11 +46,11 @@ type Recording = {
 const sampleMs = 100;
 const marksMax = 2000;
 
-export class ProbeTrialRecorder implements ProbeRunListener {
-  readonly #options: ProbeTrialRecorderOptions;
+export class FaultTestRecorder implements ProbeRunListener {
+  readonly #options: FaultTestRecorderOptions;
   #recording: Recording | null = null;
 
-  constructor(options: ProbeTrialRecorderOptions) {
+  constructor(options: FaultTestRecorderOptions) {
     this.#options = options;
   }
 
@@ -159,8 +159,8 @@ export class ProbeTrialRecorder implements ProbeRunListener {
       passed: outcome !== 'broken' && outcome !== 'undecided',
       summary:
         outcome === 'broken' || outcome === 'sound'
-          ? `${outcome === 'broken' ? 'Breaks' : 'Keeps'} ${promise}: ${describeTrialImpact(result)}.`
-          : `${capitalize(describeTrialImpact(result))}.`,
+          ? `${outcome === 'broken' ? 'Breaks' : 'Keeps'} ${promise}: ${describeFaultImpact(result)}.`
+          : `${capitalize(describeFaultImpact(result))}.`,
       failure:
         outcome === 'not reached'
           ? 'the program did not send this request'

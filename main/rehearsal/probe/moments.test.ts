@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
-import { listProbeTrials } from './moments.ts';
+import { listFaultsToInject } from './moments.ts';
 
 const step = (api: string, phase: ApiUsageSummary['phase'] = 'work'): ApiUsageSummary => ({
   api,
@@ -19,7 +19,7 @@ test('lists each fault once, starting with the kills at offset commits and write
     step('OffsetCommit'),
   ];
   const features = { steps, promise: 'at-least-once', canFreeze: true, hasWeakAcks: false } as const;
-  const moments = listProbeTrials(features);
+  const moments = listFaultsToInject(features);
   expect(moments.slice(0, 4).map(describeInjectedFault)).toEqual([
     'killed after it committed its offsets',
     'killed after it wrote a result',
@@ -36,11 +36,11 @@ test('lists each fault once, starting with the kills at offset commits and write
   expect(texts).toContain('its commit request gets a fatal error');
   expect(texts.at(-1)).toContain('poison');
   expect(texts.join()).not.toContain('replicated');
-  expect(listProbeTrials({ ...features, hasWeakAcks: true })[4]?.disturbance).toBe('unreplicated');
+  expect(listFaultsToInject({ ...features, hasWeakAcks: true })[4]?.disturbance).toBe('unreplicated');
   // On a platform that cannot freeze processes, faults that freeze the program must be omitted rather than counted as
   // passed.
   expect(
-    listProbeTrials({ ...features, canFreeze: false })
+    listFaultsToInject({ ...features, canFreeze: false })
       .map(describeInjectedFault)
       .join(),
   ).not.toContain('frozen');

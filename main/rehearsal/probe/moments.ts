@@ -65,7 +65,7 @@ const startupFaults: readonly Rank[] = [
  */
 const poison: ProbeMoment = { disturbance: 'poison', api: 'Fetch', when: 'after' };
 
-export type ProgramFeatures = {
+export type FaultSelectionInput = {
   /** One entry for each Kafka API that the user's program called before any fault was injected. */
   readonly steps: readonly ApiUsageSummary[];
   readonly promise: DeliveryGuarantee;
@@ -77,9 +77,9 @@ export type ProgramFeatures = {
 
 /**
  * Returns the faults to inject into the tested program, each paired with a Kafka API that the program uses. Mandatory
- * faults (see `isRequiredTrial`) come first.
+ * faults (see `isMandatoryFault`) come first.
  */
-export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment[] {
+export function listFaultsToInject(features: FaultSelectionInput): readonly ProbeMoment[] {
   const { steps, promise } = features;
   const ranked = steps
     .filter(({ api, phase }) => !ignored.includes(api) && !(routineApis.includes(api) && phase === 'start'))
@@ -96,14 +96,14 @@ export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment
     .filter((moment) => applies(moment, features));
   const commitsOffsets = steps.some(({ api }) => api.endsWith('OffsetCommit'));
   return [
-    ...ranked.filter((moment) => isRequiredTrial(moment, promise)),
-    ...ranked.filter((moment) => !isRequiredTrial(moment, promise)),
+    ...ranked.filter((moment) => isMandatoryFault(moment, promise)),
+    ...ranked.filter((moment) => !isMandatoryFault(moment, promise)),
     ...(commitsOffsets ? [poison] : []),
   ];
 }
 
 /** Whether the fault must be injected before the user's program can be reported as passing. */
-export function isRequiredTrial({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
+export function isMandatoryFault({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
   if (!decisive.includes(api)) return false;
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
   if (api !== 'Produce') return false;
@@ -113,7 +113,7 @@ export function isRequiredTrial({ disturbance, api, when }: ProbeMoment, promise
   return promise !== 'at-least-once' && disturbance === 'drop' && when === 'after';
 }
 
-function applies({ disturbance, api }: ProbeMoment, { canFreeze, hasWeakAcks, promise }: ProgramFeatures): boolean {
+function applies({ disturbance, api }: ProbeMoment, { canFreeze, hasWeakAcks, promise }: FaultSelectionInput): boolean {
   switch (disturbance) {
     case 'freeze':
       return canFreeze;

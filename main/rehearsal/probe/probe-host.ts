@@ -8,10 +8,10 @@ import type { ProbeReport, ProbeView } from '../../contract/probe-views.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { TemporaryClusterFactory } from '../drills/fresh-cluster.ts';
-import { generateDrillForFirstFinding, generateDrillForProbeTrial } from './found-drill.ts';
+import { generateDrillForFirstBug, generateDrillForFault } from './found-drill.ts';
 import { ProbeStore } from './probe-store.ts';
-import { probeTrialRunId } from '../drills/run-file.ts';
-import { ProbeTrialRecorder } from './moment-recorder.ts';
+import { buildProbeTrialId } from '../drills/run-file.ts';
+import { FaultTestRecorder } from './moment-recorder.ts';
 import { ProbeRun } from './probe-run.ts';
 import { createProbeTopics, buildProbeClusterRequirements } from './probe-topics.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../program/program-plan.ts';
@@ -124,11 +124,11 @@ export class ProbeService {
     try {
       await createProbeTopics(world, plan, partitions);
       let count = 0;
-      const recorder = new ProbeTrialRecorder({
+      const recorder = new FaultTestRecorder({
         world,
         plan,
         promise,
-        keep: (run) => this.#store.keepRun({ ...run, runId: probeTrialRunId(probeId, count++) }),
+        keep: (run) => this.#store.keepRun({ ...run, runId: buildProbeTrialId(probeId, count++) }),
       });
       const run = new ProbeRun({
         world,
@@ -193,8 +193,8 @@ export class ProbeService {
 function drillOf(report: ProbeReport, plan: ProgramPlan, partitions: number, index: number | null): string {
   const text =
     index === null
-      ? generateDrillForFirstFinding(report, plan, partitions)
-      : generateDrillForProbeTrial(report, plan, partitions, index);
+      ? generateDrillForFirstBug(report, plan, partitions)
+      : generateDrillForFault(report, plan, partitions, index);
   if (text === null) throw new ClusterError('NOTHING_FOUND', 'this probe found nothing that breaks the program');
   return text;
 }

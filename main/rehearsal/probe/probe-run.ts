@@ -13,20 +13,20 @@ import type {
 import { ProgramNotReadyError } from '../program/not-ready.ts';
 import { autoCommitDelayThresholdMs } from '../program/patience.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
-import { ProgramUnderTest, type ProbeEnvironment } from '../program/program-under-test.ts';
+import { ProgramUnderTest, type ProgramTestEnvironment } from '../program/program-under-test.ts';
 import type { ProducerSettings } from '../program/request-log.ts';
 import { runFaultTrial, type FaultTrialResult } from '../program/trial.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
 import type { TestedProgramTraits } from './advice.ts';
-import { combineAttempts, needsAnotherAttempt, type TrialRepeatCriteria } from './attempts.ts';
+import { combineFaultAttempts, needsAnotherAttempt, type FaultAttemptContext } from './attempts.ts';
 import { buildFindings, hasProducerWithoutAcksAll } from './explain.ts';
-import { listProbeTrials } from './moments.ts';
+import { listFaultsToInject } from './moments.ts';
 import { findFirstCommit } from '../program/observed-commits.ts';
 import { buildLostRecordHistory } from './record-story.ts';
 import { explainWhyNoFaultInjected, explainInconclusiveProbe } from './untried.ts';
 
 export type ProbeRunOptions = {
-  readonly world: ProbeEnvironment;
+  readonly world: ProgramTestEnvironment;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
   /**
@@ -135,7 +135,7 @@ export class ProbeRun {
         'the number of results may depend on the record’s {number}, but not on its id, on chance or on other records',
       );
     }
-    this.#possibleMoments = listProbeTrials({
+    this.#possibleMoments = listFaultsToInject({
       steps: this.#apiUsage,
       promise,
       canFreeze: world.programs.canFreeze,
@@ -179,7 +179,7 @@ export class ProbeRun {
       attempts.push(attempt);
       this.#recoversCommitted ||= attempt.hasRecoveredCommitted;
     }
-    const result = combineAttempts(moment, attempts, this.#context, this.#elapsedMs - startMs);
+    const result = combineFaultAttempts(moment, attempts, this.#context, this.#elapsedMs - startMs);
     this.#options.observer?.tried(result, attempts.find(({ struckMs }) => struckMs !== null)?.struckMs ?? null);
     return { attempts, result };
   }
@@ -217,7 +217,7 @@ export class ProbeRun {
     return 'its committed offsets move backwards, so a worker may commit past a record that another has not finished';
   }
 
-  get #context(): TrialRepeatCriteria {
+  get #context(): FaultAttemptContext {
     const { conversation, baseline } = this.#program;
     return {
       promise: this.#options.promise,
@@ -247,7 +247,7 @@ export class ProbeRun {
     const moments = this.#trials.map(({ attempts, result }) =>
       result.lost === 0
         ? result
-        : { ...combineAttempts(result.moment, attempts, context, result.elapsedMs), ...this.#storyOf(attempts) },
+        : { ...combineFaultAttempts(result.moment, attempts, context, result.elapsedMs), ...this.#storyOf(attempts) },
     );
     const clients = clientsOf(conversation.clients, plan.command);
     const traits: TestedProgramTraits = {

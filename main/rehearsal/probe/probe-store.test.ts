@@ -3,7 +3,7 @@ import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ProbeStore } from './probe-store.ts';
-import { probeTrialRunId } from '../drills/run-file.ts';
+import { buildProbeTrialId } from '../drills/run-file.ts';
 import { createProgramPlan } from '../program/program-plan.ts';
 
 test('keeps the ten newest probe reports and their recordings, and does not delete unrelated files', () => {
@@ -22,9 +22,9 @@ test('keeps the ten newest probe reports and their recordings, and does not dele
   const runOf = (runId: string) =>
     ({ runId, steps: [], samples: [], marks: [], deltas: [], events: [] }) as unknown as DrillRunRecord;
   // Simulate a probe that crashed after saving a recorded fault test but before writing its report.
-  kept.keepRun(runOf(probeTrialRunId('a0', 0)));
+  kept.keepRun(runOf(buildProbeTrialId('a0', 0)));
   for (let number = 10; number < 22; number++) {
-    kept.keepRun(runOf(probeTrialRunId(`b${number}`, 0)));
+    kept.keepRun(runOf(buildProbeTrialId(`b${number}`, 0)));
     kept.keep(`b${number}`, { report, plan, partitions: 2 });
   }
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(Array.from({ length: 10 }, (_, index) => `b${21 - index}`));
@@ -45,7 +45,7 @@ test('if the disk is full, keeps the unsaved report in memory until the next rep
   keep('b1');
   const room = world.disk(1).capacityBytes;
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
-  const run = { runId: probeTrialRunId('b2', 0), steps: [], samples: [], marks: [], deltas: [], events: [] };
+  const run = { runId: buildProbeTrialId('b2', 0), steps: [], samples: [], marks: [], deltas: [], events: [] };
   kept.keepRun(run as unknown as DrillRunRecord);
   keep('b2');
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(['b2', 'b1']);

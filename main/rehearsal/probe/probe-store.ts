@@ -6,11 +6,11 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ProbeReport, ProbeSummary } from '../../contract/probe-views.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { runFileExtension, serializeRun } from '../drills/run-file.ts';
-import { probeOutcome, probeVerdictText } from '../timeline/probe-words.ts';
+import { savedRunFileExtension, serializeRun } from '../drills/run-file.ts';
+import { probeOutcome, formatProbeVerdict } from '../timeline/probe-words.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 
-export type SavedProbe = {
+export type SavedProbeResult = {
   readonly report: ProbeReport;
   readonly plan: ProgramPlan;
   readonly partitions: number;
@@ -29,7 +29,7 @@ export class ProbeStore {
    * The latest report, if it could not be written to disk. It stays readable from memory until the next report is
    * stored.
    */
-  #unwritten: { readonly probeId: string; readonly probe: SavedProbe } | null = null;
+  #unwritten: { readonly probeId: string; readonly probe: SavedProbeResult } | null = null;
 
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
@@ -41,10 +41,10 @@ export class ProbeStore {
    * can continue.
    */
   keepRun(run: DrillRunRecord): void {
-    this.#write(`${this.#directory}/${run.runId}${runFileExtension}`, serializeRun(run));
+    this.#write(`${this.#directory}/${run.runId}${savedRunFileExtension}`, serializeRun(run));
   }
 
-  keep(probeId: string, probe: SavedProbe): void {
+  keep(probeId: string, probe: SavedProbeResult): void {
     const isWritten = this.#write(this.#path(probeId), `${JSON.stringify({ format, ...probe }, null, 1)}\n`);
     this.#unwritten = isWritten ? null : { probeId, probe };
     if (!isWritten) return;
@@ -65,14 +65,14 @@ export class ProbeStore {
     });
   }
 
-  read(probeId: string): SavedProbe {
+  read(probeId: string): SavedProbeResult {
     if (this.#unwritten?.probeId === probeId) return this.#unwritten.probe;
     const path = this.#path(probeId);
     if (!this.#disk.exists(path)) throw new ClusterError('UNKNOWN_PROBE', `there is no probe ${probeId}`);
     const text = Buffer.from(this.#disk.readFile(path)).toString('utf8');
     const parsed = v.safeParse(fileSchema, parse(text));
     if (!parsed.success) throw new ClusterError('BAD_PROBE', `${path} is not the report of a probe`);
-    return parsed.output as unknown as SavedProbe;
+    return parsed.output as unknown as SavedProbeResult;
   }
 
   /** Returns false on a disk error. */
@@ -123,7 +123,7 @@ function parse(text: string): unknown {
 
 function summaryOf(probeId: string, report: ProbeReport): ProbeSummary {
   const { command, from, to, promise, passed, startedWallMs, elapsedMs, failure } = report;
-  const summary = failure ?? probeVerdictText(report);
+  const summary = failure ?? formatProbeVerdict(report);
   return {
     probeId,
     command,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
-import { route } from '../../wire/net/route.ts';
+import { defineRoute } from '../../wire/net/route.ts';
 import { RpcServer } from '../../wire/net/server.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
@@ -29,8 +29,12 @@ async function prepareTopics(
     listener: 'client',
     onProblem: (problem) => expect.unreachable(JSON.stringify(problem)),
     routes: [
-      route(apiVersionsApi, {}, createApiVersionsHandler({ advertised: () => server.router.advertised, features })),
-      route(metadataApi, {}, () => ({
+      defineRoute(
+        apiVersionsApi,
+        {},
+        createApiVersionsHandler({ advertised: () => server.router.advertised, features }),
+      ),
+      defineRoute(metadataApi, {}, () => ({
         brokers: [{ nodeId: 1, ...address }],
         controllerId: 1,
         topics: [
@@ -40,7 +44,7 @@ async function prepareTopics(
           },
         ],
       })),
-      route(listOffsetsApi, {}, () => ({
+      defineRoute(listOffsetsApi, {}, () => ({
         topics: [
           {
             name: 'orders',

@@ -3,15 +3,15 @@
 import type { ApiUsageSummary, ProbeFinding, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
 import { renderReportPage, formatReportTime } from '../report-page.ts';
-import { describeInputRecord, describeProbeTopics } from '../timeline/probe-topic-words.ts';
+import { describeInputRecord, describeProgramTopics } from '../timeline/probe-topic-words.ts';
 import { formatDuration, plural } from '../timeline/format.ts';
 import {
   describeOutputRecordCount,
-  describeTrialImpact,
+  describeFaultImpact,
   describeInjectedFault,
   describeRequestPurpose,
   formatInjectedFaultLabel,
-  probeVerdictText,
+  formatProbeVerdict,
   formatProbeReportTitle,
 } from '../timeline/probe-words.ts';
 import { renderLostRecordHistory, lostRecordHistoryCss } from './story-html.ts';
@@ -29,10 +29,10 @@ table.list{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums
 export function renderProbeReportHtml(report: ProbeReport): string {
   const { command, conversation, findings, passed, failure, startedWallMs, elapsedMs } = report;
   const title = formatProbeReportTitle(report);
-  const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>${text(describeProbeTopics(report))} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
+  const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>${text(describeProgramTopics(report))} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
 ${findings.map((finding) => findingHtml(finding, report)).join('\n')}
-${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(probeVerdictText(report))}</div>`}
+${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(formatProbeVerdict(report))}</div>`}
 ${storyHtml(report)}
 ${conversation.length === 0 ? '' : sequenceDiagramHtml(report)}
 ${report.moments.length === 0 ? '' : listHtml(report)}
@@ -92,7 +92,7 @@ function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeMoment
       .map((result) => {
         const { outcome, moment } = result;
         const kind = outcome === 'broken' ? 'broken' : outcome === 'sound' ? '' : 'none';
-        const cost = outcome === 'broken' ? `: ${describeTrialImpact(result).split(', slowest')[0] ?? ''}` : '';
+        const cost = outcome === 'broken' ? `: ${describeFaultImpact(result).split(', slowest')[0] ?? ''}` : '';
         const sign = outcome === 'broken' ? '✗' : outcome === 'sound' ? '✓' : '·';
         return `<span class="mark ${kind}" title="${text(describeInjectedFault(moment))}">${sign} ${text(formatInjectedFaultLabel(moment) + cost)}</span>`;
       })
@@ -103,7 +103,7 @@ function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeMoment
 function listHtml({ moments }: ProbeReport): string {
   const rows = moments.map(
     (result) =>
-      `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(describeInjectedFault(result.moment))}</td><td>${result.records}</td><td>${text(describeTrialImpact(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
+      `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(describeInjectedFault(result.moment))}</td><td>${result.records}</td><td>${text(describeFaultImpact(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
   );
   return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>effect</th><th>duration</th></tr>${rows.join('')}</table>`;
 }

@@ -4,9 +4,9 @@ import type { ApiUsageSummary, ProbeMomentResult, ProbeReport } from '../../cont
 import { formatCount, formatDuration } from '../timeline/format.ts';
 import {
   describeOutputRecordCount,
-  describeTrialImpact,
+  describeFaultImpact,
   describeInjectedFault,
-  probeVerdictText,
+  formatProbeVerdict,
 } from '../timeline/probe-words.ts';
 
 const marks = { sound: '✓', broken: '✗', 'not reached': '·', undecided: '?' } as const;
@@ -22,13 +22,13 @@ export function probeReportText(report: ProbeReport): string {
     const ids = example.map((each) => `${each.id} (${describeOutputRecordCount(each)})`);
     parts.push([title, `  ${why}`, `  ${advice}`, ...(ids.length === 0 ? [] : [`  ${ids.join(', ')}`])].join('\n'));
   }
-  if (moments.length > 0) parts.push(probeVerdictText(report));
+  if (moments.length > 0) parts.push(formatProbeVerdict(report));
   return parts.join('\n\n');
 }
 
-export function formatTrialResultLine(result: ProbeMomentResult): string {
+export function formatFaultResultLine(result: ProbeMomentResult): string {
   const at = formatDuration(result.elapsedMs).padStart(6);
-  return `${marks[result.outcome]} ${at}  ${describeInjectedFault(result.moment).padEnd(56)} ${describeTrialImpact(result)}`.trimEnd();
+  return `${marks[result.outcome]} ${at}  ${describeInjectedFault(result.moment).padEnd(56)} ${describeFaultImpact(result)}`.trimEnd();
 }
 
 function conversationText(steps: readonly ApiUsageSummary[]): string {

@@ -4,7 +4,7 @@ import {
   explainWhyNoFaultInjected,
   explainInconclusiveProbe,
   type ProbeCoverage,
-  type InconclusiveProbeInput,
+  type ProbeCompletenessInput,
 } from './untried.ts';
 
 const moment: ProbeMoment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
@@ -35,7 +35,7 @@ const join: ProbeMoment = { disturbance: 'join', when: 'before', api: 'OffsetCom
 const passed = { moment, outcome: 'sound' } as const;
 const noSecond = { moment: join, outcome: 'undecided', note: 'an instance exited' } as const;
 
-test.each<[string, Partial<InconclusiveProbeInput>, RegExp | null]>([
+test.each<[string, Partial<ProbeCompletenessInput>, RegExp | null]>([
   ['all decisive moments are sound', { left: [join] }, null],
   ['time runs out before a decisive moment', { left: [{ ...moment, when: 'before' }] }, /1 decisive moment left/],
   ['a decisive moment is not reached', { results: [{ moment, outcome: 'not reached' }] }, /was not reached/],

@@ -3,7 +3,7 @@
 
 import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
-import { isRequiredTrial } from './moments.ts';
+import { isMandatoryFault } from './moments.ts';
 
 export type ProbeCoverage = {
   readonly results: readonly Pick<ProbeMomentResult, 'outcome'>[];
@@ -28,7 +28,7 @@ export function explainWhyNoFaultInjected({ results, left, only, isAborted, hear
   return `no moment matches "${only}"; there are:\n${known}`;
 }
 
-export type InconclusiveProbeInput = {
+export type ProbeCompletenessInput = {
   readonly results: readonly Pick<ProbeMomentResult, 'moment' | 'outcome' | 'note'>[];
   readonly left: readonly ProbeMoment[];
   readonly promise: DeliveryGuarantee;
@@ -50,9 +50,9 @@ export function explainInconclusiveProbe({
   promise,
   isSelection,
   isAborted,
-}: InconclusiveProbeInput): string | null {
-  const decisive = results.filter(({ moment }) => isRequiredTrial(moment, promise));
-  const missed = left.filter((moment) => isSelection || isRequiredTrial(moment, promise)).length;
+}: ProbeCompletenessInput): string | null {
+  const decisive = results.filter(({ moment }) => isMandatoryFault(moment, promise));
+  const missed = left.filter((moment) => isSelection || isMandatoryFault(moment, promise)).length;
   if (missed > 0) {
     const count = `${missed} ${isSelection ? 'selected' : 'decisive'} ${missed === 1 ? 'moment' : 'moments'}`;
     return isAborted ? `it was stopped with ${count} left` : `time ran out with ${count} left (increase --for)`;
@@ -60,8 +60,8 @@ export function explainInconclusiveProbe({
   if (decisive.length === 0 && !isSelection) return 'the program sent no commit and no write that could be disturbed';
   const open = results.find(({ moment, outcome }) => {
     // An inconclusive test prevents a pass only if the test is mandatory or the user selected it.
-    if (outcome === 'undecided') return isSelection || isRequiredTrial(moment, promise);
-    return outcome === 'not reached' && isRequiredTrial(moment, promise);
+    if (outcome === 'undecided') return isSelection || isMandatoryFault(moment, promise);
+    return outcome === 'not reached' && isMandatoryFault(moment, promise);
   });
   if (open === undefined) return null;
   return `"${describeInjectedFault(open.moment)}" ${open.outcome === 'undecided' ? `was inconclusive: ${open.note}` : 'was not reached'}`;

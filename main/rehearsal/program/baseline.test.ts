@@ -3,44 +3,49 @@ import {
   chooseRecordsToResend,
   hasOutOfOrderCommits,
   findCommitsBeforeOutput,
-  learnOutputPatterns,
+  learnOutputCounts,
   measureProgramTimings,
 } from './baseline.ts';
-import { buildObservedCommit, buildRecordEvidence } from './evidence.test-kit.ts';
+import { buildObservedCommit, buildInputRecordWithOutput } from './evidence.test-kit.ts';
 import { countRecordsToWrite } from './feed-pace.ts';
 import { deriveProgramTimeouts } from './patience.ts';
 
 const one = ['invoices'];
 
 test('resends input records only if they produced different numbers of output records', () => {
-  expect(chooseRecordsToResend([buildRecordEvidence(1, one), buildRecordEvidence(2, one)])).toEqual([]);
-  expect(chooseRecordsToResend([buildRecordEvidence(1, one), buildRecordEvidence(2, [])])).toHaveLength(2);
+  expect(chooseRecordsToResend([buildInputRecordWithOutput(1, one), buildInputRecordWithOutput(2, one)])).toEqual([]);
+  expect(chooseRecordsToResend([buildInputRecordWithOutput(1, one), buildInputRecordWithOutput(2, [])])).toHaveLength(
+    2,
+  );
 });
 
 test('learns two valid output counts if one input record always yields an output and another never does', () => {
-  const learned = learnOutputPatterns([
-    buildRecordEvidence(1, one, { control: buildRecordEvidence(8, one) }),
-    buildRecordEvidence(2, [], { control: buildRecordEvidence(9, []) }),
+  const learned = learnOutputCounts([
+    buildInputRecordWithOutput(1, one, { control: buildInputRecordWithOutput(8, one) }),
+    buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, []) }),
   ]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]]), new Map()], irregularity: null });
 });
 
 test('reports an irregularity if an input record has no output at first but has one when resent', () => {
-  const { irregularity } = learnOutputPatterns([
-    buildRecordEvidence(1, one),
-    buildRecordEvidence(2, [], { control: buildRecordEvidence(9, one) }),
+  const { irregularity } = learnOutputCounts([
+    buildInputRecordWithOutput(1, one),
+    buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, one) }),
   ]);
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
 test('learns the output count from the resent record, ignoring a duplicate on the first send', () => {
-  const learned = learnOutputPatterns([
-    buildRecordEvidence(1, [...one, ...one], { control: buildRecordEvidence(9, one) }),
+  const learned = learnOutputCounts([
+    buildInputRecordWithOutput(1, [...one, ...one], { control: buildInputRecordWithOutput(9, one) }),
   ]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]])], irregularity: null });
 });
 
-const written = [10, 20, 30].map((absentUntilMs, offset) => ({ ...buildRecordEvidence(offset, one), absentUntilMs }));
+const written = [10, 20, 30].map((absentUntilMs, offset) => ({
+  ...buildInputRecordWithOutput(offset, one),
+  absentUntilMs,
+}));
 
 test('findCommitsBeforeOutput returns only the records whose offsets were committed before their output was written', () => {
   const early = findCommitsBeforeOutput(written, [
@@ -80,21 +85,21 @@ test('commitsOutOfOrder detects committed offsets that repeatedly move backwards
 });
 
 test('deriveProgramTimeouts allows more time for a program that is slow to start', () => {
-  const patience = deriveProgramTimeouts(measureProgramTimings([buildRecordEvidence(1, one)], [], 18_000));
+  const patience = deriveProgramTimeouts(measureProgramTimings([buildInputRecordWithOutput(1, one)], [], 18_000));
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
 test("the time for which Produce requests are held grows with the program's offset commit delay", () => {
   const overtakeMs = (committedMs: number): number =>
     deriveProgramTimeouts(
-      measureProgramTimings([buildRecordEvidence(1, one)], [buildObservedCommit(committedMs, 2)], 1000),
+      measureProgramTimings([buildInputRecordWithOutput(1, one)], [buildObservedCommit(committedMs, 2)], 1000),
     ).overtakeMs;
   expect(overtakeMs(1010)).toBeLessThan(1000);
   expect(overtakeMs(3000)).toBeGreaterThan(5000);
 });
 
 test('countRecordsToWrite gives a slow program no new record until the program has processed an earlier one', () => {
-  const records = [1, 2].map((number) => ({ ...buildRecordEvidence(number, []), number }));
+  const records = [1, 2].map((number) => ({ ...buildInputRecordWithOutput(number, []), number }));
   const input = { records, nowMs: 3000, progressMs: 2500, isConnected: true, paceMs: 1000, idleMs: 5000 };
   const place = { topic: 'orders', partition: 0 };
   expect(countRecordsToWrite(place, { ...input, isReached: () => false })).toBe(0);

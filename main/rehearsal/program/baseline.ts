@@ -1,7 +1,7 @@
 // Analyzes how a user's program behaves without faults: how many output records ("results") each input record has, how
 // long processing takes, and whether offsets are committed before the output exists.
 
-import { countByTopic, computeFirstOutputLatencyMs, hasSameOutputCounts, isOutputMissing } from './judge.ts';
+import { countOutputsByTopic, computeFirstOutputLatencyMs, hasSameOutputCounts, isOutputMissing } from './judge.ts';
 import type { InputRecordWithOutput, OutputCountsByTopic } from './judge.ts';
 import { findFirstCommit, type ObservedCommit } from './observed-commits.ts';
 
@@ -37,10 +37,12 @@ const earlyCommitsMin = 2;
  * if all inputs had the same number of outputs.
  */
 export function chooseRecordsToResend(records: readonly InputRecordWithOutput[]): readonly InputRecordWithOutput[] {
-  const patterns = distinct(records.map(({ results }) => countByTopic(results)));
+  const patterns = distinct(records.map(({ results }) => countOutputsByTopic(results)));
   if (patterns.length <= 1) return [];
   return patterns.flatMap((pattern) =>
-    records.filter(({ results }) => hasSameOutputCounts(countByTopic(results), pattern)).slice(0, controlsPerPattern),
+    records
+      .filter(({ results }) => hasSameOutputCounts(countOutputsByTopic(results), pattern))
+      .slice(0, controlsPerPattern),
   );
 }
 
@@ -51,20 +53,20 @@ export function chooseRecordsToResend(records: readonly InputRecordWithOutput[])
  * `irregularity` describes an input whose counts differed when it was resent. Losses cannot be detected in such a
  * program, because the expected output is unknown.
  */
-export function learnOutputPatterns(records: readonly InputRecordWithOutput[]): {
+export function learnOutputCounts(records: readonly InputRecordWithOutput[]): {
   readonly patterns: readonly OutputCountsByTopic[];
   readonly irregularity: string | null;
 } {
   const controlled = records.flatMap(({ control, ...record }) => (control === null ? [] : [{ record, control }]));
   const odd = controlled.find(
     ({ record, control }) =>
-      isOutputMissing(countByTopic(record.results), countByTopic(control.results)) ||
+      isOutputMissing(countOutputsByTopic(record.results), countOutputsByTopic(control.results)) ||
       (control.results.length === 0 && record.results.length > 0),
   );
   // Some input records were resent as a check, and `control` is the resent copy. Learn from those copies if there are
   // any, because a rebalance at startup may have duplicated the output of the originals.
   const sample = controlled.length === 0 ? records : controlled.map(({ control }) => control);
-  const patterns = distinct(sample.map(({ results }) => countByTopic(results)));
+  const patterns = distinct(sample.map(({ results }) => countOutputsByTopic(results)));
   if (odd === undefined) return { patterns, irregularity: null };
   const { record, control } = odd;
   const counts = `${record.results.length} and ${control.results.length} results`;

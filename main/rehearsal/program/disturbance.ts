@@ -4,7 +4,7 @@
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
 import { awaitRequest, BrokerFaultSet, holdNextMessage } from './held-requests.ts';
-import { exitText } from './instances.ts';
+import { formatProgramExit } from './instances.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import type { InputRecord } from './record-feed.ts';
 
@@ -57,7 +57,7 @@ const groupErrorCodes = { error: 'COORDINATOR_LOAD_IN_PROGRESS', fatal: 'UNKNOWN
  * null if that fails, usually because no such request arrived. `isAtStart` means that the program sends the request
  * only at startup.
  */
-export async function injectProgramFault(
+export async function injectFaultIntoProgram(
   program: ProgramUnderTest,
   moment: ProbeMoment,
   isAtStart: boolean,
@@ -179,7 +179,7 @@ async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
   }
   if (hasJoined) return {};
   if (!hasExited() || instances.lastExit === null) return { doubt: 'the second instance did not join the group' };
-  return { doubt: `an instance exited (${exitText(instances.lastExit)}) before the second one had started` };
+  return { doubt: `an instance exited (${formatProgramExit(instances.lastExit)}) before the second one had started` };
 }
 
 /**

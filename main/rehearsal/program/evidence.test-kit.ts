@@ -4,7 +4,7 @@ import type { InputRecordWithOutput } from './judge.ts';
 import type { ObservedCommit } from './observed-commits.ts';
 
 /** Builds a fully processed input record that has one output record in each of `topics`. */
-export function buildRecordEvidence(
+export function buildInputRecordWithOutput(
   offset: number,
   topics: readonly (string | null)[],
   change: Partial<InputRecordWithOutput> = {},

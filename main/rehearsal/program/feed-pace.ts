@@ -3,7 +3,7 @@
 
 import { inputPartitionName, type InputPartition, type InputRecord } from './record-feed.ts';
 
-export type RecordPacingInput = {
+export type InputPacingState = {
   readonly records: readonly InputRecord[];
   /** Whether the program has written a result for the record or has committed past it. */
   readonly isReached: (record: InputRecord) => boolean;
@@ -25,7 +25,7 @@ export const slowProcessingThresholdMs = 400;
  */
 const starvedPeriods = 5;
 
-export function countRecordsToWrite(inputPartition: InputPartition, input: RecordPacingInput): number {
+export function countRecordsToWrite(inputPartition: InputPartition, input: InputPacingState): number {
   const { records, isReached, nowMs, progressMs, isConnected, paceMs, idleMs } = input;
   const own = records.filter((record) => inputPartitionName(record) === inputPartitionName(inputPartition));
   const backlog = own.length - 1 - own.findLastIndex(isReached);

@@ -1,9 +1,9 @@
 // Runs the user-supplied commands that support a test of the user's program: `reset` clears its state, `send` gives it
 // a record, and `check` lists the records that it has processed.
 
-import type { Program, ProgramLauncher } from '../../runtime/programs.ts';
+import type { RunningProgram, ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { exitText } from './instances.ts';
+import { formatProgramExit } from './instances.ts';
 import { buildCommand, type PlaceholderValues } from './placeholders.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
@@ -32,7 +32,7 @@ const missingCodes = [126, 127];
 
 export class HelperCommandRunner {
   readonly #options: HelperCommandRunnerOptions;
-  readonly #running = new Map<Program, Promise<CommandOutcome>>();
+  readonly #running = new Map<RunningProgram, Promise<CommandOutcome>>();
   #isStopped = false;
 
   constructor(options: HelperCommandRunnerOptions) {
@@ -51,7 +51,7 @@ export class HelperCommandRunner {
     const outcome = new Promise<CommandOutcome>((resolve) =>
       program.onExit((exit) => {
         timer.cancel();
-        const reason = isLate ? `a timeout after ${timeoutMs / 1000} s` : exitText(exit);
+        const reason = isLate ? `a timeout after ${timeoutMs / 1000} s` : formatProgramExit(exit);
         const failure = [reason, ...lines.slice(-linesQuoted).map((line) => `  ${line}`)].join('\n');
         const isMissing = exit.problem !== null || missingCodes.includes(exit.code ?? 0);
         resolve({ lines, failure: exit.code === 0 ? null : failure, isMissing });

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import type { Program, ProgramExit } from '../../runtime/programs.ts';
+import type { RunningProgram, ProgramExit } from '../../runtime/programs.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ProgramInstances } from './instances.ts';
 import { createProgramPlan } from './program-plan.ts';
 
 test('stop() leaves no process running even if it is called during a restart', async () => {
-  const running = new Set<Program>();
-  const start = (): Program => {
+  const running = new Set<RunningProgram>();
+  const start = (): RunningProgram => {
     let exited = (_: ProgramExit): void => undefined;
-    const program: Program = {
+    const program: RunningProgram = {
       onLine: () => undefined,
       onExit: (receive) => void (exited = receive),
       signal: () => {

@@ -1,7 +1,7 @@
 // Manages the processes of a user's program. Starts, kills and freezes them, and restarts those that exit, like a
 // service manager.
 
-import type { Program, ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
+import type { RunningProgram, ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { buildCommand, type PlaceholderValues } from './placeholders.ts';
 import type { ProgramPlan } from './program-plan.ts';
@@ -25,7 +25,7 @@ type Instance = {
   readonly name: string;
   /** The instance number. It is the lowest number, counting from 1, that was not in use when the process started. */
   readonly number: number;
-  readonly program: Program;
+  readonly program: RunningProgram;
   readonly startedMs: number;
   readonly gone: Promise<void>;
   isGone: boolean;
@@ -174,7 +174,7 @@ export class ProgramInstances {
     if (isUnwanted) return onOutput(name, 'killed', 'life');
     this.ended += 1;
     this.lastExit = exit;
-    onOutput(name, `exited on its own: ${exitText(exit)}`, 'life');
+    onOutput(name, `exited on its own: ${formatProgramExit(exit)}`, 'life');
     const nowMs = clock.monotonicMs();
     this.#quickExits = nowMs - startedMs < shortLifeMs ? this.#quickExits + 1 : 0;
     if (this.#isOver || !plan.restarts || exit.problem !== null) return;
@@ -183,7 +183,7 @@ export class ProgramInstances {
   }
 }
 
-export function exitText({ code, signal, problem }: ProgramExit): string {
+export function formatProgramExit({ code, signal, problem }: ProgramExit): string {
   if (problem !== null) return problem;
   return signal === null ? `exit code ${code ?? 0}` : signal;
 }

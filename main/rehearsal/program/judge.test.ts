@@ -1,11 +1,17 @@
 import { expect, test } from 'vitest';
-import { buildRecordEvidence } from './evidence.test-kit.ts';
-import { countByTopic, countOutcomes, judgeRecord, meetsGuarantee, type ExpectedOutputRules } from './judge.ts';
+import { buildInputRecordWithOutput } from './evidence.test-kit.ts';
+import {
+  countOutputsByTopic,
+  countOutcomes,
+  classifyInputRecord,
+  meetsGuarantee,
+  type ExpectedOutputRules,
+} from './judge.ts';
 
 type Topics = readonly (string | null)[];
 
 const rules = (...patterns: Topics[]): ExpectedOutputRules => ({
-  patterns: patterns.map((topics) => countByTopic(buildRecordEvidence(0, topics).results)),
+  patterns: patterns.map((topics) => countOutputsByTopic(buildInputRecordWithOutput(0, topics).results)),
   countsDuplicates: true,
 });
 const one = ['invoices'];
@@ -30,8 +36,8 @@ test.each<[string, Topics[], Topics, Topics, string, number]>([
 ])(
   'classifies an input record by comparing its output with that of a resent copy: %s',
   (_title, patterns, actual, control, state, duplicates) => {
-    const verdict = judgeRecord(
-      buildRecordEvidence(1, actual, { control: buildRecordEvidence(9, control) }),
+    const verdict = classifyInputRecord(
+      buildInputRecordWithOutput(1, actual, { control: buildInputRecordWithOutput(9, control) }),
       rules(...patterns),
     );
     expect(verdict).toMatchObject({ state, duplicates });
@@ -39,25 +45,27 @@ test.each<[string, Topics[], Topics, Topics, string, number]>([
 );
 
 test('an input record with no output counts as waiting, not lost, until the program commits past it', () => {
-  const counts = countOutcomes([buildRecordEvidence(1, [], { isFinished: false })], rules(one), new Map());
+  const counts = countOutcomes([buildInputRecordWithOutput(1, [], { isFinished: false })], rules(one), new Map());
   expect(counts).toMatchObject({ lost: [], waiting: 1 });
 });
 
 test('judgeRecord requests a resend of an input record with no output before it reports a loss', () => {
-  expect(judgeRecord(buildRecordEvidence(1, []), rules(one)).state).toBe('needs control');
-  const control = buildRecordEvidence(9, [], { isFinished: false });
-  expect(judgeRecord(buildRecordEvidence(1, [], { control }), rules(one)).state).toBe('waiting');
+  expect(classifyInputRecord(buildInputRecordWithOutput(1, []), rules(one)).state).toBe('needs control');
+  const control = buildInputRecordWithOutput(9, [], { isFinished: false });
+  expect(classifyInputRecord(buildInputRecordWithOutput(1, [], { control }), rules(one)).state).toBe('waiting');
 });
 
 test('an input record counts as handled once all its output is written, even before its offset is committed', () => {
-  expect(judgeRecord(buildRecordEvidence(1, one, { isFinished: false }), rules(one, [])).state).toBe('handled');
+  expect(classifyInputRecord(buildInputRecordWithOutput(1, one, { isFinished: false }), rules(one, [])).state).toBe(
+    'handled',
+  );
 });
 
 test('counts an input record with no output as lost, unless the broker never acknowledged that input', () => {
   const records = [
-    buildRecordEvidence(10, one),
-    buildRecordEvidence(2, [], { control: buildRecordEvidence(9, one) }),
-    buildRecordEvidence(3, [], { offset: null }),
+    buildInputRecordWithOutput(10, one),
+    buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, one) }),
+    buildInputRecordWithOutput(3, [], { offset: null }),
   ];
   const counts = countOutcomes(records, rules(one), new Map());
   expect(counts).toMatchObject({ records: 3, lost: [{ id: 'r2', copies: 0, expected: 1 }], twice: [], slowestMs: 10 });
@@ -71,12 +79,12 @@ test('does not report a previously reported record again unless it has new dupli
     ['r2', 0],
     ['r3', 0],
   ]);
-  const control = buildRecordEvidence(9, one);
+  const control = buildInputRecordWithOutput(9, one);
   const records = [
-    buildRecordEvidence(1, two, { control }),
-    buildRecordEvidence(2, two, { control }),
-    buildRecordEvidence(3, [], { control }),
-    buildRecordEvidence(4, one),
+    buildInputRecordWithOutput(1, two, { control }),
+    buildInputRecordWithOutput(2, two, { control }),
+    buildInputRecordWithOutput(3, [], { control }),
+    buildInputRecordWithOutput(4, one),
   ];
   const counts = countOutcomes(records, rules(one), before);
   expect(counts).toMatchObject({ records: 1, lost: [], twice: [{ id: 'r2', copies: 2 }] });
@@ -85,6 +93,10 @@ test('does not report a previously reported record again unless it has new dupli
 });
 
 test('counts output records that are out of order within a partition', () => {
-  const records = [buildRecordEvidence(7, one), buildRecordEvidence(5, one), buildRecordEvidence(6, one)];
+  const records = [
+    buildInputRecordWithOutput(7, one),
+    buildInputRecordWithOutput(5, one),
+    buildInputRecordWithOutput(6, one),
+  ];
   expect(countOutcomes(records, rules(one), new Map()).outOfOrder).toBe(2);
 });

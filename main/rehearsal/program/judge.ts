@@ -57,7 +57,7 @@ export type ExpectedOutputRules = {
   readonly countsDuplicates: boolean;
 };
 
-export type RecordVerdict =
+export type InputRecordVerdict =
   | { readonly state: 'waiting' | 'needs control' }
   | { readonly state: 'handled' | 'lost'; readonly expected: number; readonly duplicates: number };
 
@@ -71,8 +71,8 @@ export type DeliveryOutcomeCounts = {
   readonly slowestMs: number | null;
 };
 
-export function judgeRecord(record: InputRecordWithOutput, rules: ExpectedOutputRules): RecordVerdict {
-  const actual = countByTopic(record.results);
+export function classifyInputRecord(record: InputRecordWithOutput, rules: ExpectedOutputRules): InputRecordVerdict {
+  const actual = countOutputsByTopic(record.results);
   if (record.offset === null && actual.size === 0) return { state: 'handled', expected: 0, duplicates: 0 };
   const complete = findCompletePattern(actual, rules.patterns);
   if (complete !== null && !(rules.countsDuplicates && mayHaveDuplicates(actual, rules.patterns))) {
@@ -81,7 +81,7 @@ export function judgeRecord(record: InputRecordWithOutput, rules: ExpectedOutput
   if (complete === null && !record.isFinished) return { state: 'waiting' };
   const { control } = record;
   if (control === null) return { state: 'needs control' };
-  const expected = countByTopic(control.results);
+  const expected = countOutputsByTopic(control.results);
   if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
   // `expected` is the output of a copy of the record that was resent after the fault. If it is empty, the program may
   // have dropped the copy as a duplicate. In that case compare with the normal output counts (`complete`), if known.
@@ -102,7 +102,7 @@ export function countOutcomes(
   const twice: RecordOutcome[] = [];
   let waiting = 0;
   for (const record of records) {
-    const verdict = judgeRecord(record, rules);
+    const verdict = classifyInputRecord(record, rules);
     const known = before.get(record.id);
     if (!('expected' in verdict)) {
       if (known === undefined) waiting += 1;
@@ -125,7 +125,7 @@ export function meetsGuarantee(
   return promise === 'at-least-once' || twice.length === 0;
 }
 
-export function countByTopic(results: readonly OutputRecordPosition[]): OutputCountsByTopic {
+export function countOutputsByTopic(results: readonly OutputRecordPosition[]): OutputCountsByTopic {
   const counts = new Map<string | null, number>();
   for (const { topic } of results) counts.set(topic, (counts.get(topic) ?? 0) + 1);
   return counts;
@@ -179,7 +179,7 @@ function countDuplicates(actual: OutputCountsByTopic, expected: OutputCountsByTo
   return [...expected].reduce((sum, [topic, count]) => sum + Math.max(0, (actual.get(topic) ?? 0) - count), 0);
 }
 
-function compare(actual: OutputCountsByTopic, expected: OutputCountsByTopic): RecordVerdict {
+function compare(actual: OutputCountsByTopic, expected: OutputCountsByTopic): InputRecordVerdict {
   return {
     state: isOutputMissing(actual, expected) ? 'lost' : 'handled',
     expected: [...expected.values()].reduce((sum, count) => sum + count, 0),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GroupView } from '../../contract/views.ts';
-import { findProgramGroups } from './members.ts';
+import { findGroupsOfProgram } from './members.ts';
 
 const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
   groupId,
@@ -22,8 +22,8 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
 
 test('attributes a group to the tested program if the group is new or reads one of its input topics', () => {
   const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
-  expect(findProgramGroups(groups, ['orders'], new Set(['shop']))).toEqual(['service', 'service-2']);
+  expect(findGroupsOfProgram(groups, ['orders'], new Set(['shop']))).toEqual(['service', 'service-2']);
   // `service` was active before the tested program started, but still counts as one of its groups because it reads the
   // input topic.
-  expect(findProgramGroups(groups, ['orders'], new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
+  expect(findGroupsOfProgram(groups, ['orders'], new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
 });

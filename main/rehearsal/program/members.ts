@@ -18,7 +18,7 @@ const leaving = -1;
  * Returns the groups assumed to belong to the program under test: those that read one of its input topics, and those
  * that are not in `earlier`, the groups that had members before it started.
  */
-export function findProgramGroups(
+export function findGroupsOfProgram(
   groups: readonly GroupView[],
   inputs: readonly string[],
   earlier: ReadonlySet<string>,

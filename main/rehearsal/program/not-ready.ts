@@ -1,6 +1,6 @@
 // Diagnoses why a user's program did not start processing records.
 
-import { exitText } from './instances.ts';
+import { formatProgramExit } from './instances.ts';
 import type { ProgramUnderTestContext } from './observed-program.ts';
 
 /** The program cannot be tested, for example because it does not start or its output cannot be found. */
@@ -18,7 +18,7 @@ export class ProgramNotReadyError extends Error {
  * Returns an error that gives the most likely reason why the program under test did not start processing records.
  * `commandFailure` describes a failed `send` or `check` command, if any.
  */
-export function explainNotReady(
+export function explainWhyProgramNotReady(
   { instances, plan, conversation, results }: ProgramUnderTestContext,
   waitedMs: number,
   commandFailure: string | null,
@@ -28,7 +28,7 @@ export function explainNotReady(
   const output = lastLines.length === 0 ? '' : `\nits last output:\n${lastLines.map((line) => `  ${line}`).join('\n')}`;
   if (lastExit?.problem) return new ProgramNotReadyError(`the program could not be started: ${lastExit.problem}`, null);
   if (instances.isCrashLooping && lastExit !== null) {
-    return new ProgramNotReadyError(`the program keeps exiting (${exitText(lastExit)})${output}`, null);
+    return new ProgramNotReadyError(`the program keeps exiting (${formatProgramExit(lastExit)})${output}`, null);
   }
   if (commandFailure !== null) return new ProgramNotReadyError(`${commandFailure}${output}`, null);
   const requests = [...conversation.requests.values()];

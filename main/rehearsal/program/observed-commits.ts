@@ -22,8 +22,8 @@ const unfinishedTypes = ['2', '4'];
 export function extractCommits(api: string, fields: readonly MessageField[], atMs: number): readonly ObservedCommit[] {
   const group = fieldValue(fields, 'groupId');
   const isTransactional = api === 'TxnOffsetCommit';
-  return fieldList(fields, 'topics').flatMap((entry) =>
-    fieldList(entry.fields, 'partitions').flatMap(({ fields: own }) => {
+  return findNestedFields(fields, 'topics').flatMap((entry) =>
+    findNestedFields(entry.fields, 'partitions').flatMap(({ fields: own }) => {
       const topic = topicName(entry);
       const partition = Number(fieldValue(own, 'partitionIndex'));
       const ranges = api.startsWith('Share')
@@ -58,7 +58,7 @@ export function findFirstCommit(
   return last;
 }
 
-export function fieldList(fields: readonly MessageField[], name: string): readonly MessageField[] {
+export function findNestedFields(fields: readonly MessageField[], name: string): readonly MessageField[] {
   return fields.find((field) => field.name === name)?.fields ?? [];
 }
 
@@ -74,11 +74,11 @@ export function topicName({ fields }: MessageField): string {
 }
 
 function acknowledgedRanges(partition: readonly MessageField[]): readonly { firstOffset: number; offset: number }[] {
-  return fieldList(partition, 'acknowledgementBatches').flatMap(({ fields }) => {
+  return findNestedFields(partition, 'acknowledgementBatches').flatMap(({ fields }) => {
     const first = Number(fieldValue(fields, 'firstOffset'));
     const end = Number(fieldValue(fields, 'lastOffset')) + 1;
     // `acknowledgeTypes` has either a single entry for the whole batch, or one entry per offset.
-    const types = fieldList(fields, 'acknowledgeTypes');
+    const types = findNestedFields(fields, 'acknowledgeTypes');
     return types.flatMap(({ value }, index) => {
       if (unfinishedTypes.includes(value)) return [];
       return [{ firstOffset: first + index, offset: types.length === 1 ? end : first + index + 1 }];

@@ -6,7 +6,7 @@ import type { CommittedOffsetTracker } from './committed-positions.ts';
 import type { ProgramInstances } from './instances.ts';
 import type { ProgramTimeouts } from './patience.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import type { RecordFeed } from './record-feed.ts';
+import type { InputRecordFeed } from './record-feed.ts';
 import type { InputRecordLedger } from './record-ledger.ts';
 import type { RequestLog } from './request-log.ts';
 import type { ProgramOutputCollector } from './results.ts';
@@ -16,7 +16,7 @@ export type Condition = () => boolean | Promise<boolean>;
 export type ProgramUnderTestContext = {
   readonly world: { readonly runtime: Pick<Runtime, 'clock'> };
   readonly plan: ProgramPlan;
-  readonly feed: RecordFeed;
+  readonly feed: InputRecordFeed;
   readonly results: ProgramOutputCollector;
   readonly conversation: RequestLog;
   readonly instances: ProgramInstances;

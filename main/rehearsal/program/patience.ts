@@ -29,7 +29,7 @@ export type ProgramTimeouts = {
 };
 
 /** The estimates that are used until the program's real times have been measured. */
-export const defaultProgramTimes: ProgramTimings = {
+export const defaultProgramTimings: ProgramTimings = {
   startMs: 10_000,
   handlingMs: 2000,
   paceMs: 300,

@@ -5,7 +5,7 @@ import type { InputSchema } from '../drill-environment.ts';
 import { createRecordEncoder } from './input-records.ts';
 import { buildCommand } from './placeholders.ts';
 import { createProgramPlan, type ProgramUnderTestSettings } from './program-plan.ts';
-import { createRecordIds, type RecordIdSource } from './record-ids.ts';
+import { createRecordIdGenerator, type RecordIdGenerator } from './record-ids.ts';
 
 const noSettings = { env: {}, directory: null };
 const record = `{"name":"O'Neil  & $(echo x) \`echo y\` *"}`;
@@ -35,15 +35,15 @@ test('passes placeholder values with special characters to cmd.exe as !NAME! var
   });
 });
 
-const firstIds = (idOf: RecordIdSource): string[] => [idOf(1, null), idOf(2, null)];
+const firstIds = (idOf: RecordIdGenerator): string[] => [idOf(1, null), idOf(2, null)];
 
 test.each([
   ['text', /^record-\d+$/],
   ['uuid', /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/],
   ['integer', /^[1-9]\d+$/],
 ] as const)('record ids in the %s format do not repeat those generated earlier', (kind, form) => {
-  const first = firstIds(createRecordIds(kind, 1_800_000_000_000, []));
-  const second = firstIds(createRecordIds(kind, 1_800_000_000_001, first));
+  const first = firstIds(createRecordIdGenerator(kind, 1_800_000_000_000, []));
+  const second = firstIds(createRecordIdGenerator(kind, 1_800_000_000_001, first));
   expect(new Set([...first, ...second]).size).toBe(4);
   for (const id of second) expect(id).toMatch(form);
 });
@@ -51,27 +51,30 @@ test.each([
 test.each([0, 6_999_000, 1_800_000_123_456])(
   'the numeric part of a text record id fits in 32 bits when the clock reads %i',
   (wallMs) => {
-    const digits = Number(createRecordIds('text', wallMs, [])(99_999, null).slice('record-'.length));
+    const digits = Number(createRecordIdGenerator('text', wallMs, [])(99_999, null).slice('record-'.length));
     expect(digits).toBeLessThan(2 ** 31);
     expect(digits % 100_000).toBe(99_999);
   },
 );
 
 test('a resent record gets a new id with the same low digits, so that modulo filters treat it alike', () => {
-  const idOf = createRecordIds('integer', 1_800_000_000_000, []);
+  const idOf = createRecordIdGenerator('integer', 1_800_000_000_000, []);
   const ids = [idOf(16, null), idOf(17, 16), idOf(18, 16)].map(Number);
   expect(new Set(ids).size).toBe(3);
   for (const id of ids) expect([id % 10, id % 15, id % 100_000]).toEqual([6, 1, 16]);
 });
 
 test('does not reuse a record id that appears inside the key of an existing record', () => {
-  const earlier = createRecordIds('text', 0, [])(1, null);
-  expect(createRecordIds('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
+  const earlier = createRecordIdGenerator('text', 0, [])(1, null);
+  expect(createRecordIdGenerator('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
 });
 
 test('sequential record ids start at record-00001, and are rejected if an earlier run left ids of that form', () => {
-  expect(firstIds(createRecordIds('sequential', 5, ['record-300001']))).toEqual(['record-00001', 'record-00002']);
-  expect(() => createRecordIds('sequential', 5, ['record-00007'])).toThrow('record-00007 from an earlier run');
+  expect(firstIds(createRecordIdGenerator('sequential', 5, ['record-300001']))).toEqual([
+    'record-00001',
+    'record-00002',
+  ]);
+  expect(() => createRecordIdGenerator('sequential', 5, ['record-00007'])).toThrow('record-00007 from an earlier run');
 });
 
 function roundTrip(

@@ -10,14 +10,14 @@ import type { DrillEnvironment } from '../drill-environment.ts';
 import { HelperCommandRunner } from './helper-commands.ts';
 import { ProgramInstances, type ProgramInstancesOptions } from './instances.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { RecordFeed, type RecordFeedOptions } from './record-feed.ts';
+import { InputRecordFeed, type InputRecordFeedOptions } from './record-feed.ts';
 import { ProgramOutputCollector } from './results.ts';
 
 export type ProgramHarnessOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'beforeRestart'> & {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'view' | 'programs' | 'programSetup'>;
   readonly plan: ProgramPlan;
   readonly client: ClusterClient;
-  readonly countToWrite: RecordFeedOptions['countToWrite'];
+  readonly countToWrite: InputRecordFeedOptions['countToWrite'];
 };
 
 const resetTimeoutMs = 120_000;
@@ -30,7 +30,7 @@ const instancePorts = 8;
 
 export class ProgramHarness {
   readonly instances: ProgramInstances;
-  readonly feed: RecordFeed;
+  readonly feed: InputRecordFeed;
   readonly results: ProgramOutputCollector;
   readonly #options: ProgramHarnessOptions;
   readonly #commands: HelperCommandRunner;
@@ -61,7 +61,7 @@ export class ProgramHarness {
       values: () => valuesOf(this.instances.newestNumber),
     });
     this.#commands = commands;
-    this.feed = new RecordFeed({ runtime, bootstrap, plan, commands, countToWrite });
+    this.feed = new InputRecordFeed({ runtime, bootstrap, plan, commands, countToWrite });
     const findId = (text: string): string | null => this.feed.findId(text);
     this.results = new ProgramOutputCollector({
       client,

@@ -108,7 +108,7 @@ export function createProgramPlan(name: string, settings: ProgramUnderTestSettin
  * Converts a plan back to the settings that are written under `programs` in a drill's YAML file. Default values and the
  * cluster's port are omitted.
  */
-export function buildProgramDrillEntry(plan: ProgramPlan): Readonly<Record<string, unknown>> {
+export function toDrillFileProgramSettings(plan: ProgramPlan): Readonly<Record<string, unknown>> {
   const topics = (names: readonly string[]): Topics | undefined => (names.length > 1 ? names : names[0]);
   const defaults = new Map(Object.entries(createProgramPlan(plan.name, { command: [] })));
   const entry = { ...plan, from: topics(plan.inputs), to: topics(plan.outputs) };

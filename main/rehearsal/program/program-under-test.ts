@@ -10,27 +10,27 @@ import { CommittedOffsetTracker } from './committed-positions.ts';
 import { countRecordsToWrite } from './feed-pace.ts';
 import type { ProgramInstances } from './instances.ts';
 import type { DeliveryOutcomeCounts } from './judge.ts';
-import { findProgramGroups, listGroupMembers, removeGroupMembers } from './members.ts';
-import { explainNotReady, ProgramNotReadyError } from './not-ready.ts';
+import { findGroupsOfProgram, listGroupMembers, removeGroupMembers } from './members.ts';
+import { explainWhyProgramNotReady, ProgramNotReadyError } from './not-ready.ts';
 import type { Condition, ProgramUnderTestContext } from './observed-program.ts';
-import { defaultProgramTimes, deriveProgramTimeouts, type ProgramTimeouts } from './patience.ts';
+import { defaultProgramTimings, deriveProgramTimeouts, type ProgramTimeouts } from './patience.ts';
 import { ProgramHarness } from './program-io.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { inputPartitionName, probeClientId } from './record-feed.ts';
-import type { InputPartition, InputRecord, RecordFeed } from './record-feed.ts';
+import type { InputPartition, InputRecord, InputRecordFeed } from './record-feed.ts';
 import { InputRecordLedger } from './record-ledger.ts';
 import { RequestLog } from './request-log.ts';
 import type { ProgramOutputCollector } from './results.ts';
 import { waitForRecordOutcomes } from './settling.ts';
 import { measureProgramBaseline, type ProgramBaseline } from './undisturbed-run.ts';
 
-export type ProbeEnvironment = Pick<
+export type ProgramTestEnvironment = Pick<
   DrillEnvironment,
   'runtime' | 'control' | 'bootstrap' | 'view' | 'programs' | 'programSetup' | 'requests'
 >;
 
 export type ProgramUnderTestOptions = {
-  readonly world: ProbeEnvironment;
+  readonly world: ProgramTestEnvironment;
   readonly plan: ProgramPlan;
   /** Whether duplicates must be counted exactly, which takes longer. Defaults to true. */
   readonly countsDuplicates?: boolean;
@@ -61,9 +61,9 @@ const stallPeriodsMax = 4;
 const stateTopic = /^_|-changelog$/;
 
 export class ProgramUnderTest implements ProgramUnderTestContext {
-  readonly world: ProbeEnvironment;
+  readonly world: ProgramTestEnvironment;
   readonly plan: ProgramPlan;
-  readonly feed: RecordFeed;
+  readonly feed: InputRecordFeed;
   readonly results: ProgramOutputCollector;
   readonly conversation: RequestLog;
   readonly instances: ProgramInstances;
@@ -73,7 +73,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   workingMs = Infinity;
   /** The number of times that the program under test stalled or did not recover after a fault that a drill injected. */
   standstills = 0;
-  times: ProgramTimings = defaultProgramTimes;
+  times: ProgramTimings = defaultProgramTimings;
   /** The program's behavior without faults. Null until `start` has measured it. */
   baseline: ProgramBaseline | null = null;
   /**
@@ -161,12 +161,12 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
       return isStarted() || instances.isCrashLooping || Boolean(instances.lastExit?.problem);
     }, startMsMax);
     if (!isStarted()) {
-      throw explainNotReady(this, startMsMax, this.#io.commandFailure);
+      throw explainWhyProgramNotReady(this, startMsMax, this.#io.commandFailure);
     }
     onWorking();
     const baseline = await measureProgramBaseline(this, Math.max(0, this.workingMs - instances.startedMs));
     if (baseline === null) throw new ProgramNotReadyError('the program stalled before it was disturbed', null);
-    if (!this.#hasDeclaredResults) throw explainNotReady(this, startMsMax, this.#io.commandFailure);
+    if (!this.#hasDeclaredResults) throw explainWhyProgramNotReady(this, startMsMax, this.#io.commandFailure);
     this.baseline = baseline;
     this.settledRecords = baseline.records;
     this.ledger.rules = { patterns: baseline.patterns, countsDuplicates: this.#options.countsDuplicates ?? true };
@@ -339,7 +339,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   }
 
   get #groups(): readonly string[] {
-    return findProgramGroups(this.world.view().groups, this.plan.inputs, this.#earlierGroups);
+    return findGroupsOfProgram(this.world.view().groups, this.plan.inputs, this.#earlierGroups);
   }
 
   get #nowMs(): number {

@@ -10,7 +10,7 @@ import type { InputSchemas } from '../drill-environment.ts';
 import type { HelperCommandRunner } from './helper-commands.ts';
 import { createRecordEncoder, fillRecordTemplates, type EncodedRecord, type RecordIdentity } from './input-records.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { createRecordIds, type RecordIdSource } from './record-ids.ts';
+import { createRecordIdGenerator, type RecordIdGenerator } from './record-ids.ts';
 
 export type InputRecord = {
   readonly id: string;
@@ -33,7 +33,7 @@ export type InputRecord = {
 
 export type InputPartition = Pick<InputRecord, 'topic' | 'partition'>;
 
-export type RecordFeedOptions = {
+export type InputRecordFeedOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly plan: ProgramPlan;
@@ -68,8 +68,8 @@ const sendOverlapAfterMs = 2000;
 /** Identifies a record's partition among all input topics. */
 export const inputPartitionName = ({ topic, partition }: InputPartition): string => `${topic}-${partition}`;
 
-export class RecordFeed {
-  readonly #options: RecordFeedOptions;
+export class InputRecordFeed {
+  readonly #options: InputRecordFeedOptions;
   readonly #producer: BatchingProducer;
   /**
    * The input records by id, in write order. A record that a user-supplied command (`plan.send`) passes to the program
@@ -91,13 +91,13 @@ export class RecordFeed {
   readonly #encoders = new Map<string, (identity: RecordIdentity) => EncodedRecord>();
   /** The running `send` commands, with their start times. */
   readonly #sends = new Map<Promise<void>, number>();
-  #idOf: RecordIdSource = String;
+  #idOf: RecordIdGenerator = String;
   #count = 0;
   #timer: Timer | null = null;
   #turn = 0;
   #failure: unknown = null;
 
-  constructor(options: RecordFeedOptions) {
+  constructor(options: InputRecordFeedOptions) {
     this.#options = options;
     const { runtime, bootstrap } = options;
     const base = findProducerPreset('durable')?.settings;
@@ -113,7 +113,7 @@ export class RecordFeed {
    */
   async open(schemas: ReadonlyMap<string, InputSchemas>, earlierIds: Iterable<string>): Promise<void> {
     const { plan, runtime } = this.#options;
-    this.#idOf = createRecordIds(plan.ids, runtime.clock.wallMs(), earlierIds);
+    this.#idOf = createRecordIdGenerator(plan.ids, runtime.clock.wallMs(), earlierIds);
     if (plan.send !== null) {
       this.partitions = [{ topic: '', partition: 0 }];
       return;

@@ -19,14 +19,18 @@ const blockCount = 7000;
  * Returns a new id for a test record. `position` is the record's sequence number, from 1. `repeatedNumber` is the
  * sequence number of the original if the record is a resent copy, and otherwise null.
  */
-export type RecordIdSource = (position: number, repeatedNumber: number | null) => string;
+export type RecordIdGenerator = (position: number, repeatedNumber: number | null) => string;
 
 /**
  * Returns a generator of record ids of the given kind. `earlier` holds the ids or keys that earlier test runs left in
  * the output, which must not be reused. The `sequential` kind yields the same ids in every run, so it throws on a
  * conflict.
  */
-export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Iterable<string>): RecordIdSource {
+export function createRecordIdGenerator(
+  kind: RecordIdKind,
+  wallMs: number,
+  earlier: Iterable<string>,
+): RecordIdGenerator {
   switch (kind) {
     case 'text':
       return blockIds('record-', wallMs, earlier);
@@ -51,7 +55,7 @@ export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Ite
  * Returns a generator of numeric ids that do not collide with the `earlier` ids. It divides the numbers into blocks of
  * `blockSize` and uses only blocks that contain no earlier id.
  */
-function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): RecordIdSource {
+function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): RecordIdGenerator {
   const pattern = new RegExp(`${prefix}(\\d+)`, 'g');
   const taken = new Set(
     [...earlier].flatMap((id) => [...id.matchAll(pattern)].map(([, digits]) => Math.floor(Number(digits) / blockSize))),

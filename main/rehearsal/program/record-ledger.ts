@@ -2,16 +2,16 @@
 // whether the program has committed its offset.
 
 import type { CommittedOffsetTracker } from './committed-positions.ts';
-import { countOutcomes, judgeRecord } from './judge.ts';
-import type { ExpectedOutputRules, DeliveryOutcomeCounts, InputRecordWithOutput, RecordVerdict } from './judge.ts';
+import { countOutcomes, classifyInputRecord } from './judge.ts';
+import type { ExpectedOutputRules, DeliveryOutcomeCounts, InputRecordWithOutput, InputRecordVerdict } from './judge.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { inputPartitionName, type InputRecord, type RecordFeed } from './record-feed.ts';
+import { inputPartitionName, type InputRecord, type InputRecordFeed } from './record-feed.ts';
 import type { RequestLog } from './request-log.ts';
 import type { ProgramOutputRecord, ProgramOutputCollector } from './results.ts';
 
 export type InputRecordLedgerOptions = {
   readonly plan: Pick<ProgramPlan, 'outputs'>;
-  readonly feed: Pick<RecordFeed, 'records'>;
+  readonly feed: Pick<InputRecordFeed, 'records'>;
   readonly results: Pick<ProgramOutputCollector, 'copies'>;
   readonly requests: Pick<RequestLog, 'readers'>;
   readonly positions: Pick<CommittedOffsetTracker, 'isPast'>;
@@ -124,8 +124,8 @@ export class InputRecordLedger {
     };
   }
 
-  judge(record: InputRecord): RecordVerdict {
-    return judgeRecord(this.evidence(record), this.rules);
+  judge(record: InputRecord): InputRecordVerdict {
+    return classifyInputRecord(this.evidence(record), this.rules);
   }
 
   /**
@@ -144,7 +144,7 @@ export class InputRecordLedger {
   endTrial(records: readonly InputRecord[]): () => DeliveryOutcomeCounts {
     const before = this.#judged;
     const counts = this.#count(records, before);
-    const duplicatesOf = (verdict: RecordVerdict): number => ('duplicates' in verdict ? verdict.duplicates : 0);
+    const duplicatesOf = (verdict: InputRecordVerdict): number => ('duplicates' in verdict ? verdict.duplicates : 0);
     this.#judged = new Map(records.map((record) => [record.id, duplicatesOf(this.judge(record))]));
     const own = records.filter(({ id }) => !before.has(id));
     return () => ({ ...counts, lost: counts.lost.length === 0 ? [] : this.count(own).lost });

@@ -5,7 +5,7 @@
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestMonitorUpdate, RequestView } from '../../contract/request-views.ts';
 import type { ClientRequestFeed } from '../drill-environment.ts';
-import { extractCommits, fieldList, fieldValue, topicName, type ObservedCommit } from './observed-commits.ts';
+import { extractCommits, findNestedFields, fieldValue, topicName, type ObservedCommit } from './observed-commits.ts';
 
 export type ProducerSettings = {
   /** −1 means all in-sync replicas. */
@@ -126,9 +126,9 @@ export class RequestLog {
     if (fields.length > 0) this.#decoded.add(key);
     if (api === 'Produce') return this.#noteWrite(fields);
     // Newer versions of OffsetFetch have a list of groups, and older ones have a single group.
-    for (const own of [fields, ...fieldList(fields, 'groups').map((each) => each.fields)]) {
+    for (const own of [fields, ...findNestedFields(fields, 'groups').map((each) => each.fields)]) {
       const group = fieldValue(own, 'groupId');
-      for (const topic of fieldList(own, 'topics').map(topicName)) this.#noteReader(api, group, topic);
+      for (const topic of findNestedFields(own, 'topics').map(topicName)) this.#noteReader(api, group, topic);
     }
   }
 
@@ -139,8 +139,10 @@ export class RequestLog {
 
   #noteWrite(fields: readonly MessageField[]): void {
     const acks = Number(fieldValue(fields, 'acks'));
-    for (const topic of fieldList(fields, 'topicData')) {
-      const batches = fieldList(topic.fields, 'partitionData').flatMap((each) => fieldList(each.fields, 'records'));
+    for (const topic of findNestedFields(fields, 'topicData')) {
+      const batches = findNestedFields(topic.fields, 'partitionData').flatMap((each) =>
+        findNestedFields(each.fields, 'records'),
+      );
       const isIdempotent = batches.some(({ meaning }) => meaning.includes('producer '));
       this.writes.set(topicName(topic), { acks, isIdempotent });
     }

@@ -3,12 +3,12 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageProducer } from '../../cluster/messages/message-producer.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
-import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ProgramOutputCollector } from './results.ts';
 
 test('matches an output record to its input when the id is at the end of a large value', async () => {
   // Load the codecs first, because the virtual clock would advance during the real time that this takes.
-  await prepareCompression();
+  await loadCompressionCodec();
   const cluster = new SimulatedCluster(1, 3);
   await cluster.startAll();
   const { world } = cluster;

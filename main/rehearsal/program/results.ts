@@ -4,7 +4,7 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets } from '../../cluster/client/partition-leaders.ts';
-import { compileValueExpression, type FilterScope } from '../../cluster/messages/filter-expression.ts';
+import { compileValueExpression, type FilterVariables } from '../../cluster/messages/filter-expression.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { RecordDecoder } from '../../cluster/messages/record-decoder.ts';
 import { SearchableRecord } from '../../cluster/messages/record-scope.ts';
@@ -90,7 +90,7 @@ export class ProgramOutputCollector {
   readonly #topics: Set<string>;
   readonly #reader: MessageReader;
   readonly #schemas: SchemaCache;
-  readonly #idOf: (scope: FilterScope) => unknown;
+  readonly #idOf: (scope: FilterVariables) => unknown;
   readonly #positions = new Map<string, readonly PartitionOffset[]>();
   #foreignInTopics = 0;
   #foreignInCheck = 0;
@@ -210,7 +210,7 @@ export class ProgramOutputCollector {
     return decoder;
   }
 
-  #idIn(scope: FilterScope): string | null {
+  #idIn(scope: FilterVariables): string | null {
     try {
       const id = this.#idOf(scope);
       return ['string', 'number', 'bigint'].includes(typeof id) ? String(id) : null;

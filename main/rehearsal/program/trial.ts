@@ -2,7 +2,7 @@
 // records. Probes and the `disturb` step of drills both use it.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
-import { injectProgramFault } from './disturbance.ts';
+import { injectFaultIntoProgram } from './disturbance.ts';
 import type { DeliveryOutcomeCounts } from './judge.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import type { ProgramOutputRecord } from './results.ts';
@@ -56,7 +56,7 @@ export async function runFaultTrial(
   const { instances, feed, ledger } = program;
   const ended = instances.ended;
   feed.flow();
-  const strike = await injectProgramFault(program, moment, isAtStart);
+  const strike = await injectFaultIntoProgram(program, moment, isAtStart);
   const restartedMs = instances.startedMs;
   const struckMs = strike?.atMs ?? null;
   const lastMs = Math.max(struckMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);

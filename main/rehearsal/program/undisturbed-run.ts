@@ -4,7 +4,7 @@ import {
   chooseRecordsToResend,
   hasOutOfOrderCommits,
   findCommitsBeforeOutput,
-  learnOutputPatterns,
+  learnOutputCounts,
   measureProgramTimings,
   type EarlyCommit,
 } from './baseline.ts';
@@ -77,7 +77,7 @@ export async function measureProgramBaseline(
 
   program.times = measureProgramTimings(evidence(), conversation.commits, startMs);
   return {
-    ...learnOutputPatterns(evidence()),
+    ...learnOutputCounts(evidence()),
     records,
     earlyCommits: findEarlyCommitsOf(program, records),
     commitsOutOfOrder: hasOutOfOrderCommits(conversation.commits),

@@ -1,23 +1,23 @@
 // Text about findings and predicted outages, shared by the Health screen, `highwater check` and its report.
 
-import { healthFindingSeverities, type Finding } from '../../contract/findings.ts';
+import { healthFindingSeverities, type HealthFinding } from '../../contract/findings.ts';
 import type { OutageTableRow } from '../../contract/outage/outage-table.ts';
 import type { OutageTarget } from '../../contract/outage/outage-targets.ts';
 import type { OutagePrediction } from '../../contract/outage/predict-outage.ts';
 import { formatCount, plural } from './format.ts';
 
-export const verdictLabels: Readonly<Record<OutageTableRow['verdict'], string>> = {
+export const outageVerdictLabels: Readonly<Record<OutageTableRow['verdict'], string>> = {
   safe: 'Safe',
   unsafe: 'Not safe',
   unknown: 'Unknown',
   down: 'Already down',
 };
 
-export function targetName(target: OutageTarget): string {
+export function describeOutageTarget(target: OutageTarget): string {
   return target.kind === 'broker' ? `broker ${target.id}` : `rack ${target.name}`;
 }
 
-export function formatFindingCounts(findings: readonly Finding[]): string {
+export function formatFindingCounts(findings: readonly HealthFinding[]): string {
   const counts = healthFindingSeverities.flatMap((level) => {
     const count = findings.filter((finding) => finding.level === level).length;
     return count === 0 ? [] : level === 'warning' ? plural(count, level) : `${formatCount(count)} ${level}`;
@@ -26,7 +26,7 @@ export function formatFindingCounts(findings: readonly Finding[]): string {
 }
 
 /** Returns the notes for one row of the outage table. They cover effects such as a lost quorum or unclean elections. */
-export function describeOutageRowNotes(row: OutageTableRow): string {
+export function describeOutageSideEffects(row: OutageTableRow): string {
   const { quorumLost, uncleanElections, recoveriesDelayed, unknownPartitions, verdict } = row;
   const notes = [
     ...(row.unreachableBrokers ?? []).map((id) => `Broker ${id} did not respond.`),

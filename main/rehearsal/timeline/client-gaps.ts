@@ -20,7 +20,7 @@ export type ClientInterruption = {
   readonly isSlow?: boolean;
 };
 
-export type ClientInterruptionInput = {
+export type ClientActivityHistory = {
   readonly samples: readonly DrillSample[];
   /**
    * The periods in which clients could not write or read, as computed at the end of the run. Null while the run is in
@@ -51,7 +51,7 @@ const coveredShareMin = 0.9;
 export function findClientInterruptions(
   kind: ClientOutage['kind'],
   clients: readonly string[],
-  { samples, gaps }: ClientInterruptionInput,
+  { samples, gaps }: ClientActivityHistory,
 ): readonly ClientInterruption[] {
   const sampled = kind === 'writes' ? sampleWriteGaps : sampleReadGaps;
   const found =

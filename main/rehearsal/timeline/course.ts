@@ -1,7 +1,7 @@
 // The built-in course: a sequence of lessons that lead a Kafka newcomer through the drills, labs and screens.
 
 /** A location in the app's user interface: a screen, with an optional path and query parameters. */
-export type PageAddress = {
+export type ScreenRoute = {
   readonly screen: 'cluster' | 'topics' | 'messages' | 'groups' | 'drills' | 'labs' | 'quorum' | 'producers';
   readonly path?: readonly string[];
   readonly query?: Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ export type CourseStep =
       readonly id: string;
       readonly title: string;
       readonly task: string;
-      readonly place: PageAddress;
+      readonly place: ScreenRoute;
     };
 
 export type Lesson = {
@@ -36,7 +36,7 @@ export type Lesson = {
 };
 
 const drill = (id: string): CourseStep => ({ kind: 'drill', id });
-const exercise = (id: string, title: string, place: PageAddress, task: string): CourseStep => {
+const exercise = (id: string, title: string, place: ScreenRoute, task: string): CourseStep => {
   return { kind: 'exercise', id, title, task, place };
 };
 
@@ -221,7 +221,7 @@ export const lessons: readonly Lesson[] = [
   },
 ];
 
-export type NextDrill = {
+export type SuggestedDrill = {
   /** The file name of a built-in drill in drills/catalog, without `.yaml`. */
   readonly name: string;
   readonly lesson: Lesson;
@@ -232,7 +232,7 @@ export type NextDrill = {
  * lesson, or else the first required drill of a later lesson. Returns null at the end of the course, and for a drill
  * that is not part of the course.
  */
-export function nextDrillAfter(name: string): NextDrill | null {
+export function nextDrillAfter(name: string): SuggestedDrill | null {
   for (const [index, lesson] of lessons.entries()) {
     const names = [requiredDrills(lesson), lesson.furtherDrills].find((each) => each.includes(name));
     if (names === undefined) continue;

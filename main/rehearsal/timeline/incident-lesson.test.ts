@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type IncidentReport, describeIncidentOutcome } from '../../contract/incident-views.ts';
-import { incidentLessonText } from './incident-lesson.ts';
+import { formatIncidentFeedback } from './incident-lesson.ts';
 
 const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAtMs: number | null): IncidentReport => ({
   cause: 'wrong-clock',
@@ -18,20 +18,20 @@ const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAt
 });
 
 test('the feedback after an incident says whether the user spent longest noticing, diagnosing or fixing it', () => {
-  expect(incidentLessonText(report(30_000, 40_000, 41_000))).toBe(
+  expect(formatIncidentFeedback(report(30_000, 40_000, 41_000))).toBe(
     'Most of the time (20.0 s) was spent noticing it. Visible sign: records fail.',
   );
-  expect(incidentLessonText(report(12_000, 40_000, 41_000))).toContain('28.0 s) was spent finding the cause');
-  expect(incidentLessonText(report(12_000, 13_000, 41_000))).toContain('28.0 s) was spent fixing it');
-  expect(incidentLessonText(report(12_000, null, null))).toContain('did not find the cause. Visible sign');
-  expect(incidentLessonText(report(30_000, 40_000, null))).toBe(
+  expect(formatIncidentFeedback(report(12_000, 40_000, 41_000))).toContain('28.0 s) was spent finding the cause');
+  expect(formatIncidentFeedback(report(12_000, 13_000, 41_000))).toContain('28.0 s) was spent fixing it');
+  expect(formatIncidentFeedback(report(12_000, null, null))).toContain('did not find the cause. Visible sign');
+  expect(formatIncidentFeedback(report(30_000, 40_000, null))).toBe(
     'You found the cause, but the clients did not recover.',
   );
-  expect(incidentLessonText({ ...report(30_000, 40_000, null), feltAtMs: null })).toContain(
+  expect(formatIncidentFeedback({ ...report(30_000, 40_000, null), feltAtMs: null })).toContain(
     '20.0 s) was spent noticing it',
   );
-  expect(incidentLessonText(report(null, null, null))).toContain('did not report a problem');
-  expect(incidentLessonText({ ...report(1, 1, 1), onCall: null })).toBeNull();
+  expect(formatIncidentFeedback(report(null, null, null))).toContain('did not report a problem');
+  expect(formatIncidentFeedback({ ...report(1, 1, 1), onCall: null })).toBeNull();
 });
 
 test("describeIncidentOutcome reports separately whether the user found an incident's cause and whether the user fixed it", () => {

@@ -7,7 +7,7 @@ import { formatDuration } from './format.ts';
  * Returns feedback on how the user handled an incident. It names the first step (noticing, diagnosing, fixing) that was
  * not completed, or else the slowest step. Returns null if the incident ran without user participation or never began.
  */
-export function incidentLessonText(report: IncidentReport): string | null {
+export function formatIncidentFeedback(report: IncidentReport): string | null {
   const { brokeAtMs, wellAtMs, signals, onCall } = report;
   if (onCall === null || brokeAtMs === null) return null;
   const { noticedAtMs, diagnosedAtMs } = onCall;

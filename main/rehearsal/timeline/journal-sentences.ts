@@ -3,7 +3,7 @@
 
 import { describeFault, describeHeldMessage } from '../../core/fault-text.ts';
 import type { JournalEntry, JournalEvent, JournalKind } from '../../contract/views.ts';
-import { partitionsText } from './partitions-text.ts';
+import { formatPartitionsByTopic } from './partitions-text.ts';
 import { describeTransactionEvent } from './transaction-sentences.ts';
 import { formatBytes, formatDuration, isrText, formatList, plural } from './format.ts';
 
@@ -341,7 +341,7 @@ function holdsSentence({
   told,
   partitions,
 }: Extract<JournalEntry, { kind: 'group.memberHolds' }>): string {
-  const held = partitionsText(partitions);
+  const held = formatPartitionsByTopic(partitions);
   switch (told) {
     case 'rejoined':
       return partitions.length === 0

@@ -10,7 +10,7 @@ export type StatusColor = 'ok' | 'degraded' | 'lost' | 'muted';
 export const epochColors = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5'] as const;
 export type TimelineColor = StatusColor | 'accent' | 'frozen' | (typeof epochColors)[number];
 
-export type TimelineRowSpan = {
+export type TimelineSpan = {
   readonly fromMs: number;
   /** Null while the span is still open. */
   readonly toMs: number | null;
@@ -31,7 +31,7 @@ export type TimelineLane = {
   readonly id: string;
   readonly label: string;
   readonly kind: 'steps' | 'leader' | 'broker' | 'client' | 'transaction';
-  readonly spans: readonly TimelineRowSpan[];
+  readonly spans: readonly TimelineSpan[];
   readonly marks: readonly TimelineMarker[];
 };
 

@@ -6,7 +6,7 @@ import {
   epochColors,
   type TimelineLane,
   type TimelineInput,
-  type TimelineRowSpan,
+  type TimelineSpan,
   type TimelineColor,
   type TimedEvent,
 } from './lane-types.ts';
@@ -70,7 +70,7 @@ function spansOf(
   terms: readonly Term[],
   absences: Absences,
   describeLeader: (leader: number) => string,
-): readonly TimelineRowSpan[] {
+): readonly TimelineSpan[] {
   const inOrder = [...terms].sort((one, other) => one.epoch - other.epoch || one.fromMs - other.fromMs);
   return inOrder.flatMap(({ fromMs, leader, epoch }, index) => {
     const untilMs = inOrder[index + 1]?.fromMs ?? null;
@@ -80,7 +80,7 @@ function spansOf(
       text: `${describeLeader(leader)}, epoch ${epoch}`,
       label: `broker ${leader}, epoch ${epoch}`,
     };
-    const spans: TimelineRowSpan[] = [];
+    const spans: TimelineSpan[] = [];
     let beginMs: number | null = fromMs;
     for (const absence of absences.get(leader) ?? []) {
       if (beginMs === null || absence.fromMs < beginMs || (untilMs !== null && absence.fromMs >= untilMs)) continue;

@@ -135,7 +135,7 @@ const timeoutEffects: Readonly<Record<string, string>> = {
  * For a run with shortened timeouts, returns a note on how long failure detection would take with Kafka's defaults.
  * Returns null if `timeouts` is empty.
  */
-export function shortenedTimeoutsText(timeouts: readonly ShortenedTimeout[] = []): string | null {
+export function describeShortenedTimeouts(timeouts: readonly ShortenedTimeout[] = []): string | null {
   if (timeouts.length === 0) return null;
   // Merge settings that have the same description. For example, the classic and consumer group protocols each have
   // their own session timeout setting.
@@ -152,14 +152,14 @@ export function shortenedTimeoutsText(timeouts: readonly ShortenedTimeout[] = []
  * Returns the display label of a drill metric. For a per-client metric, named `<metric>.<client>`, the client's name is
  * appended after a comma.
  */
-export function formatMeasureLabel(name: string): string {
+export function formatMetricLabel(name: string): string {
   const [measure = '', client] = name.split('.', 2);
   const label = labels[measure] ?? measure;
   return client === undefined ? label : `${label}, ${client}`;
 }
 
 /** Formats a drill metric's value with its unit, such as `412 ms` or `35 %`. */
-export function formatMeasureValue(name: string, value: number | null): string {
+export function formatMetricValue(name: string, value: number | null): string {
   if (value === null) return 'not measured';
   const [measure = ''] = name.split('.', 1);
   if (measure.endsWith('Ms')) return `${formatCount(Math.round(value))} ms`;

@@ -11,7 +11,7 @@ export type NextDrillSuggestion =
    */
   | { readonly kind: 'incident'; readonly text: string };
 
-export function chooseNextStep({ drill, verdict }: Pick<DrillRunRecord, 'drill' | 'verdict'>): NextDrillSuggestion {
+export function suggestNextDrill({ drill, verdict }: Pick<DrillRunRecord, 'drill' | 'verdict'>): NextDrillSuggestion {
   const next = nextDrillAfter(drill);
   if (next !== null) return { kind: 'drill', name: next.name, lesson: next.lesson.title };
   const text = verdict?.incident ? 'Another incident' : 'An incident with a hidden cause';

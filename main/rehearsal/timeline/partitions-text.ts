@@ -2,7 +2,7 @@
 
 export type TopicPartitions = { readonly topic: string; readonly partitions: readonly number[] };
 
-export function partitionsText(topics: readonly TopicPartitions[]): string {
+export function formatPartitionsByTopic(topics: readonly TopicPartitions[]): string {
   const held = topics.filter(({ partitions }) => partitions.length > 0);
   return held.map(({ topic, partitions }) => `${topic} ${formatPartitionRanges(partitions)}`).join(' · ') || 'nothing';
 }

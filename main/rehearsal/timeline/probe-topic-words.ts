@@ -3,7 +3,7 @@
 
 import type { ProbeReport, RecordOutcome } from '../../contract/probe-views.ts';
 
-export function describeProbeTopics({
+export function describeProgramTopics({
   from,
   to,
   inputs = [from],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
-import { probeOutcome, probeVerdictText, formatProbeReportTitle } from './probe-words.ts';
+import { probeOutcome, formatProbeVerdict, formatProbeReportTitle } from './probe-words.ts';
 
 const report = (change: Partial<ProbeReport>, ...outcomes: ProbeMomentResult['outcome'][]): ProbeReport =>
   ({
@@ -14,19 +14,21 @@ const report = (change: Partial<ProbeReport>, ...outcomes: ProbeMomentResult['ou
 
 test("the probe summary's total excludes faults that could not be injected or had an inconclusive result", () => {
   const passed = { outcome: 'passed' } as const;
-  expect(probeVerdictText(report(passed, 'not reached', 'sound'))).toBe(
+  expect(formatProbeVerdict(report(passed, 'not reached', 'sound'))).toBe(
     'Kept exactly-once at the only moment reached.',
   );
-  expect(probeVerdictText(report(passed, 'sound', 'sound', 'undecided'))).toBe(
+  expect(formatProbeVerdict(report(passed, 'sound', 'sound', 'undecided'))).toBe(
     'Kept exactly-once at all 2 moments. 1 more was undecided.',
   );
-  expect(probeVerdictText(report({ outcome: 'broken' }, 'sound', 'broken'))).toBe('1 of 2 moments break exactly-once.');
+  expect(formatProbeVerdict(report({ outcome: 'broken' }, 'sound', 'broken'))).toBe(
+    '1 of 2 moments break exactly-once.',
+  );
 });
 
 test('an inconclusive probe is reported as "Undecided" even if the program never violated its delivery guarantee', () => {
   const undecided = report({ outcome: 'undecided', undecided: 'time ran out' }, 'sound', 'sound');
   expect(formatProbeReportTitle(undecided)).toBe('Undecided');
-  expect(probeVerdictText(undecided)).toBe('Undecided: time ran out. No violation was found at 2 moments.');
+  expect(formatProbeVerdict(undecided)).toBe('Undecided: time ran out. No violation was found at 2 moments.');
 });
 
 test('probeOutcome falls back to `passed` and `findings` if a saved report has no `outcome` field', () => {
@@ -37,7 +39,7 @@ test('probeOutcome falls back to `passed` and `findings` if a saved report has n
 });
 
 test('the summary of a passed probe mentions that --only limited which faults were injected', () => {
-  expect(probeVerdictText(report({ outcome: 'passed', only: 'SIGTERM' }, 'sound', 'sound'))).toBe(
+  expect(formatProbeVerdict(report({ outcome: 'passed', only: 'SIGTERM' }, 'sound', 'sound'))).toBe(
     'Kept exactly-once at all 2 moments. The probe was limited to moments that match "SIGTERM".',
   );
 });

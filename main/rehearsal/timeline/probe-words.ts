@@ -107,7 +107,7 @@ export function describeInjectedFault({ disturbance, api, when }: ProbeMoment): 
 }
 
 /** Summarizes the effects of one injected fault on the program under test, such as lost or duplicated records. */
-export function describeTrialImpact({
+export function describeFaultImpact({
   outcome,
   lost,
   twice,
@@ -154,7 +154,7 @@ export function formatProbeReportTitle(report: ProbeReport): string {
   return report.failure === null ? 'Undecided' : 'Undecided: the probe could not finish';
 }
 
-export function probeVerdictText(report: ProbeReport): string {
+export function formatProbeVerdict(report: ProbeReport): string {
   const { moments, notTried, promise, undecided, only } = report;
   const count = (outcome: ProbeMomentResult['outcome']): number =>
     moments.filter((each) => each.outcome === outcome).length;

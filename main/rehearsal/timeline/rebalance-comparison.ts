@@ -4,7 +4,7 @@ import { layOutRebalanceDiagram, type RebalanceDiagram } from './rebalance-diagr
 import {
   type MemberCrashTimes,
   buildGroupHistory,
-  longestUnownedMs,
+  longestPartitionUnassignedMs,
   movedPartitionCount,
   type PartitionMove,
   type Rebalance,
@@ -59,7 +59,7 @@ export function compareRebalances(
       picture: layOutRebalanceDiagram(rebalance, lanes, endMs),
       moved: movedPartitionCount(rebalance),
       unowned: gaps.length,
-      longestMs: longestUnownedMs(rebalance) ?? 0,
+      longestMs: longestPartitionUnassignedMs(rebalance) ?? 0,
       totalMs: gaps.reduce((sum, gap) => sum + gap, 0),
     };
   });

@@ -1,13 +1,13 @@
 // Lays out the timeline diagram of one rebalance. Each member has a row that shows when it held partitions. The diagram
 // also marks the periods in which partitions had no owner.
 
-import type { OwnershipSpan, MemberOwnershipHistory, PartitionMove, Rebalance } from './rebalances.ts';
+import type { PartitionOwnershipSpan, MemberAssignmentHistory, PartitionMove, Rebalance } from './rebalances.ts';
 
 type Edges = { readonly fromMs: number; readonly toMs: number };
 
 export type RebalanceDiagram = Edges & {
   /** The members that joined, left or owned a partition during the diagram's time range. */
-  readonly lanes: readonly MemberOwnershipHistory[];
+  readonly lanes: readonly MemberAssignmentHistory[];
   /** The periods in which partitions were unassigned, each with the number of unassigned partitions. */
   readonly unowned: readonly { readonly fromMs: number; readonly toMs: number; readonly count: number }[];
 };
@@ -19,7 +19,7 @@ const margin = 0.12;
 /** Lays out one rebalance. `nowMs` is used as the end of anything that is still in progress. */
 export function layOutRebalanceDiagram(
   rebalance: Rebalance,
-  lanes: readonly MemberOwnershipHistory[],
+  lanes: readonly MemberAssignmentHistory[],
   nowMs: number,
 ): RebalanceDiagram {
   const lost = rebalance.moves.flatMap(({ lostMs }) => (lostMs === null ? [] : [lostMs]));
@@ -77,7 +77,7 @@ export function diagramTimeAxis({ fromMs, toMs }: Edges, triggerMs: number): Dia
   return { percentOf, ticks: Array.from({ length: count }, (_, index) => (index - before) * step) };
 }
 
-export function isSpanInTimeRange({ fromMs, toMs }: Edges, holding: OwnershipSpan): boolean {
+export function isSpanInTimeRange({ fromMs, toMs }: Edges, holding: PartitionOwnershipSpan): boolean {
   return holding.fromMs <= toMs && (holding.toMs ?? Infinity) >= fromMs;
 }
 

@@ -4,7 +4,7 @@ import type { RebalanceKind } from './rebalances.ts';
 
 type KindWords = { readonly word: string; readonly meaning: string; readonly sentence: string };
 
-export const rebalanceKinds: Readonly<Record<NonNullable<RebalanceKind>, KindWords>> = {
+export const rebalanceProtocolDescriptions: Readonly<Record<NonNullable<RebalanceKind>, KindWords>> = {
   eager: {
     word: 'eager',
     meaning: 'Members gave up all partitions before rejoining.',

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { layOutRebalanceDiagram } from './rebalance-diagram.ts';
-import { buildGroupHistory, longestUnownedMs, movedPartitionCount } from './rebalances.ts';
+import { buildGroupHistory, longestPartitionUnassignedMs, movedPartitionCount } from './rebalances.ts';
 
 const groupId = 'billing';
 const journal = (...entries: [number, JournalEntry][]): JournalEvent[] =>
@@ -90,7 +90,9 @@ it('an eager rebalance temporarily unassigns every partition, including one that
     { partition: 'orders-0', from: 'a', to: 'a', lostMs: 140, gainedMs: 160 },
     { partition: 'orders-1', from: 'a', to: 'b', lostMs: 140, gainedMs: 160 },
   ]);
-  expect([longestUnownedMs(second ?? { moves: [] }), movedPartitionCount(second ?? { moves: [] })]).toEqual([20, 1]);
+  expect([longestPartitionUnassignedMs(second ?? { moves: [] }), movedPartitionCount(second ?? { moves: [] })]).toEqual(
+    [20, 1],
+  );
 });
 
 it('a cooperative rebalance takes two rounds and unassigns only the partition that moves', () => {

@@ -52,7 +52,7 @@ export type Rebalance = {
 };
 
 /** The partitions that a member held during one period. */
-export type OwnershipSpan = {
+export type PartitionOwnershipSpan = {
   readonly fromMs: number;
   /** The end of the period, or null while the member still holds these partitions. */
   readonly toMs: number | null;
@@ -61,10 +61,10 @@ export type OwnershipSpan = {
   readonly count: number;
 };
 
-export type MemberOwnershipHistory = {
+export type MemberAssignmentHistory = {
   readonly memberId: string;
   readonly name: string;
-  readonly holdings: readonly OwnershipSpan[];
+  readonly holdings: readonly PartitionOwnershipSpan[];
   readonly joinedMs: number | null;
   readonly removed: { readonly atMs: number; readonly reason: string } | null;
 };
@@ -73,14 +73,14 @@ export type GroupHistory = {
   /** The group's rebalances, newest first. */
   readonly rebalances: readonly Rebalance[];
   /** The partitions that each member held over time, sorted by member name. */
-  readonly lanes: readonly MemberOwnershipHistory[];
+  readonly lanes: readonly MemberAssignmentHistory[];
 };
 
 /**
  * Returns the longest time from a partition's revocation to its next assignment, or null if no revoked partition was
  * assigned again.
  */
-export function longestUnownedMs({ moves }: Pick<Rebalance, 'moves'>): number | null {
+export function longestPartitionUnassignedMs({ moves }: Pick<Rebalance, 'moves'>): number | null {
   const gaps = moves.flatMap(({ lostMs, gainedMs }) =>
     lostMs === null || gainedMs === null ? [] : [gainedMs - lostMs],
   );
@@ -118,9 +118,9 @@ type OpenRebalance = Writable<Omit<Rebalance, 'joined' | 'removed' | 'moves'>> &
   readonly removed: { memberId: string; reason: string }[];
   readonly moves: PartitionMove[];
 };
-type OpenLane = Writable<Omit<MemberOwnershipHistory, 'holdings' | 'name'>> & {
+type OpenLane = Writable<Omit<MemberAssignmentHistory, 'holdings' | 'name'>> & {
   readonly clientId: string;
-  readonly holdings: Writable<OwnershipSpan>[];
+  readonly holdings: Writable<PartitionOwnershipSpan>[];
 };
 type Holds = Extract<JournalEntry, { kind: 'group.memberHolds' }>;
 type Lost = { readonly from: string; readonly atMs: number; readonly during: OpenRebalance };

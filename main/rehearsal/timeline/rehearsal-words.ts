@@ -16,7 +16,7 @@ const rowLabels: Readonly<Record<OutageImpactKind, string>> = {
 const lists: readonly OutageImpactKind[] = ['offline', 'writesRefused', 'groupsStopped'];
 const namesMax = 12;
 
-export type ComparisonRow = {
+export type OutageComparisonRow = {
   readonly label: string;
   readonly predicted: string;
   readonly observed: string;
@@ -40,12 +40,12 @@ export function formatOutageTargets(without: readonly string[]): string {
   return formatList(without.map((target) => target.replace(':', ' ')));
 }
 
-export function buildComparisonRows({
+export function buildOutageComparisonRows({
   predicted,
   observed,
   responses,
   differences,
-}: OutageRehearsalResult): ComparisonRow[] {
+}: OutageRehearsalResult): OutageComparisonRow[] {
   const describeDifferences = (field: keyof OutageOutcome): string[] =>
     (['predicted', 'observed'] as const).flatMap((side) => {
       const subjects = differences.filter((each) => each.field === field && each.only === side);
@@ -94,11 +94,11 @@ export function describeRehearsalOutcome(
   return harms.length > 0 ? harms : [{ text: 'every tested partition and group kept working', tone: 'ok' }];
 }
 
-export function describeRehearsalScope({ tested }: OutageRehearsalResult): string {
+export function describeRehearsalCoverage({ tested }: OutageRehearsalResult): string {
   return `Tested with real requests: ${plural(tested.partitions, 'partition')} and ${plural(tested.groups, 'group')}.`;
 }
 
-export function describeCloneResultLimits({ isIncomplete }: Pick<OutageRehearsalResult, 'isIncomplete'>): string {
+export function describeRehearsalCaveats({ isIncomplete }: Pick<OutageRehearsalResult, 'isIncomplete'>): string {
   return isIncomplete === true
     ? 'The outcomes may not carry over to production, because they depend on data that could not be read from the source.'
     : carryOverText;

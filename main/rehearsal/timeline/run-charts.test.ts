@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DrillSample, DrillVerdict, Ledger } from '../../contract/drill-views.ts';
 import type { IncidentReport } from '../../contract/incident-views.ts';
-import { buildRunCharts, chooseMainChart } from './run-charts.ts';
+import { buildDrillCharts, chooseMainChart } from './run-charts.ts';
 
 /**
  * Builds samples 100 ms apart. Each argument describes one period of steady traffic as `[sample count, records per
@@ -36,7 +36,7 @@ const samples = samplesOf(
   [20, 6000, (index) => 40_000 - index * 2000],
   [10, 300],
 );
-const charts = buildRunCharts({ samples, gaps: null });
+const charts = buildDrillCharts({ samples, gaps: null });
 
 test.each(['writes', 'reads'])('the %s chart is scaled to the steady rate, not to the catch-up spike', (kind) => {
   expect(charts.find((chart) => chart.kind === kind)).toMatchObject({
@@ -46,14 +46,14 @@ test.each(['writes', 'reads'])('the %s chart is scaled to the steady rate, not t
 });
 
 test('the y axis grows to fit a lasting increase in the rate', () => {
-  const [writes] = buildRunCharts({ samples: samplesOf([50, 100], [20, 300]), gaps: null });
+  const [writes] = buildDrillCharts({ samples: samplesOf([50, 100], [20, 300]), gaps: null });
   expect(writes).toMatchObject({ ceiling: 450, note: null, bands: [] });
 });
 
 test('the chart of writes shades an outage both while the drill is running and after it has ended', () => {
   expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes blocked 42.0 s' }]);
   const gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 42_500 } as const;
-  const [writes] = buildRunCharts({
+  const [writes] = buildDrillCharts({
     samples,
     gaps: [gap, { ...gap, partition: 'payments-1', fromMs: 1200, toMs: 42_600 }],
   });
@@ -63,7 +63,7 @@ test('the chart of writes shades an outage both while the drill is running and a
 test('writes that are acknowledged late but steadily are labeled slow, not blocked', () => {
   const slow = samplesOf([10, 300], [140, 200, () => 900], [10, 300]);
   const gaps = [{ client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 15_100 }] as const;
-  expect(buildRunCharts({ samples: slow, gaps })[0]?.bands[0]?.label).toBe('writes slow 14.1 s on 1 partition');
+  expect(buildDrillCharts({ samples: slow, gaps })[0]?.bands[0]?.label).toBe('writes slow 14.1 s on 1 partition');
 });
 
 test('the offsets chart treats a log end offset that drops to zero as missing data', () => {

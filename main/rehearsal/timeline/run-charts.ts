@@ -6,14 +6,14 @@ import type { IncidentCauseKind } from '../../contract/incident-views.ts';
 import {
   blockedWriteThresholdMs,
   findClientInterruptions,
-  type ClientInterruptionInput,
+  type ClientActivityHistory,
   formatInterruptionLabel,
   listNamesInSamples,
 } from './client-gaps.ts';
 import { formatCount } from './format.ts';
 import { computeLinkLoads } from './link-load.ts';
 
-export type RunChartLine = {
+export type DrillChartLine = {
   readonly label: string;
   /** The client, topic or broker that this chart line measures. Lines with the same owner have the same color. */
   readonly owner: string;
@@ -23,17 +23,17 @@ export type RunChartLine = {
 };
 
 /** A shaded period. `toMs` is null while it lasts. */
-export type RunChartBand = { readonly fromMs: number; readonly toMs: number | null; readonly label: string };
+export type DrillChartBand = { readonly fromMs: number; readonly toMs: number | null; readonly label: string };
 
-export type RunChart = {
+export type DrillChart = {
   readonly kind: Exclude<DrillChartKind, 'records'>;
   readonly title: string;
-  readonly lines: readonly RunChartLine[];
+  readonly lines: readonly DrillChartLine[];
   /** The top of the y axis. Higher values are cut off. */
   readonly ceiling: number;
   /** A note such as `peak of 6,000 is off the scale`. Null if all values fit on the y axis. */
   readonly note: string | null;
-  readonly bands: readonly RunChartBand[];
+  readonly bands: readonly DrillChartBand[];
   format(value: number): string;
 };
 
@@ -54,15 +54,15 @@ const formatLatency = (ms: number): string =>
   ms < 10_000 ? `${formatRounded(ms)} ms` : `${formatRounded(ms / 1000)} s`;
 
 /** Returns the charts for which the run has data. */
-export function buildRunCharts(input: ClientInterruptionInput): readonly RunChart[] {
+export function buildDrillCharts(input: ClientActivityHistory): readonly DrillChart[] {
   const { samples } = input;
   const producers = listNamesInSamples('producers', samples);
   const groups = listNamesInSamples('groups', samples);
   const lines = (owners: readonly string[], read: (sample: DrillSample, name: string) => number | null | undefined) =>
-    owners.map((owner): RunChartLine => {
+    owners.map((owner): DrillChartLine => {
       return { label: owner, owner, isDashed: false, values: samples.map((sample) => read(sample, owner) ?? null) };
     });
-  const bands = (kind: ClientOutage['kind'], clients: readonly string[]): readonly RunChartBand[] =>
+  const bands = (kind: ClientOutage['kind'], clients: readonly string[]): readonly DrillChartBand[] =>
     findClientInterruptions(kind, clients, input).map((gap) => ({
       fromMs: gap.fromMs,
       toMs: gap.toMs,
@@ -98,12 +98,12 @@ export function buildRunCharts(input: ClientInterruptionInput): readonly RunChar
 
 /** `level` is the typical value to scale the y axis to. If it is null, the axis is scaled to the peak. */
 function createChart(
-  kind: RunChart['kind'],
+  kind: DrillChart['kind'],
   title: string,
-  lines: readonly RunChartLine[],
-  bands: readonly RunChartBand[],
+  lines: readonly DrillChartLine[],
+  bands: readonly DrillChartBand[],
   level: number | null,
-): RunChart {
+): DrillChart {
   const format = kind === 'latency' ? formatLatency : kind === 'bandwidth' ? formatPercentage : formatRounded;
   const peak = lines.flatMap(({ values }) => values).reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
   const ceiling = Math.max(1, level === null ? peak * 1.1 : level * headroom);
@@ -115,7 +115,7 @@ function createChart(
  * Returns the typical value of the highest chart line, for scaling the y axis. Zeros and samples that fail `isSteady`
  * are ignored. Returns null if no values remain.
  */
-function steadyLevel(lines: readonly RunChartLine[], isSteady: (index: number) => boolean): number | null {
+function steadyLevel(lines: readonly DrillChartLine[], isSteady: (index: number) => boolean): number | null {
   const levels = lines.flatMap(({ values }) => {
     const steady = values.flatMap((value, index) => (value !== null && value > 0 && isSteady(index) ? [value] : []));
     return steady.sort((one, other) => one - other)[Math.floor((steady.length - 1) * steadyQuantile)] ?? [];
@@ -141,7 +141,7 @@ function isCatchingUp(samples: readonly DrillSample[], index: number): boolean {
  * Returns a chart line for each broker that had a bandwidth limit. It shows the consumers' fetch traffic as a
  * percentage of that limit.
  */
-function linkLines(samples: readonly DrillSample[]): readonly RunChartLine[] {
+function linkLines(samples: readonly DrillSample[]): readonly DrillChartLine[] {
   const loads = computeLinkLoads(samples);
   return [...new Set(loads.flatMap((each) => [...each.keys()]))].map((id) => {
     const values = loads.map((each) => each.get(id)).map((load) => (load === undefined ? null : load * 100));
@@ -153,7 +153,7 @@ function linkLines(samples: readonly DrillSample[]): readonly RunChartLine[] {
  * Returns a topic's high watermark line and log end line. The records between the two are not committed yet and may be
  * lost.
  */
-function offsetLines(topic: string, samples: readonly DrillSample[]): readonly RunChartLine[] {
+function offsetLines(topic: string, samples: readonly DrillSample[]): readonly DrillChartLine[] {
   const firstWritten = samples.findIndex((sample) => (sample.topics?.[topic]?.logEndOffset ?? 0) > 0);
   const values = (of: 'highWatermark' | 'logEndOffset') =>
     samples.map((sample, index) => {
@@ -189,7 +189,7 @@ const consumerMeasures = /^(maxLag|drainMs|crashes|rebalances|partitionsMoved|un
  * Chooses the chart to show first: the one set in the drill's definition, or else the one that best shows the outcome.
  * Returns null if the run has no data for any chart.
  */
-export function chooseMainChart(verdict: DrillVerdict | null, charts: readonly RunChart[]): DrillChartKind | null {
+export function chooseMainChart(verdict: DrillVerdict | null, charts: readonly DrillChart[]): DrillChartKind | null {
   const available: DrillChartKind[] = charts.map(({ kind }) => kind);
   if (verdict === null) return available[0] ?? null;
   const { chart, incident, expectations, measures, ledgers = [] } = verdict;

@@ -15,7 +15,7 @@ import type {
   TimelineLane,
   TimelineInput,
   TimelineMarker,
-  TimelineRowSpan,
+  TimelineSpan,
   TimelineColor,
   TimedEvent,
 } from './lane-types.ts';
@@ -77,7 +77,7 @@ const downtimes: Readonly<Partial<Record<JournalKind, Downtime>>> = {
 
 /** Builds a broker's timeline row. Its bars show when the broker was down, frozen or fenced, and never overlap. */
 function brokerLane(id: number, { events, topics }: TimelineInput): TimelineLane {
-  const spans: TimelineRowSpan[] = [];
+  const spans: TimelineSpan[] = [];
   let down: Downtime | null = null;
   let isFenced = false;
   // Brokers report at different times, so events can arrive out of order.
@@ -163,7 +163,7 @@ function groupLane(name: string, input: TimelineInput): TimelineLane {
   return { id: `group-${name}`, label: name, kind: 'client', spans: outageSpans('reads', name, input), marks: [] };
 }
 
-function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineInput): readonly TimelineRowSpan[] {
+function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineInput): readonly TimelineSpan[] {
   return findClientInterruptions(kind, [name], input).map((gap) => {
     const { fromMs, toMs, partitions } = gap;
     const what = kind === 'reads' ? 'read nothing' : toMs === null ? 'can’t write' : 'could not write';

@@ -6,7 +6,7 @@ import { schemasTopic } from '../../core/internal-topics.ts';
 import { formatDuration, plural } from './format.ts';
 import { describeFaultAsClause } from './journal-sentences.ts';
 
-export type CommentarySentence = {
+export type DrillCommentarySentence = {
   readonly sentence: string;
   /** The importance of this line of commentary. 3: central to the drill. 2: worth knowing. 1: incidental. */
   readonly weight: 1 | 2 | 3;
@@ -47,7 +47,7 @@ export class DrillCommentaryGenerator {
   }
 
   /** Call once per event, in journal order. Returns null if the event is not worth narrating. */
-  narrate(event: JournalEvent): CommentarySentence | null {
+  narrate(event: JournalEvent): DrillCommentarySentence | null {
     const { entry, id } = event;
     if (entry.kind === 'broker.fenced' || entry.kind === 'broker.controlledShutdown') this.#reasons.set(id, entry);
     if (faults.includes(entry.kind)) this.#fault = event;
@@ -56,7 +56,7 @@ export class DrillCommentaryGenerator {
     return this.#aboutPartition(event) ?? this.#aboutQuorum(event) ?? aboutBroker(entry) ?? this.#aboutGroup(event);
   }
 
-  #aboutPartition(event: JournalEvent): CommentarySentence | null {
+  #aboutPartition(event: JournalEvent): DrillCommentarySentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'partition.leaderElected': {
@@ -92,7 +92,7 @@ export class DrillCommentaryGenerator {
     }
   }
 
-  #aboutQuorum(event: JournalEvent): CommentarySentence | null {
+  #aboutQuorum(event: JournalEvent): DrillCommentarySentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'quorum.prospective':
@@ -112,7 +112,7 @@ export class DrillCommentaryGenerator {
     }
   }
 
-  #aboutGroup(event: JournalEvent): CommentarySentence | null {
+  #aboutGroup(event: JournalEvent): DrillCommentarySentence | null {
     const { entry } = event;
     if ('transactionalId' in entry && entry.kind !== 'transaction.fenced')
       this.#transactional.add(entry.transactionalId);
@@ -151,7 +151,11 @@ export class DrillCommentaryGenerator {
   }
 
   /** Appends the event's cause, if known, and the time since the last fault, if that fault was recent. */
-  #narrateWithCause(event: JournalEvent, sentence: string, weight: CommentarySentence['weight']): CommentarySentence {
+  #narrateWithCause(
+    event: JournalEvent,
+    sentence: string,
+    weight: DrillCommentarySentence['weight'],
+  ): DrillCommentarySentence {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const why = reason === undefined ? '' : `: ${reasonText(reason)}`;
     const sinceMs = this.#fault === null ? Infinity : event.monotonicMs - this.#fault.monotonicMs;
@@ -169,7 +173,7 @@ function reasonText(reason: Reason): string {
     : `broker ${reason.brokerId} is shutting down`;
 }
 
-function aboutBroker(entry: JournalEntry): CommentarySentence | null {
+function aboutBroker(entry: JournalEntry): DrillCommentarySentence | null {
   switch (entry.kind) {
     case 'process.killed':
       return told(`Broker ${entry.brokerId} was killed; the controller detects this when its session expires`, 3);
@@ -192,7 +196,7 @@ function aboutBroker(entry: JournalEntry): CommentarySentence | null {
   }
 }
 
-const told = (sentence: string, weight: CommentarySentence['weight']): CommentarySentence => ({
+const told = (sentence: string, weight: DrillCommentarySentence['weight']): DrillCommentarySentence => ({
   sentence: `${sentence.replace(/\.$/, '')}.`,
   weight,
 });

@@ -2,10 +2,10 @@
 // fencing.
 
 import type { JournalEntry } from '../../contract/views.ts';
-import { isTransactionEntry, describeTransactionEvent, type TransactionEntry } from './transaction-sentences.ts';
-import type { TimelineLane, TimelineInput, TimelineMarker, TimelineRowSpan } from './lane-types.ts';
+import { isTransactionEntry, describeTransactionEvent, type TransactionJournalEntry } from './transaction-sentences.ts';
+import type { TimelineLane, TimelineInput, TimelineMarker, TimelineSpan } from './lane-types.ts';
 
-type Timed = { readonly atMs: number; readonly wallMs: number; readonly entry: TransactionEntry };
+type Timed = { readonly atMs: number; readonly wallMs: number; readonly entry: TransactionJournalEntry };
 type Open = { fromMs: number; preparedMs: number | null; text: string };
 
 type TransactionLaneInput = Pick<TimelineInput, 'events'> & {
@@ -42,7 +42,7 @@ export function addOpenTransactionSpans(
   for (const { transactionalId, fromMs } of open) {
     const lane = byId.get(laneIdOf(transactionalId)) ?? laneOf(transactionalId, []);
     if (lane.spans.some(({ toMs }) => toMs === null)) continue;
-    const span: TimelineRowSpan = {
+    const span: TimelineSpan = {
       fromMs: Math.max(0, fromMs),
       toMs: null,
       tone: 'muted',
@@ -62,7 +62,7 @@ function touches(entry: JournalEntry, topics: readonly string[]): boolean {
 }
 
 function laneOf(id: string, events: readonly Timed[]): TimelineLane {
-  const spans: TimelineRowSpan[] = [];
+  const spans: TimelineSpan[] = [];
   const marks: TimelineMarker[] = [];
   let open: Open | null = null;
   for (const { atMs, wallMs, entry } of events) {

@@ -2,9 +2,9 @@
 
 import type { JournalEntry } from '../../contract/views.ts';
 import { formatCount } from './format.ts';
-import { partitionsText } from './partitions-text.ts';
+import { formatPartitionsByTopic } from './partitions-text.ts';
 
-export type TransactionEntry = Extract<
+export type TransactionJournalEntry = Extract<
   JournalEntry,
   {
     kind:
@@ -16,27 +16,27 @@ export type TransactionEntry = Extract<
   }
 >;
 
-export function isTransactionEntry(entry: JournalEntry): entry is TransactionEntry {
+export function isTransactionEntry(entry: JournalEntry): entry is TransactionJournalEntry {
   return entry.kind.startsWith('transaction.');
 }
 
-export function describeTransactionEvent(entry: TransactionEntry): string {
+export function describeTransactionEvent(entry: TransactionJournalEntry): string {
   const who = `${entry.transactionalId} (producer ${entry.producerId}, epoch ${entry.producerEpoch})`;
   switch (entry.kind) {
     case 'transaction.began':
-      return `A transaction of ${who} began with ${partitionsText(entry.partitions)}.`;
+      return `A transaction of ${who} began with ${formatPartitionsByTopic(entry.partitions)}.`;
     case 'transaction.partitionsAdded':
-      return `The transaction of ${who} added ${partitionsText(entry.partitions)}.`;
+      return `The transaction of ${who} added ${formatPartitionsByTopic(entry.partitions)}.`;
     case 'transaction.prepared':
       return `The transaction of ${who} will be ${outcome(entry)}: the decision is in the coordinator’s log.`;
     case 'transaction.completed':
-      return `The transaction of ${who} was ${outcome(entry)}; its markers are written to ${partitionsText(entry.partitions)}.${untoldText(entry.untold)}`;
+      return `The transaction of ${who} was ${outcome(entry)}; its markers are written to ${formatPartitionsByTopic(entry.partitions)}.${untoldText(entry.untold)}`;
     case 'transaction.fenced':
       return `A new producer took over ${entry.transactionalId} with epoch ${entry.producerEpoch}: producers with epoch ${entry.fencedEpoch} or lower are fenced.`;
   }
 }
 
-type Ended = Extract<TransactionEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
+type Ended = Extract<TransactionJournalEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
 
 function outcome({ decision, by }: Ended): string {
   if (decision === 'commit') return 'committed';

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { DrillVerdict, ElectionRecord, ProducerVerdict } from '../../contract/drill-views.ts';
 import type { IncidentReport } from '../../contract/incident-views.ts';
-import { buildVerdictHeadline } from './verdict-headline.ts';
+import { buildDrillResultHeadline } from './verdict-headline.ts';
 
 /**
  * Builds the one-sentence summary of a drill's result and flattens it to `status | sentence | failed assertions`. A
  * colored part of the sentence is written as `[color: text]`, as in `[ok: writes were not blocked]`.
  */
 function headline(changes: Partial<DrillVerdict>): string {
-  const { status, parts, unmet } = buildVerdictHeadline({
+  const { status, parts, unmet } = buildDrillResultHeadline({
     passed: true,
     summary: '',
     failure: null,

@@ -5,14 +5,14 @@ import type { DrillVerdict } from '../../contract/drill-views.ts';
 import {
   areClientsHealthy,
   describeIncidentOutcome,
-  formatIncidentChoice,
+  formatCauseOrRepair,
   incidentCauses,
   type IncidentReport,
 } from '../../contract/incident-views.ts';
 import { classifyWriteOutage } from './client-gaps.ts';
 import { formatDuration, plural, capitalize } from './format.ts';
 import type { StatusColor } from './lane-types.ts';
-import { formatMeasureLabel, formatMeasureValue } from './measure-words.ts';
+import { formatMetricLabel, formatMetricValue } from './measure-words.ts';
 import { describeRehearsalOutcome } from './rehearsal-words.ts';
 
 type Clause = { readonly text: string; readonly tone: StatusColor };
@@ -26,7 +26,7 @@ export type DrillResultHeadline = {
   readonly unmet: readonly string[];
 };
 
-export function buildVerdictHeadline(verdict: DrillVerdict): DrillResultHeadline {
+export function buildDrillResultHeadline(verdict: DrillVerdict): DrillResultHeadline {
   const { passed, failure, incident, expectations } = verdict;
   if (failure !== null) {
     return {
@@ -41,7 +41,7 @@ export function buildVerdictHeadline(verdict: DrillVerdict): DrillResultHeadline
     .filter((each) => !each.passed && !(incident && /^(diagnosisMs|repairMs)$/.test(each.measure)))
     .map(
       ({ measure, actual, expected }) =>
-        `${formatMeasureLabel(measure)}: ${formatMeasureValue(measure, actual)}, expected ${expected}`,
+        `${formatMetricLabel(measure)}: ${formatMetricValue(measure, actual)}, expected ${expected}`,
     );
   const harms = describeHarms(verdict);
   if (incident) {
@@ -135,7 +135,7 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
   if (isExpected('unownedMs'))
     return degraded(`partitions had no consumer for up to ${formatDuration(value('unownedMs'))}`);
   if (isExpected('busiestLinkShare')) {
-    const used = (name: string): string => formatMeasureValue(name, value(name));
+    const used = (name: string): string => formatMetricValue(name, value(name));
     return degraded(
       `the hot broker used ${used('busiestLinkShare')} of its bandwidth while another used ${used('idlestLinkShare')}`,
     );
@@ -171,7 +171,7 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
 function describeIncident(report: IncidentReport): readonly Clause[] {
   const { cause, at, brokeAtMs, feltAtMs, wellAtMs } = report;
   if (brokeAtMs === null) return [{ text: 'the incident was closed before anything broke', tone: 'muted' }];
-  const what: Clause = { text: formatIncidentChoice(incidentCauses[cause], at), tone: 'muted' };
+  const what: Clause = { text: formatCauseOrRepair(incidentCauses[cause], at), tone: 'muted' };
   if (!areClientsHealthy(report)) return [what, { text: 'the clients did not recover', tone: 'lost' }];
   if (feltAtMs === null || wellAtMs === null) return [what, { text: 'the clients were not affected', tone: 'ok' }];
   return [what, { text: `the clients needed ${formatDuration(wellAtMs - brokeAtMs)} to recover`, tone: 'degraded' }];

@@ -3,7 +3,7 @@
 
 import type { ClientTimelineEvent, ElectionRecord } from '../../contract/drill-views.ts';
 
-export type ClientPartitionOutage = {
+export type ClientObservedOutage = {
   readonly client: string;
   /** The partition's name, such as `orders-0`. */
   readonly partition: string;
@@ -45,9 +45,9 @@ const electionWithinMs = 60_000;
 export function reconstructOutages(
   marks: readonly ClientTimelineEvent[],
   elections: readonly ElectionRecord[],
-): readonly ClientPartitionOutage[] {
+): readonly ClientObservedOutage[] {
   const open = new Map<string, ClientTimelineEvent[]>();
-  const outages: ClientPartitionOutage[] = [];
+  const outages: ClientObservedOutage[] = [];
   for (const mark of marks.toSorted((a, b) => a.atMs - b.atMs)) {
     if (mark.partition === undefined) continue;
     const key = `${mark.client} ${mark.partition}`;
@@ -63,7 +63,7 @@ export function reconstructOutages(
   return outages.sort((a, b) => a.errorAtMs - b.errorAtMs);
 }
 
-function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly ElectionRecord[]): ClientPartitionOutage {
+function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly ElectionRecord[]): ClientObservedOutage {
   const [first] = marks;
   const last = marks.at(-1);
   const leader = marks.find(({ kind }) => kind === 'leader');
@@ -118,7 +118,7 @@ function electionOf(
  * Splits an outage into its non-empty phases, from the fault (if known) to the recovery. `endMs` is the end if the
  * client never recovered.
  */
-export function splitOutageIntoPhases(outage: ClientPartitionOutage, endMs: number): readonly OutagePhase[] {
+export function splitOutageIntoPhases(outage: ClientObservedOutage, endMs: number): readonly OutagePhase[] {
   const { errorAtMs, election, leaderAtMs, refused, recoveredAtMs } = outage;
   const end = recoveredAtMs ?? endMs;
   const begin = Math.min(election?.faultAtMs ?? errorAtMs, errorAtMs);
@@ -141,7 +141,7 @@ export function splitOutageIntoPhases(outage: ClientPartitionOutage, endMs: numb
 }
 
 /** Returns the most recent outage that contains `atMs`, or null. */
-export function findOutageAt(outages: readonly ClientPartitionOutage[], atMs: number): ClientPartitionOutage | null {
+export function findOutageAt(outages: readonly ClientObservedOutage[], atMs: number): ClientObservedOutage | null {
   return (
     outages.findLast(({ errorAtMs, recoveredAtMs }) => errorAtMs <= atMs && atMs <= (recoveredAtMs ?? Infinity)) ?? null
   );

@@ -5,14 +5,14 @@
 import type { Clock, Connection, ConnectionCallbacks } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { InFlightDataQueue, type InFlightTcpSegment } from './flow.ts';
-import type { LinkDirection } from './link-direction.ts';
+import type { OneWayLink } from './link-direction.ts';
 
 /** Beyond this many outgoing bytes in flight, `write` signals backpressure, like a full socket buffer. */
 const outHeldBytesMax = 64 * 1024;
 /** Beyond this many undelivered incoming bytes, the socket is paused. */
 const inHeldBytesMax = 256 * 1024;
 
-export type DuplexLink = { readonly out: LinkDirection; readonly in: LinkDirection };
+export type DuplexLink = { readonly out: OneWayLink; readonly in: OneWayLink };
 
 export class FaultyConnection implements Connection {
   readonly remoteAddress: string;

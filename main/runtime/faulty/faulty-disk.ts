@@ -7,7 +7,7 @@ import { pause } from '../pause.ts';
 import { DiskError } from '../runtime.ts';
 import { noBrokerFaults, type DiskFaults } from './broker-faults.ts';
 import { FaultyFile, type FaultyFileDependencies } from './faulty-file.ts';
-import { LastCreatedDirectoryListing } from './new-directory.ts';
+import { NewDirectoryCache } from './new-directory.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
 import { UnsyncedFileTracker } from './unsynced-files.ts';
 import { UnsyncedDirectoryChanges } from './unsynced-names.ts';
@@ -31,7 +31,7 @@ export class FaultyDisk implements Disk {
   readonly #block: (ms: number) => void;
   readonly #files = new UnsyncedFileTracker();
   readonly #directoryChanges = new UnsyncedDirectoryChanges();
-  readonly #newDirectory = new LastCreatedDirectoryListing();
+  readonly #newDirectory = new NewDirectoryCache();
   readonly #host: FaultyFileDependencies;
   #faults: DiskFaults = noBrokerFaults.disk;
   #hasFaults = false;

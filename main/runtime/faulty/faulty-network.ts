@@ -3,13 +3,13 @@
 // and fault injection needs neither root privileges nor a proxy process.
 
 import { faultFreeLink } from '../../core/link-conditions.ts';
-import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
+import type { Clock, Connection, SocketConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { ClientTlsSettings, ClientTlsContext, ServerTlsSettings, TlsContext } from '../tls.ts';
 import type { LinkFaults, PeerBrokerPorts } from './broker-faults.ts';
 import { FaultyConnection, type DuplexLink } from './faulty-connection.ts';
 import { InterceptingConnection } from './gated-connection.ts';
-import { LinkDirection } from './link-direction.ts';
+import { OneWayLink } from './link-direction.ts';
 import type { MessageInterceptor } from './message-gate.ts';
 
 /** Determines from the first bytes of an accepted connection whether another broker opened it. */
@@ -76,7 +76,7 @@ export class FaultyNetwork implements Network {
     return this.#options.base.clientTlsContext(tls);
   }
 
-  async connect(options: ConnectOptions): Promise<Connection> {
+  async connect(options: SocketConnectOptions): Promise<Connection> {
     const { base, clock } = this.#options;
     const duplexLink = this.#byPort.get(options.port);
     if (duplexLink === undefined) return base.connect(options);
@@ -87,10 +87,14 @@ export class FaultyNetwork implements Network {
   }
 
   /** Simulates the TCP handshake. It needs both directions, so cutting either one prevents the connection. */
-  async #handshake({ out, in: incoming }: DuplexLink, deadlineMs: number, { host, port, timeoutMs }: ConnectOptions) {
+  async #handshake(
+    { out, in: incoming }: DuplexLink,
+    deadlineMs: number,
+    { host, port, timeoutMs }: SocketConnectOptions,
+  ) {
     const { clock } = this.#options;
     while (!out.isClear || !incoming.isClear) {
-      const arrivalMs = clock.monotonicMs() + LinkDirection.roundTripMs(out, incoming);
+      const arrivalMs = clock.monotonicMs() + OneWayLink.roundTripMs(out, incoming);
       const isConnected = await new Promise<boolean>((resolve) => {
         const timer = clock.at(Math.min(arrivalMs, deadlineMs), () => end(arrivalMs <= deadlineMs));
         const end = (isDone: boolean): void => {
@@ -113,6 +117,6 @@ export class FaultyNetwork implements Network {
 
   #newLink(): DuplexLink {
     const { clock, random } = this.#options;
-    return { out: new LinkDirection(clock, random), in: new LinkDirection(clock, random) };
+    return { out: new OneWayLink(clock, random), in: new OneWayLink(clock, random) };
   }
 }

@@ -2,7 +2,7 @@
 // an arrival time. As in TCP, segments never overtake each other, and all of them wait while the link is cut.
 
 import type { Clock, Timer } from '../runtime.ts';
-import type { LinkDirection } from './link-direction.ts';
+import type { OneWayLink } from './link-direction.ts';
 
 export type InFlightTcpSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' | 'reset'; readonly error: Error | null };
@@ -14,7 +14,7 @@ const pieceBytesMax = 16 * 1024;
 
 export class InFlightDataQueue {
   readonly #clock: Clock;
-  readonly #link: LinkDirection;
+  readonly #link: OneWayLink;
   readonly #deliver: (piece: InFlightTcpSegment) => void;
   readonly #unwatch: () => void;
   #inFlight: InFlight[] = [];
@@ -23,7 +23,7 @@ export class InFlightDataQueue {
   #isHeld = false;
   #isStopped = false;
 
-  constructor(clock: Clock, line: LinkDirection, deliver: (piece: InFlightTcpSegment) => void) {
+  constructor(clock: Clock, line: OneWayLink, deliver: (piece: InFlightTcpSegment) => void) {
     this.#clock = clock;
     this.#link = line;
     this.#deliver = deliver;

@@ -10,7 +10,7 @@ const segmentBytes = 1460;
 const retransmissionMs = 200;
 const retransmissionMsMax = 60_000;
 
-export class LinkDirection {
+export class OneWayLink {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #watchers = new Set<() => void>();
@@ -84,7 +84,7 @@ export class LinkDirection {
   }
 
   /** Samples a round-trip time, for simulating the TCP handshake. */
-  static roundTripMs(out: LinkDirection, incoming: LinkDirection): number {
+  static roundTripMs(out: OneWayLink, incoming: OneWayLink): number {
     const now = out.#clock.monotonicMs();
     return out.arrivalMs(1) - now + (incoming.arrivalMs(1) - now);
   }

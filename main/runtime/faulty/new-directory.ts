@@ -1,7 +1,7 @@
 // Caches the file names in the most recently created directory, so that checking whether a file exists there needs no
 // system call. Creating a partition makes many such checks.
 
-export class LastCreatedDirectoryListing {
+export class NewDirectoryCache {
   #path: string | null = null;
   readonly #names = new Set<string>();
 

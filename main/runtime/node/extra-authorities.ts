@@ -10,7 +10,7 @@ const deferredVariable = 'HIGHWATER_EXTRA_CA_CERTS';
  * Returns the environment for a child process, with `NODE_EXTRA_CA_CERTS` moved to another variable so that Node does
  * not load the file at startup.
  */
-export function buildLazyCaEnvironment(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+export function withDeferredExtraCaCertificates(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const { NODE_EXTRA_CA_CERTS: file, ...others } = environment;
   return file === undefined ? others : { ...others, [deferredVariable]: file };
 }

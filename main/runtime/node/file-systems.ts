@@ -28,7 +28,7 @@ export const isDeviceBackedFsType = (type: number): boolean => onDevice.has(type
  */
 export const isLocalFileSystemType = (type: number): boolean => localTypes.has(type);
 
-export const isDeviceBacked = (descriptor: number): boolean => isDeviceBackedFsType(typeOf(descriptor));
+export const isOnDeviceBackedFileSystem = (descriptor: number): boolean => isDeviceBackedFsType(typeOf(descriptor));
 
 export const isOnLocalFileSystem = (descriptor: number): boolean => isLocalFileSystemType(typeOf(descriptor));
 

@@ -11,7 +11,7 @@ import {
   buildGuardFilePath,
   parseGuardFilePath,
   liveLockHolderPid,
-  formatOwnLockFileContent,
+  formatLockFileContent,
   type ProcessLivenessChecks,
 } from './lock-holder.ts';
 import { cachedProcessStartMs, getProcessStartTimeMs } from './process-table.ts';
@@ -62,7 +62,7 @@ export function acquireLockFile(path: string, replaced: Partial<LockFileDependen
     // On Windows and macOS, an OS-level lock on a second file (the "guard file") proves that this process is alive.
     // Acquire it first, because the lock file's content refers to it. See lock-guard.ts.
     guard = operations.guards.hold(buildGuardFilePath(path, guardId));
-    const content = formatOwnLockFileContent(guard === null ? null : guardId);
+    const content = formatLockFileContent(guard === null ? null : guardId);
     // A dead process that had the same pid as this one may have left its temporary file behind, still hard-linked to
     // its stale lock file. Remove it first. Otherwise the write below would put this process's identity into the stale
     // lock, which would then look live.

@@ -12,12 +12,12 @@ import { retryWhileInUse } from './files-in-use.ts';
  * `abandoned`: it has exited. `unknown`: the file cannot be opened, or OS-level locks are not available on this
  * platform.
  */
-export type LockGuardFileState = 'held' | 'abandoned' | 'unknown';
+export type GuardFileState = 'held' | 'abandoned' | 'unknown';
 
-export type LockGuardFileOperations = {
+export type GuardFileOperations = {
   /** Creates and locks the file. Returns null where the system or the file system can't lock it. */
   hold(path: string): { release(): void } | null;
-  stateOf(path: string): LockGuardFileState;
+  stateOf(path: string): GuardFileState;
 };
 
 /**
@@ -34,7 +34,7 @@ const locking = {
 
 const system = process.platform === 'win32' || process.platform === 'darwin' ? locking[process.platform] : null;
 
-export const nativeGuardFileOperations: LockGuardFileOperations = { hold, stateOf };
+export const nativeGuardFileOperations: GuardFileOperations = { hold, stateOf };
 
 function hold(path: string): { release(): void } | null {
   if (system === null) return null;
@@ -57,7 +57,7 @@ function hold(path: string): { release(): void } | null {
   return null;
 }
 
-function stateOf(path: string): LockGuardFileState {
+function stateOf(path: string): GuardFileState {
   if (system === null) return 'unknown';
   try {
     closeSync(openSync(path, constants.O_RDONLY | system.probeFlags));

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { acquireLockFile } from './lock-file.ts';
-import type { LockGuardFileOperations } from './lock-guard.ts';
+import type { GuardFileOperations } from './lock-guard.ts';
 
 let directory = '';
 let path = '';
@@ -28,7 +28,7 @@ afterEach(async () => {
 /** Simulates Windows without PowerShell: files can be locked, but process start times are unknown. */
 function windows() {
   const held = new Set<string>();
-  const guards: LockGuardFileOperations = {
+  const guards: GuardFileOperations = {
     hold: (guard) => {
       writeFileSync(guard, '');
       held.add(guard);

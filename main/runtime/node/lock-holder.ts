@@ -11,8 +11,8 @@
 
 import { statSync } from 'node:fs';
 import { uptime } from 'node:os';
-import type { LockGuardFileOperations } from './lock-guard.ts';
-import { bootId, isProcessRunning, lookUpProcess, processStartTicks } from './process-table.ts';
+import type { GuardFileOperations } from './lock-guard.ts';
+import { bootId, isProcessRunning, lookUpProcess, readProcessStartTicks } from './process-table.ts';
 
 /**
  * The tolerance for comparing a process's start time with the one in a lock file. It is needed because `ps` reports
@@ -22,13 +22,13 @@ const startToleranceMs = 1000;
 const wallClockPrefix = '@';
 
 export type ProcessLivenessChecks = {
-  readonly guards: LockGuardFileOperations;
+  readonly guards: GuardFileOperations;
   /** The wall-clock start time of a running process, or null if the system does not report it. */
   readonly startedMs: (pid: number) => number | null;
 };
 
-export function formatOwnLockFileContent(guardId: string | null): string {
-  const start = processStartTicks(process.pid) ?? `${wallClockPrefix}${Math.round(performance.timeOrigin)}`;
+export function formatLockFileContent(guardId: string | null): string {
+  const start = readProcessStartTicks(process.pid) ?? `${wallClockPrefix}${Math.round(performance.timeOrigin)}`;
   const boot = bootId();
   return `${process.pid} ${start}${guardId === null ? '' : ` guard=${guardId}`}${boot === null ? '' : ` boot=${boot}`}\n`;
 }
@@ -73,7 +73,7 @@ function namedField(content: string, name: 'guard' | 'boot'): string | null {
 /** Whether the pid appears to have been reused, judging by when the process that now has this pid started. */
 function hasStartedLater(pid: number, start: string, path: string, checks: ProcessLivenessChecks): boolean {
   const isWallClock = start.startsWith(wallClockPrefix);
-  const ticksNow = start === '-' || isWallClock ? null : processStartTicks(pid);
+  const ticksNow = start === '-' || isWallClock ? null : readProcessStartTicks(pid);
   if (ticksNow !== null) return ticksNow !== start;
 
   const startNowMs = checks.startedMs(pid);

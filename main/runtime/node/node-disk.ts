@@ -24,13 +24,13 @@ import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { DiskError, type Disk, type OpenMode } from '../runtime.ts';
 import { systemErrorCode, toDiskError } from './disk-errors.ts';
-import { systemSyncBatcher } from './sync-batcher.ts';
-import { noteCompletedSync } from './sync-progress.ts';
+import { sharedFsyncBatcher } from './sync-batcher.ts';
+import { reportFsyncCompleted } from './sync-progress.ts';
 import { isFileInUse, retryWhileInUse } from './files-in-use.ts';
 import { acquireLockFile } from './lock-file.ts';
 import { makeDirectories } from './make-directories.ts';
 import { PendingSyncTracker, NodeFile, writeFully } from './node-file.ts';
-import { isPowerLossMarkerValid, writePowerLossMarker } from './power-mark.ts';
+import { isMarkerFromCurrentBoot, writePowerLossMarker } from './power-mark.ts';
 
 const openFlags: Readonly<Record<OpenMode, number>> = {
   read: constants.O_RDONLY,
@@ -90,7 +90,7 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
     modifiedMs: (path) => run(path, 'read time', () => statSync(path).mtimeMs),
     setModifiedMs: (path, ms) => run(path, 'set time', () => utimesSync(path, ms / 1000, ms / 1000)),
     markPower: (path) => run(path, 'write', () => writePowerLossMarker(path)),
-    hasKeptPower: isPowerLossMarkerValid,
+    hasKeptPower: isMarkerFromCurrentBoot,
     volume: (path) =>
       run(path, 'read volume size', () => {
         const { bsize, blocks, bavail } = statfsSync(path);
@@ -129,7 +129,7 @@ function syncDirectory(path: string): void {
   const descriptor = openSync(path, constants.O_RDONLY);
   try {
     fsyncSync(descriptor);
-    noteCompletedSync();
+    reportFsyncCompleted();
   } catch (error) {
     if (!hasNoDirectorySync(error)) throw error;
   } finally {
@@ -141,8 +141,8 @@ async function syncDirectoryAsync(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const directory = await open(path, constants.O_RDONLY);
   try {
-    await systemSyncBatcher.sync(directory.fd, fsync);
-    noteCompletedSync();
+    await sharedFsyncBatcher.sync(directory.fd, fsync);
+    reportFsyncCompleted();
   } catch (error) {
     if (!hasNoDirectorySync(error)) throw error;
   } finally {

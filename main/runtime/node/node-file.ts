@@ -13,8 +13,8 @@ import {
 import type { File } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 import { toDiskError } from './disk-errors.ts';
-import { systemSyncBatcher } from './sync-batcher.ts';
-import { noteCompletedSync } from './sync-progress.ts';
+import { sharedFsyncBatcher } from './sync-batcher.ts';
+import { reportFsyncCompleted } from './sync-progress.ts';
 
 /** The maximum number of buffers in one writev call (IOV_MAX on Linux and macOS). */
 const chunkCountMax = 1024;
@@ -92,14 +92,14 @@ export class NodeFile implements File {
 
   syncNow(): void {
     this.#run('sync', fdatasyncSync);
-    noteCompletedSync();
+    reportFsyncCompleted();
   }
 
   async sync(): Promise<void> {
     const descriptor = this.#open('sync');
     try {
-      await this.#pendingSyncs.during(this, () => systemSyncBatcher.sync(descriptor, fdatasync));
-      noteCompletedSync();
+      await this.#pendingSyncs.during(this, () => sharedFsyncBatcher.sync(descriptor, fdatasync));
+      reportFsyncCompleted();
     } catch (error) {
       if (!this.#isAbandoned) throw toDiskError(error, this.path, 'sync');
     }

@@ -2,7 +2,7 @@
 
 import type { OnReadOpts, Server } from 'node:net';
 import { createServer, Socket } from 'node:net';
-import type { Connection, ConnectOptions, Listener, ListenOptions, Network } from '../runtime.ts';
+import type { Connection, SocketConnectOptions, Listener, ListenOptions, Network } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { TlsContext } from '../tls.ts';
 import { buildPerAddressTimeoutOptions } from './address-attempts.ts';
@@ -11,8 +11,8 @@ import { NodeConnection, writeBufferBytesMax } from './node-connection.ts';
 import { TlsAcceptor } from './node-tls.ts';
 import { connectOverTls } from './node-tls-client.ts';
 import { NodeClientTlsContext, NodeTlsContext } from './node-tls-context.ts';
-import { findUnixSocketPath, listenSocketPath, type PrivateSockets } from './private-sockets.ts';
-import { requirePortFreeOnOtherAddresses } from './shared-ports.ts';
+import { findUnixSocketPath, prepareListenerSocketPath, type PrivateSockets } from './private-sockets.ts';
+import { requireNoPortConflict } from './shared-ports.ts';
 
 /**
  * The size of the default read buffer. For a larger frame, a receiver can supply its own buffer (`nextReadBuffer`).
@@ -82,7 +82,7 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
     listen: (where, onConnection) => {
       const { tls } = where;
       if (tls === undefined) {
-        const path = listenSocketPath(privateSockets, where.port);
+        const path = prepareListenerSocketPath(privateSockets, where.port);
         return listen(where, (socket) => onConnection(accept(socket, buffers, onReceive)), path);
       }
       const acceptor = new TlsAcceptor(requireNodeTlsContext(tls));
@@ -114,7 +114,7 @@ async function listen(
   onSocket: (socket: Socket) => void,
   path: string | null = null,
 ): Promise<Listener> {
-  if (path === null) await requirePortFreeOnOtherAddresses(options.host, options.port);
+  if (path === null) await requireNoPortConflict(options.host, options.port);
   return new Promise((resolve, reject) => {
     const server = createServer({ pauseOnConnect: true, noDelay: true }, onSocket);
     server.once('error', (error) => reject(listenError(error, options)));
@@ -180,7 +180,7 @@ function fromStream(accepted: Socket, _buffers: BufferSource, onReceive: () => v
   return connection;
 }
 
-function connect(options: ConnectOptions, reading: Reading, path: string | null): Promise<Connection> {
+function connect(options: SocketConnectOptions, reading: Reading, path: string | null): Promise<Connection> {
   return new Promise((resolve, reject) => {
     const { onread, deliverTo } = receiving(reading.buffers, reading.onReceive);
     const where = `${options.host}:${options.port}`;

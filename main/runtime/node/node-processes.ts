@@ -4,7 +4,7 @@
 
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { buildLazyCaEnvironment } from './extra-authorities.ts';
+import { withDeferredExtraCaCertificates } from './extra-authorities.ts';
 import { readLockHolderPid } from './lock-file.ts';
 import { isProcessRunning, lookUpProcess } from './process-table.ts';
 import { supportsSigstop, freezeCommand } from './cooperative-freeze.ts';
@@ -88,7 +88,7 @@ function spawnChild(options: SpawnOptions, stopsBySignal: boolean): ChildProcess
   const output = options.outputFile === null ? 'ignore' : openSync(options.outputFile, 'a', 0o600);
   const child = spawn(process.execPath, [...engineFlags, options.script, ...options.args], {
     stdio: [stopsBySignal ? 'ignore' : 'pipe', output, output, 'ipc'],
-    env: { ...engineEnvironment, ...buildLazyCaEnvironment(process.env), ELECTRON_RUN_AS_NODE: '1' },
+    env: { ...engineEnvironment, ...withDeferredExtraCaCertificates(process.env), ELECTRON_RUN_AS_NODE: '1' },
     // Use a separate process group, so that Ctrl-C reaches only the supervisor, which then shuts the brokers down
     // cleanly.
     detached: true,

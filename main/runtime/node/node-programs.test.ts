@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ProgramExit } from '../programs.ts';
-import { nodePrograms } from './node-programs.ts';
+import { nodeProgramLauncher } from './node-programs.ts';
 
 /** A shell script that starts two children and prints their pids. The second child leaves the process group. */
 const leaveChildren = 'sleep 600 & a=$!; b=$(setsid sh -c "sleep 600 >/dev/null 2>&1 & echo \\$!"); echo $a $b';
@@ -20,7 +20,7 @@ function isRunning(pid: string): boolean {
 }
 
 function runScript(script: string) {
-  const program = nodePrograms().start({ command: ['/bin/sh', '-c', script], env: {}, directory: null });
+  const program = nodeProgramLauncher().start({ command: ['/bin/sh', '-c', script], env: {}, directory: null });
   const lines: string[] = [];
   program.onLine((line) => void lines.push(line));
   return { program, lines, exited: new Promise<ProgramExit>((resolve) => program.onExit(resolve)) };

@@ -9,7 +9,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { supportsSigstop } from './cooperative-freeze.ts';
 import { ProgramWatchdog, signalProcess, type ProgramProcessTree } from './program-guardian.ts';
 import { buildWindowsCommand } from './windows-command.ts';
-import type { Program, ProgramCommand, ProgramExit, ProgramLauncher } from '../programs.ts';
+import type { RunningProgram, ProgramCommand, ProgramExit, ProgramLauncher } from '../programs.ts';
 
 const isWindows = process.platform === 'win32';
 /**
@@ -21,7 +21,7 @@ const outputWaitMs = 2000;
 const shutdownWaitMs = 30_000;
 const shutdownPollMs = 50;
 
-export function nodePrograms(): ProgramLauncher {
+export function nodeProgramLauncher(): ProgramLauncher {
   const guardian = new ProgramWatchdog();
   return {
     canFreeze: supportsSigstop,
@@ -38,7 +38,7 @@ export function nodePrograms(): ProgramLauncher {
 }
 
 /** Represents a command that `spawn` rejected at once, for example because it is empty or too long. */
-function unstartedProgram(problem: string): Program {
+function unstartedProgram(problem: string): RunningProgram {
   return {
     onLine: () => undefined,
     onExit: (receive) => queueMicrotask(() => receive({ code: null, signal: null, problem })),
@@ -67,7 +67,7 @@ function spawnCommand({ command, env, directory }: ProgramCommand): ChildProcess
   });
 }
 
-class NodeProgram implements Program {
+class NodeProgram implements RunningProgram {
   readonly #child: ChildProcess;
   readonly #onLine: ((line: string) => void)[] = [];
   readonly #onExit: ((exit: ProgramExit) => void)[] = [];

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { getTestCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
 import { createTemporaryDirectory } from '../../../tests/support/cluster.ts';
-import { createAuthority, issueCertificate } from '../../cluster/security/certificates.ts';
+import { createCertificateAuthority, issueCertificate } from '../../cluster/security/certificates.ts';
 import type { Connection, Listener } from '../runtime.ts';
 import type { ClientTlsSettings, ServerTlsSettings, TlsIdentity } from '../tls.ts';
-import { buildLazyCaEnvironment } from './extra-authorities.ts';
+import { withDeferredExtraCaCertificates } from './extra-authorities.ts';
 import { nodeNetwork } from './node-network.ts';
 
 const network = nodeNetwork();
@@ -80,7 +80,7 @@ describe('an outgoing TLS connection', () => {
     writeFileSync(file, (await getTestCertificates()).authority.certificate);
     await expect(open(await echo(), { trusted: null })).rejects.toMatchObject({ code: 'handshake' });
 
-    const environment = buildLazyCaEnvironment({ NODE_EXTRA_CA_CERTS: file });
+    const environment = withDeferredExtraCaCertificates({ NODE_EXTRA_CA_CERTS: file });
     expect(environment).not.toHaveProperty('NODE_EXTRA_CA_CERTS');
     vi.stubEnv('NODE_EXTRA_CA_CERTS', undefined);
     for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
@@ -96,7 +96,7 @@ describe('an outgoing TLS connection', () => {
   );
 
   it('fails if the server’s certificate is signed by an untrusted authority', async () => {
-    const other = await createAuthority('CN=Other', valid);
+    const other = await createCertificateAuthority('CN=Other', valid);
     const stranger = await issueCertificate(other, { subject: 'CN=broker', hosts: ['127.0.0.1'], ...valid });
     const port = await echo({ identity: identityOf(stranger) });
     await expect(open(port)).rejects.toMatchObject({

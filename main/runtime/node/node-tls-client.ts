@@ -2,17 +2,20 @@
 
 import { isIP } from 'node:net';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
-import type { Connection, ConnectOptions } from '../runtime.ts';
+import type { Connection, SocketConnectOptions } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import { buildPerAddressTimeoutOptions } from './address-attempts.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { connectionLostError, NodeConnection } from './node-connection.ts';
 import { loadTlsModule, tlsErrorMessage, type NodeClientTlsContext } from './node-tls-context.ts';
 
-type Destination = Pick<ConnectOptions, 'host' | 'port' | 'timeoutMs'>;
+type Destination = Pick<SocketConnectOptions, 'host' | 'port' | 'timeoutMs'>;
 
 /** Opens a TLS connection and verifies the server's certificate. Throws NetworkError. */
-export async function connectOverTls(where: ConnectOptions, { options }: NodeClientTlsContext): Promise<Connection> {
+export async function connectOverTls(
+  where: SocketConnectOptions,
+  { options }: NodeClientTlsContext,
+): Promise<Connection> {
   const socket = await performTlsHandshake(where, options);
   const connection = wrapTlsSocket(socket);
   if (socket.authorized) return connection;

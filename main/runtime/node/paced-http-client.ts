@@ -24,7 +24,7 @@ const backoffMs = 500;
 /** The longest `Retry-After` delay that is honored, so that one wrong header cannot block the client indefinitely. */
 const retryAfterMsMax = 300_000;
 
-export class PacedHttpClient {
+export class RateLimitedHttpClient {
   readonly #clock: Clock;
   readonly #connections: HttpConnectionPool;
   readonly #rateLimit: RateLimit;

@@ -21,7 +21,7 @@ export function writePowerLossMarker(path: string): void {
  * as far as the OS can tell, the disk has stayed attached. Always false on Windows, and for network file systems on
  * Linux.
  */
-export function isPowerLossMarkerValid(path: string): boolean {
+export function isMarkerFromCurrentBoot(path: string): boolean {
   let descriptor: number;
   try {
     descriptor = openSync(path, 'r');

@@ -18,7 +18,7 @@ export function socketPath(directory: string, port: number): string {
 /**
  * Returns the socket path to listen on, after removing any stale socket file there. Returns null if the port uses TCP.
  */
-export function listenSocketPath(sockets: PrivateSockets | undefined, port: number): string | null {
+export function prepareListenerSocketPath(sockets: PrivateSockets | undefined, port: number): string | null {
   if (sockets?.ports.includes(port) !== true) return null;
   const path = socketPath(sockets.directory, port);
   // Remove a socket left by a killed process. The data directory's lock guarantees that no other process is using it.

@@ -27,7 +27,7 @@ export function isProcessRunning(pid: number): boolean {
 }
 
 /** Returns the start time of a process in clock ticks since boot, or null if /proc does not provide it. */
-export function processStartTicks(pid: number): string | null {
+export function readProcessStartTicks(pid: number): string | null {
   return statFields(pid)?.[19] ?? null;
 }
 

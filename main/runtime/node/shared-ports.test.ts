@@ -3,7 +3,7 @@ import { createServer, type ListenOptions, type Server } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
 import { nodeNetwork } from './node-network.ts';
-import { requirePortFreeOnOtherAddresses } from './shared-ports.ts';
+import { requireNoPortConflict } from './shared-ports.ts';
 
 const hasIpv6 = Object.values(networkInterfaces()).some((each) => each?.some(({ address }) => address === '::1'));
 const servers: Server[] = [];
@@ -32,10 +32,8 @@ test.each([
   async (platform, host, taken) => {
     // Simulate macOS or Windows, where binding fails only if another program holds exactly the same address and port.
     const isBound = (address: string, port: number) => Promise.resolve(address === taken && port === 19_092);
-    await expect(requirePortFreeOnOtherAddresses(host, 19_092, { platform, isBound })).rejects.toThrow(
-      ':19092 is in use',
-    );
-    await expect(requirePortFreeOnOtherAddresses(host, 19_093, { platform, isBound })).resolves.toBeUndefined();
+    await expect(requireNoPortConflict(host, 19_092, { platform, isBound })).rejects.toThrow(':19092 is in use');
+    await expect(requireNoPortConflict(host, 19_093, { platform, isBound })).resolves.toBeUndefined();
   },
 );
 

@@ -9,22 +9,18 @@ import { NetworkError } from '../runtime.ts';
 import { systemErrorCode } from './disk-errors.ts';
 
 /** The platform name and the bind check used to detect port conflicts. Tests replace them to simulate another OS. */
-export type PortConflictChecks = {
+export type PortCheckDependencies = {
   readonly platform: NodeJS.Platform;
   readonly isBound: (address: string, port: number) => Promise<boolean>;
 };
 
-const systemChecks: PortConflictChecks = { platform: process.platform, isBound: isAddressBound };
+const systemChecks: PortCheckDependencies = { platform: process.platform, isBound: isAddressBound };
 
 /**
  * Throws an 'address-in-use' NetworkError if another program holds the port on a wildcard or loopback address. Call it
  * before listening on `host`, to catch the conflicts that `listen` itself would miss.
  */
-export async function requirePortFreeOnOtherAddresses(
-  host: string,
-  port: number,
-  checks = systemChecks,
-): Promise<void> {
+export async function requireNoPortConflict(host: string, port: number, checks = systemChecks): Promise<void> {
   if (port === 0) return;
   // Choose the addresses to check for a port conflict. Linux needs only ::1, because `listen` already reports every
   // conflict except an IPv6-only listener on the same port.

@@ -2,7 +2,7 @@ import { closeSync, fdatasync, mkdtempSync, openSync, rmSync, writeSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { SyncBatcher, systemSyncBatcher } from './sync-batcher.ts';
+import { SyncBatcher, sharedFsyncBatcher } from './sync-batcher.ts';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
@@ -89,9 +89,9 @@ test('syncing a closed file fails without affecting the syncs of other files', a
   const files = numbers(0, 300).map((index) => openSync(join(directory, String(index)), 'w'));
   const [closed = -1, ...open] = files.toReversed();
   closeSync(closed);
-  const results = await Promise.allSettled(files.map((file) => systemSyncBatcher.sync(file, fdatasync)));
+  const results = await Promise.allSettled(files.map((file) => sharedFsyncBatcher.sync(file, fdatasync)));
   expect(results.map(({ status }) => status)).toEqual([...open.map(() => 'fulfilled'), 'rejected']);
-  await systemSyncBatcher.sync(open[0] ?? -1, fdatasync);
+  await sharedFsyncBatcher.sync(open[0] ?? -1, fdatasync);
   for (const file of open) closeSync(file);
   rmSync(directory, { recursive: true });
 });
@@ -101,7 +101,7 @@ test('syncs hundreds of real files', async () => {
   const files = numbers(0, 300).map((index) => openSync(join(directory, String(index)), 'w'));
   try {
     for (const file of files) writeSync(file, 'x');
-    await Promise.all(files.map((file) => systemSyncBatcher.sync(file, fdatasync)));
+    await Promise.all(files.map((file) => sharedFsyncBatcher.sync(file, fdatasync)));
   } finally {
     for (const file of files) closeSync(file);
     rmSync(directory, { recursive: true });

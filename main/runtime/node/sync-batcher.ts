@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { fstatSync } from 'node:fs';
 import { release } from 'node:os';
-import { isDeviceBacked } from './file-systems.ts';
+import { isOnDeviceBackedFileSystem } from './file-systems.ts';
 
 /** The system call that syncs a single file. */
 type SyncOneFile = (descriptor: number, done: (error: Error | null) => void) => void;
@@ -17,7 +17,7 @@ type QueuedSync = {
   reject(error: Error): void;
 };
 
-export type FileSystemSyncOperations = {
+export type WholeFileSystemFlusher = {
   /** Syncs the whole file system that contains the file. Resolves to false if that is unsupported or a write failed. */
   syncFileSystem(descriptor: number): Promise<boolean>;
   /** Returns an id that is equal for all files on the same file system. */
@@ -34,13 +34,13 @@ const concurrentSyncsMax = 4;
 const fileSystemSyncThreshold = 200;
 
 export class SyncBatcher {
-  readonly #fileSystems: FileSystemSyncOperations;
+  readonly #fileSystems: WholeFileSystemFlusher;
   #waiting: QueuedSync[] = [];
   #runningCount = 0;
   #isSyncingFileSystems = false;
   #canSyncFileSystems = true;
 
-  constructor(fileSystems: FileSystemSyncOperations) {
+  constructor(fileSystems: WholeFileSystemFlusher) {
     this.#fileSystems = fileSystems;
   }
 
@@ -118,12 +118,12 @@ function reportsSyncFailures(): boolean {
   return process.platform === 'linux' && (major > 5 || (major === 5 && minor >= 8));
 }
 
-export const systemSyncBatcher = new SyncBatcher({
+export const sharedFsyncBatcher = new SyncBatcher({
   deviceOf: (descriptor) => fstatSync(descriptor).dev,
   syncFileSystem: (descriptor) => {
     // `sync -f` syncs the whole file system, but older kernels and some file system types report success even if a
     // write failed. On those, return false, so that the caller syncs each file individually.
-    if (!reportsSyncFailures() || !isDeviceBacked(descriptor)) return Promise.resolve(false);
+    if (!reportsSyncFailures() || !isOnDeviceBackedFileSystem(descriptor)) return Promise.resolve(false);
     const program = spawn('sync', ['-f', '/dev/fd/3'], { stdio: ['ignore', 'ignore', 'ignore', descriptor] });
     return new Promise((resolve) => {
       program.on('error', () => resolve(false));

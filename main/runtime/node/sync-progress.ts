@@ -13,6 +13,6 @@ export function observeSyncProgress(intervalMs: number, onProgress: () => void):
   };
 }
 
-export function noteCompletedSync(): void {
+export function reportFsyncCompleted(): void {
   listener?.();
 }

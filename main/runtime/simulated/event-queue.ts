@@ -12,10 +12,14 @@ export type QueuedEvent = {
    * The incarnation (one run, from start to death) of the simulated node that scheduled the event. The event is dropped
    * if that incarnation ends first. Null for events scheduled by the simulation itself.
    */
-  readonly owner: EventOwner | null;
+  readonly owner: EventSchedulingNode | null;
 };
 
-export type EventOwner = { readonly isAlive: boolean; readonly isPaused: boolean; hold(event: QueuedEvent): void };
+export type EventSchedulingNode = {
+  readonly isAlive: boolean;
+  readonly isPaused: boolean;
+  hold(event: QueuedEvent): void;
+};
 
 function isBefore(a: QueuedEvent, b: QueuedEvent): boolean {
   return a.timeMs < b.timeMs || (a.timeMs === b.timeMs && a.sequence < b.sequence);
@@ -44,7 +48,7 @@ export class EventQueue {
     return this.#heap[0] ?? null;
   }
 
-  push(timeMs: number, owner: EventOwner | null, action: () => void): QueuedEvent {
+  push(timeMs: number, owner: EventSchedulingNode | null, action: () => void): QueuedEvent {
     if (this.#heap.length >= this.#eventCountMax) {
       throw new Error(`more than ${this.#eventCountMax} events are pending in the simulation: runaway scheduling`);
     }

@@ -4,7 +4,7 @@
 
 import { NetworkError } from '../runtime.ts';
 import type { Clock } from '../runtime.ts';
-import type { EventOwner, EventQueue, QueuedEvent } from './event-queue.ts';
+import type { EventSchedulingNode, EventQueue, QueuedEvent } from './event-queue.ts';
 
 /**
  * Thrown when a stopped node's code tries to continue, for example by using the disk. The simulator's event loop
@@ -22,7 +22,7 @@ const roundingMs = 1e-6;
 
 export type VirtualTime = { readonly nowMs: number; readonly wallStartMs: number };
 
-export class NodeIncarnation implements EventOwner {
+export class NodeIncarnation implements EventSchedulingNode {
   readonly nodeId: number;
   readonly #queue: EventQueue;
   readonly #time: VirtualTime;

@@ -14,7 +14,7 @@ export type TcpSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
 
 /** Carries TCP segments between the two ends of a simulated connection. The simulated network implements it. */
-export type TcpSegmentTransport = {
+export type SimulatedTcpNetwork = {
   send(from: SimulatedConnection, segment: TcpSegment): void;
   /** Returns a position at which to split an arriving chunk, or 0 to deliver it whole. */
   splitAt(bytes: Buffer): number;
@@ -26,7 +26,7 @@ export class SimulatedConnection implements Connection {
   readonly localPort: number;
   readonly remotePort: number;
   readonly life: NodeIncarnation;
-  readonly #wire: TcpSegmentTransport;
+  readonly #wire: SimulatedTcpNetwork;
   #peer: SimulatedConnection | null = null;
   #receivers: ConnectionCallbacks | null = null;
   #isPaused = false;
@@ -40,7 +40,7 @@ export class SimulatedConnection implements Connection {
   /** TCP segments that wait for a network partition to heal. */
   readonly heldSegments: TcpSegment[] = [];
 
-  constructor(life: NodeIncarnation, localPort: number, remotePort: number, wire: TcpSegmentTransport) {
+  constructor(life: NodeIncarnation, localPort: number, remotePort: number, wire: SimulatedTcpNetwork) {
     this.life = life;
     this.localPort = localPort;
     this.remotePort = remotePort;

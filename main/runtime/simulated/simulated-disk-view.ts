@@ -13,7 +13,7 @@ export type SimulatedDiskOwner = { requireAlive(): void; readonly clock: Clock }
 
 type Operation = 'read' | 'write' | 'sync';
 
-export class SimulatedDiskView implements Disk {
+export class SimulatedNodeDiskAccess implements Disk {
   readonly #disk: SimulatedDisk;
   readonly #user: SimulatedDiskOwner;
 

@@ -8,9 +8,9 @@ const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
 /** Whether a power loss may flip a bit in the unsynced byte at position `at`. */
-export type BitFlipFilter = (bytes: Buffer, at: number) => boolean;
+export type BitFlipPredicate = (bytes: Buffer, at: number) => boolean;
 
-function flipBits(image: Buffer, start: number, end: number, random: Random, mayFlip: BitFlipFilter): void {
+function flipBits(image: Buffer, start: number, end: number, random: Random, mayFlip: BitFlipPredicate): void {
   if (end <= start) return;
   for (let count = 1 + random.below(flippedBitsMax); count > 0; count--) {
     const at = start + random.below(end - start);
@@ -132,7 +132,7 @@ export class SimulatedFile {
   }
 
   /** Discards the unsynced bytes. With `torn`, any unsynced page may survive, possibly corrupted. */
-  losePower(torn: Random | null, mayFlip: BitFlipFilter = () => true): void {
+  losePower(torn: Random | null, mayFlip: BitFlipPredicate = () => true): void {
     const { size, filled } = this.#durable ?? this.#synced();
     const left = torn === null ? filled : this.#tear(withZeros(filled, size), torn, mayFlip);
     this.#size = torn === null ? size : left.length;
@@ -143,7 +143,7 @@ export class SimulatedFile {
     this.#changeCount++;
   }
 
-  #tear(durable: Buffer, random: Random, mayFlip: BitFlipFilter): Buffer {
+  #tear(durable: Buffer, random: Random, mayFlip: BitFlipPredicate): Buffer {
     const least = Math.min(durable.length, this.#size);
     const most = Math.max(durable.length, this.#size);
     // Choose the file's size after the power loss: the synced size, the latest size, or a random size in between. File

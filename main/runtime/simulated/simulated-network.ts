@@ -1,11 +1,11 @@
 // The network between simulated nodes: listeners, connections with latency, and links that can be cut in one direction.
 // Like brokers on a laptop, all nodes share the loopback address and are identified by port.
 
-import type { Connection, ConnectOptions, Listener, Network, Random } from '../runtime.ts';
+import type { Connection, SocketConnectOptions, Listener, Network, Random } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import { TlsError } from '../tls.ts';
 import type { NodeIncarnation } from './node-life.ts';
-import type { TcpSegment, TcpSegmentTransport } from './simulated-connection.ts';
+import type { TcpSegment, SimulatedTcpNetwork } from './simulated-connection.ts';
 import { SimulatedConnection } from './simulated-connection.ts';
 
 export type LinkDelay = { readonly minMs: number; readonly maxMs: number };
@@ -25,7 +25,7 @@ function linkName(from: number, to: number): string {
   return `${from}>${to}`;
 }
 
-export class SimulatedNetwork implements TcpSegmentTransport {
+export class SimulatedNetwork implements SimulatedTcpNetwork {
   readonly #random: Random;
   readonly #nowMs: () => number;
   readonly #ports = new Map<number, BoundPort>();
@@ -178,7 +178,7 @@ export class SimulatedNetwork implements TcpSegmentTransport {
     return { port, close };
   }
 
-  #connect(life: NodeIncarnation, options: ConnectOptions): Promise<Connection> {
+  #connect(life: NodeIncarnation, options: SocketConnectOptions): Promise<Connection> {
     return new Promise((resolve, reject) => {
       life.requireAliveNetwork();
       let isSettled = false;

@@ -6,7 +6,7 @@ import { EventQueue } from './event-queue.ts';
 import type { LinkDelay } from './simulated-network.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
-import { SimulatedDiskView } from './simulated-disk-view.ts';
+import { SimulatedNodeDiskAccess } from './simulated-disk-view.ts';
 import { seededRandom } from './seeded-random.ts';
 import { repeatInMacrotasks } from '../node/macrotasks.ts';
 import type { Random, Runtime, Timer } from '../runtime.ts';
@@ -87,7 +87,7 @@ export class SimulatedWorld {
     const runtime: Runtime = {
       clock: life.clock,
       random: seededRandom(this.seed, 'node', nodeId, lifeCount),
-      disk: new SimulatedDiskView(disk, life),
+      disk: new SimulatedNodeDiskAccess(disk, life),
       network: this.network.networkFor(life),
       fatal: (error) => {
         this.#fail(life, error);

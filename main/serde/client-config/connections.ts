@@ -7,11 +7,11 @@
 
 import type { ConfigEntry } from './config-entry.ts';
 import { createPlaceholderResolver, type ResolvedValue } from './placeholders.ts';
-import { isGenericConfigKeyWord, recognizeSetting, splitIntoWords, type RecognizedSetting } from './setting-names.ts';
+import { isStructuralKeySegment, recognizeSetting, splitIntoWords, type RecognizedSetting } from './setting-names.ts';
 
 export type ResolvedSetting = RecognizedSetting & ResolvedValue & { readonly entry: ConfigEntry };
 
-export type ConfiguredConnection = {
+export type ImportedConnectionSettings = {
   /**
    * The segments of the key prefix under which the connection is configured, such as `['kafka', 'test']` for
    * `kafka.test.bootstrap.servers`.
@@ -27,7 +27,7 @@ export type ConfiguredConnection = {
  */
 const roles = ['admin', 'consumer', 'producer', 'streams'];
 
-export function findConnections(entries: readonly ConfigEntry[]): readonly ConfiguredConnection[] {
+export function findConnections(entries: readonly ConfigEntry[]): readonly ImportedConnectionSettings[] {
   const resolve = createPlaceholderResolver(entries);
   const recognized = entries.flatMap((entry): ResolvedSetting[] => {
     const found = recognizeSetting(entry.path, entry.value);
@@ -36,7 +36,7 @@ export function findConnections(entries: readonly ConfigEntry[]): readonly Confi
   // The last value of a setting wins, as in a properties file.
   const settings = [...new Map(recognized.map((each) => [`${each.scope.join('.')} ${each.name}`, each])).values()];
   const anchors = anchorsOf(settings);
-  const connections = anchors.map((anchor): ConfiguredConnection => {
+  const connections = anchors.map((anchor): ImportedConnectionSettings => {
     const ownedSettings = settings.filter(
       (each) => each.name !== anchor.name && ownersOf(each, anchors).includes(anchor),
     );
@@ -60,7 +60,7 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
   if (addresses.length > 0) return addresses;
   const others = settings.filter(({ name }) => !name.startsWith('aws.'));
   const first =
-    others.find(({ scope }) => scope.every(isGenericConfigKeyWord)) ??
+    others.find(({ scope }) => scope.every(isStructuralKeySegment)) ??
     others.find(({ name, scope }) => !name.startsWith('ssl.') || scope.includes('kafka'));
   return first === undefined ? named('aws.access.key.id') : [first];
 }
@@ -72,11 +72,11 @@ function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[
   // `services.producer.environment.KAFKA_PASSWORD`, the container name "producer" would otherwise pass as a generic
   // Kafka word.
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
-  if (isOtherContainer || !rest.every(isGenericConfigKeyWord)) return [];
+  if (isOtherContainer || !rest.every(isStructuralKeySegment)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
   // If several connections match the setting equally well, prefer those without a cluster name of their own. For
   // example, `kafka.sasl.password` is paired with `kafka.brokers`, not with `kafka.test.brokers`.
-  const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isGenericConfigKeyWord));
+  const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isStructuralKeySegment));
   return direct.length > 0 ? direct : closest;
 }
 
@@ -86,16 +86,15 @@ export function commonPrefixLength(one: readonly string[], other: readonly strin
 }
 
 /** Whether `other` has every setting of `one`, with the same value. */
-export function areConnectionSettingsSubset(one: ConfiguredConnection, other: ConfiguredConnection): boolean {
+export function isSettingsSubsetOf(one: ImportedConnectionSettings, other: ImportedConnectionSettings): boolean {
   return [...one.settings].every(([name, { value }]) => other.settings.get(name)?.value === value);
 }
 
-function withoutDuplicates(connections: readonly ConfiguredConnection[]): readonly ConfiguredConnection[] {
+function withoutDuplicates(connections: readonly ImportedConnectionSettings[]): readonly ImportedConnectionSettings[] {
   return connections.filter(
     (one, index) =>
       !connections.some(
-        (other, at) =>
-          areConnectionSettingsSubset(one, other) && (at < index || !areConnectionSettingsSubset(other, one)),
+        (other, at) => isSettingsSubsetOf(one, other) && (at < index || !isSettingsSubsetOf(other, one)),
       ),
   );
 }
@@ -107,7 +106,7 @@ function withoutDuplicates(connections: readonly ConfiguredConnection[]): readon
 function advertisedListeners(
   entries: readonly ConfigEntry[],
   resolve: (entry: ConfigEntry) => ResolvedValue,
-): readonly ConfiguredConnection[] {
+): readonly ImportedConnectionSettings[] {
   const ending = (suffix: string): readonly ConfigEntry[] =>
     entries.filter(({ path }) => splitIntoWords(path).join('.').endsWith(suffix));
   const protocols = ending('listener.security.protocol.map').flatMap((entry) => resolve(entry).value.split(','));

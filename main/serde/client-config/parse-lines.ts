@@ -3,7 +3,7 @@
 
 import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 import { recognizeSetting } from './setting-names.ts';
-import { isCodeExpression, normalizeSourceCode } from './source-code.ts';
+import { isComputedSettingValue, normalizeSourceCode } from './source-code.ts';
 
 const comment = /^\s*(?:#|!|;|\/\/)/;
 const setting =
@@ -38,7 +38,7 @@ function parsePart(text: string, isLibrdkafka: boolean): ConfigDocument {
       if (name !== undefined) {
         const isVariable = shell !== undefined || /^[A-Z][A-Z\d_]*$/.test(name);
         const path = [...scope, name].join('.');
-        if (isCodeExpression(line, value)) entries.push({ path, value: computedValue });
+        if (isComputedSettingValue(line, value)) entries.push({ path, value: computedValue });
         else if (isVariable) entries.push({ path, ...variableValue(value) });
         else entries.push({ path, value: propertyValue(value, isLibrdkafka) });
       }

@@ -4,14 +4,14 @@ import { ClientConfigError, type ConfigEntry, type ConfigProfile } from './confi
 import {
   commonPrefixLength,
   findConnections,
-  areConnectionSettingsSubset,
-  type ConfiguredConnection,
+  isSettingsSubsetOf,
+  type ImportedConnectionSettings,
 } from './connections.ts';
 import { parseConfigDocuments } from './parse-documents.ts';
 import { defaultProfile, entriesByProfile } from './profiles.ts';
-import { isGenericConfigKeyWord } from './setting-names.ts';
+import { isStructuralKeySegment } from './setting-names.ts';
 
-export type SelectedConnectionSettings = Pick<ConfiguredConnection, 'settings'> & {
+export type SelectedConnectionSettings = Pick<ImportedConnectionSettings, 'settings'> & {
   /** Every entry that applies under the selected Spring or Quarkus profile, including entries unrelated to Kafka. */
   readonly entries: readonly ConfigEntry[];
   /**
@@ -22,7 +22,7 @@ export type SelectedConnectionSettings = Pick<ConfiguredConnection, 'settings'> 
   readonly profiles: readonly ConfigProfile[];
 };
 
-type Choice = ConfiguredConnection & { readonly name: string; readonly entries: readonly ConfigEntry[] };
+type Choice = ImportedConnectionSettings & { readonly name: string; readonly entries: readonly ConfigEntry[] };
 
 /**
  * Boilerplate keys of Compose and Kubernetes files. They are dropped when naming a connection, so `services.shop` is
@@ -58,7 +58,7 @@ function choicesOf(profile: string, entries: readonly ConfigEntry[]): readonly C
   const shared = Math.min(...connections.map(({ scope }) => commonPrefixLength(scope, first?.scope ?? [])));
   const label = (words: readonly string[]): string => [...new Set(words)].join('-') || defaultProfile;
   const short = connections.map(({ scope }) =>
-    label(scope.slice(shared).filter((word) => !isGenericConfigKeyWord(word) && !structuralWords.has(word))),
+    label(scope.slice(shared).filter((word) => !isStructuralKeySegment(word) && !structuralWords.has(word))),
   );
   const isShortUnique = new Set(short).size === short.length;
   return connections.map((connection, index) => {
@@ -80,14 +80,11 @@ function distinctChoices(choices: readonly Choice[]): readonly Choice[] {
     (one) =>
       one.entries === commonEntries ||
       !usable.some(
-        (other) =>
-          other.entries === commonEntries &&
-          areConnectionSettingsSubset(one, other) &&
-          areConnectionSettingsSubset(other, one),
+        (other) => other.entries === commonEntries && isSettingsSubsetOf(one, other) && isSettingsSubsetOf(other, one),
       ),
   );
 }
 
-function addressOf({ settings }: ConfiguredConnection): string | null {
+function addressOf({ settings }: ImportedConnectionSettings): string | null {
   return settings.get('bootstrap.servers')?.value ?? null;
 }

@@ -37,7 +37,7 @@ const nameOrCall = /^(?!(?:true|false)\b)[a-z_$][\w.$]*(?:[([].*[)\]])?[\s,;)}]*
  * Text such as `read(pw)` could be a literal password in a properties file, so it counts as code only if `line` looks
  * like part of a dictionary or an argument list.
  */
-export function isCodeExpression(line: string, value: string): boolean {
+export function isComputedSettingValue(line: string, value: string): boolean {
   const isMember = /^\s*["'][^"']+["']\s*(?::|=>)|^\s.*,\s*$/.test(line);
   return environmentLookup.test(value) || (isMember && (nameOrCall.test(value) || concatenation.test(value)));
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeWithSchemaLookup, type RegisteredSchema, type SchemaLookupResult } from './registry-decoder.ts';
-import { findSchemaHeader, type RecordPart, schemaReferenceOf } from './schema-reference.ts';
+import { findSchemaHeader, type RecordPart, findSchemaIdOrGuid } from './schema-reference.ts';
 
 const schema = (kind: RegisteredSchema['kind'], text: string): RegisteredSchema => ({
   kind,
@@ -35,7 +35,7 @@ function read(
 ) {
   const bytes = Buffer.from(hex, 'hex');
   const header = headerHex === '' ? null : Buffer.from(headerHex, 'hex');
-  const reference = schemaReferenceOf(bytes, header);
+  const reference = findSchemaIdOrGuid(bytes, header);
   const id = reference === guid ? 2 : Number(reference);
   const found = schemas.get(id);
   const lookup: SchemaLookupResult = found
@@ -78,8 +78,8 @@ test('uses the last of several schema headers, as Confluent’s deserializers do
 });
 
 test('schemaReferenceOf returns null for a malformed schema header, and does not mistake the int64 42 for Confluent framing', () => {
-  expect(schemaReferenceOf(Buffer.from('0a', 'hex'), Buffer.from('01ff', 'hex'))).toBeNull();
-  expect(schemaReferenceOf(Buffer.from('000000000000002a', 'hex'), null)).toBeNull();
+  expect(findSchemaIdOrGuid(Buffer.from('0a', 'hex'), Buffer.from('01ff', 'hex'))).toBeNull();
+  expect(findSchemaIdOrGuid(Buffer.from('000000000000002a', 'hex'), null)).toBeNull();
 });
 
 test.each([

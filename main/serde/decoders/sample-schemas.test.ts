@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { encodeHex } from '../../core/bytes.ts';
 import { createMessageWriter, encodeJsonText, type WriterSchema } from '../schemas/message-writer.ts';
 import { detectSchemaLanguage } from '../schemas/schema-files.ts';
-import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
-import { checkSchema, findDecoder, type SavedSchema } from './schema-decoders.ts';
+import { buildSchemaWithReferenceChain, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
+import { validateSchemaText, findDecoder, type SavedSchema } from './schema-decoders.ts';
 
 function decoded(kind: SavedSchema['kind'], text: string, hex: string) {
   return findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
@@ -14,7 +14,7 @@ function written(schema: WriterSchema, json: string): string {
 }
 
 test('accepts whitespace and comments around the dots of a Protobuf name', () => {
-  expect(checkSchema('protobuf', readSchemaFixture('split-name.proto')).problem).toBeNull();
+  expect(validateSchemaText('protobuf', readSchemaFixture('split-name.proto')).problem).toBeNull();
   const text = `syntax = "proto3"; package a . b;
     message M { repeated . a. /* c */ b .M m = 1; map<string, a . b . M> n = 2; optional .a.b.M o = 3; }`;
   expect(written({ kind: 'PROTOBUF', text }, '{"m":[{}],"o":{}}')).toBe('0a001a00');
@@ -86,10 +86,10 @@ test.each([
 });
 
 test('rejects Avro IDL and Avro protocols with an error that names the format', () => {
-  expect(checkSchema('avro', readSchemaFixture('order.avdl')).problem).toContain(
+  expect(validateSchemaText('avro', readSchemaFixture('order.avdl')).problem).toContain(
     'this is Avro IDL: convert it to .avsc',
   );
-  expect(checkSchema('avro', '{"protocol":"Shop","types":[]}').problem).toContain('this is an Avro protocol');
+  expect(validateSchemaText('avro', '{"protocol":"Shop","types":[]}').problem).toContain('this is an Avro protocol');
 });
 
 test('accepts a JSON Schema that is followed by its referenced schemas or wrapped in a registry response', () => {
@@ -100,7 +100,7 @@ test('accepts a JSON Schema that is followed by its referenced schemas or wrappe
 });
 
 test('handles a chain of 10,000 nested Protobuf or Avro types without an uncaught stack overflow', () => {
-  expect(decoded('protobuf', buildChainedTypesSchema('PROTOBUF', 10_000), '0a00').text).toBe('{"f0":{}}');
-  const { text, problem } = decoded('avro', buildChainedTypesSchema('AVRO', 10_000), '0000');
+  expect(decoded('protobuf', buildSchemaWithReferenceChain('PROTOBUF', 10_000), '0a00').text).toBe('{"f0":{}}');
+  const { text, problem } = decoded('avro', buildSchemaWithReferenceChain('AVRO', 10_000), '0000');
   expect(problem ?? text).toMatch(/^\{"f0":null\}$|a chain that is too long/);
 });

@@ -1,7 +1,7 @@
 // The test bytes were written by avsc 5.7 and protobufjs 7.5.
 
 import { expect, test } from 'vitest';
-import { findDecoder, checkSchema } from './schema-decoders.ts';
+import { findDecoder, validateSchemaText } from './schema-decoders.ts';
 
 const order = {
   type: 'record',
@@ -120,10 +120,10 @@ test('Avro: reports where the bytes do not match the schema', () => {
   expect(read('schema:order', one.slice(0, 40)).problem).toMatch(/at byte \d+ in items\[0\]\.\w+: .* needs/);
   expect(read('schema:order', `${one}00ff`).problem).toContain('1 bytes are left over');
   expect(read('schema:order', `${one}0e`).problem).toContain('in parent: the union has 2 branches, but the index is 7');
-  expect(checkSchema('avro', '{"type":"record","name":"A","fields":[{"name":"b","type":"B"}]}').problem).toBe(
+  expect(validateSchemaText('avro', '{"type":"record","name":"A","fields":[{"name":"b","type":"B"}]}').problem).toBe(
     'A.b: there is no type "B" in this schema or its references',
   );
-  expect(checkSchema('avro', '{').problem).toContain('not JSON');
+  expect(validateSchemaText('avro', '{').problem).toContain('not JSON');
 });
 
 test('Protobuf: decodes scalars, nested messages, maps, packed lists, enums and oneofs', () => {
@@ -150,10 +150,10 @@ test('Protobuf: reports the location of errors, and decodes by field number with
   expect(read('schema:order-proto', '0a00').problem).toBe(
     'at byte 1 in id: int64 must be encoded as varint, not as length and bytes',
   );
-  expect(checkSchema('protobuf', 'message A { B b = 1; }').problem).toContain('type B is not in this file');
-  expect(checkSchema('protobuf', 'message A {').problem).toContain('line 1');
+  expect(validateSchemaText('protobuf', 'message A { B b = 1; }').problem).toContain('type B is not in this file');
+  expect(validateSchemaText('protobuf', 'message A {').problem).toContain('line 1');
   expect(JSON.parse(read('protobuf', '08071a026869').text)).toEqual({ 1: 7, 3: 'hi' });
-  expect(checkSchema('protobuf', proto).messages).toContain('shop.Order.Item');
+  expect(validateSchemaText('protobuf', proto).messages).toContain('shop.Order.Item');
 });
 
 const textOf = (kind: 'avro' | 'protobuf', text: string, hex: string): string =>
@@ -204,7 +204,7 @@ test('extracts the schema from a pasted registry response', () => {
   }
   const other = JSON.stringify({ ...response, schemaType: 'PROTOBUF', schema: 'message M { int32 a = 1; }' });
   expect(textOf('protobuf', other, '0807')).toBe('{"a":7}');
-  expect(checkSchema('avro', other).problem).toBe('this schema is written in Protobuf: choose that language');
+  expect(validateSchemaText('avro', other).problem).toBe('this schema is written in Protobuf: choose that language');
 });
 
 test('Avro: accepts a schema and its references in either order, and names missing references', () => {
@@ -218,7 +218,7 @@ test('Avro: accepts a schema and its references in either order, and names missi
   for (const text of [`${money}\n${order}`, `${order}\n${money}`, `${response}\n${money}`]) {
     expect(textOf('avro', text, long)).toBe('{"total":{"cents":1669859068457630241}}');
   }
-  expect(checkSchema('avro', response).problem).toContain('the schema refers to shop.Money: paste that as well');
+  expect(validateSchemaText('avro', response).problem).toContain('the schema refers to shop.Money: paste that as well');
 });
 
 test('falls back to automatic decoding when the saved schema no longer exists', () => {

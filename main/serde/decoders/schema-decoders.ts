@@ -12,17 +12,17 @@ import {
   schemaIdOf,
 } from './decoders.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
-import { createAvroReader, createUnionDisambiguatingAvroReader } from '../schemas/avro/avro-reader.ts';
+import { createAvroReader, createAvroReaderForAmbiguousUnions } from '../schemas/avro/avro-reader.ts';
 import { addLengthPrefix } from '../schemas/avro/raw-bytes.ts';
 import { ByteReader, SchemaDecodeError } from '../schemas/byte-reader.ts';
-import { InvalidSchema, throwInvalidSchemaOnStackOverflow } from '../schemas/invalid-schema.ts';
+import { InvalidSchema, withSchemaStackOverflowGuard } from '../schemas/invalid-schema.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import { ProtoMessageTypes } from '../schemas/protobuf/message-types.ts';
 import { decodeProtobufWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
 import { decodeOrFallBackToHex, type DecodedValue } from './decoded-value.ts';
 import { decodeAutomatically, decodeAwsGluePayload, schemalessFormatDecoders } from './format-decoders.ts';
-import { glueMessageNames, hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
+import { listAwsGlueMessageNames, hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
 
 /** A schema for decoding and encoding messages, usually one that the user pasted or loaded. */
 export type SavedSchema = {
@@ -98,12 +98,12 @@ export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[
 }
 
 /** Whether the decoder is auto, text, JSON, hex or Base64. */
-export function isBasicBuiltInDecoder({ id }: Pick<Decoder, 'id'>): boolean {
+export function isRawContentDecoder({ id }: Pick<Decoder, 'id'>): boolean {
   return ['auto', 'text', 'json', 'hex', 'base64'].includes(id);
 }
 
 /** Validates a schema and, for Protobuf, lists its message types. */
-export function checkSchema(
+export function validateSchemaText(
   kind: SavedSchema['kind'],
   text: string,
 ): { problem: string | null; messages: readonly string[] } {
@@ -148,8 +148,8 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
 
 function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Array) => DecodedValue {
   const type = parseAvroDocument(text);
-  const [read, readTyped] = throwInvalidSchemaOnStackOverflow(
-    () => [createAvroReader(type), createUnionDisambiguatingAvroReader(type)] as const,
+  const [read, readTyped] = withSchemaStackOverflowGuard(
+    () => [createAvroReader(type), createAvroReaderForAmbiguousUnions(type)] as const,
   );
   const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
     value: read(bytes, from),
@@ -193,7 +193,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     const { payload, note } = parseGlueFraming(bytes);
     const start = new ByteReader(payload);
     const index = Number(start.varint('the message index'));
-    glueNames ??= glueMessageNames(types);
+    glueNames ??= listAwsGlueMessageNames(types);
     const name = schema.message ?? glueNames[index] ?? start.fail(`${schema.name} has no message at index ${index}`);
     return { value: reader.read(payload, start.at, types.find(name)), format: 'Protobuf', note };
   };

@@ -29,7 +29,7 @@ export function findSchemaHeader<Value>(
  * Returns the schema id or GUID from the schema header, or else the id from Confluent's framing. Returns null if
  * neither has one.
  */
-export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null): SchemaIdOrGuid | null {
+export function findSchemaIdOrGuid(bytes: Uint8Array, header: Uint8Array | null): SchemaIdOrGuid | null {
   const named = header && (schemaGuidFromHeader(header) ?? schemaIdOf(header));
   // Ignore schema id 0, which registries do not assign. A small int64 starts with five zero bytes, and would otherwise
   // look like Confluent's framing with that id.

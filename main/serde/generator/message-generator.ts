@@ -7,7 +7,7 @@ import { addConfluentFraming } from '../schemas/framing.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { createMessageWriter, type WriterSchema } from '../schemas/message-writer.ts';
 import type { RandomSource } from './field-values.ts';
-import { hotKeyCountBySkew, hotKeyTrafficShare, type KeySkew } from './key-skews.ts';
+import { hotKeyCounts, hotKeyTrafficShare, type KeySkew } from './key-skews.ts';
 import { fillTemplate } from './text-template.ts';
 import { createValueGenerator } from './value-generator.ts';
 
@@ -139,7 +139,7 @@ function plainKey(number: number): ReturnType<MakePart> {
 }
 
 function keyNumber({ keyCount, skew }: MessageGenerationPlan, random: RandomSource): number {
-  const hot = skew === 'even' ? 0 : Math.min(keyCount, hotKeyCountBySkew[skew]);
+  const hot = skew === 'even' ? 0 : Math.min(keyCount, hotKeyCounts[skew]);
   return random.next() < (hot === 0 ? 0 : hotKeyTrafficShare) ? random.below(hot) : random.below(keyCount);
 }
 

@@ -3,7 +3,7 @@
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { formatPrefixedHex } from '../schemas/byte-reader.ts';
 import { formatEpochNanoseconds } from '../schemas/date-times.ts';
-import { findTextConverterForMessageType, type ConnectTextConverter } from '../schemas/protobuf/connect-types.ts';
+import { findTextConverterForMessageType, type ProtoMessageTextConverter } from '../schemas/protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ProtoFieldValueType } from '../schemas/protobuf/message-types.ts';
 import { scalarOfWrapperType } from '../schemas/protobuf/proto-reader.ts';
 import { singularizeName } from './avro-values.ts';
@@ -79,7 +79,7 @@ function scalarValue(type: ScalarName, values: FieldValueGenerator, name: string
   }
 }
 
-function connectValue({ kind }: ConnectTextConverter, values: FieldValueGenerator, name: string): Json {
+function connectValue({ kind }: ProtoMessageTextConverter, values: FieldValueGenerator, name: string): Json {
   if (kind === 'decimal') return values.number(name, { isWhole: false, min: 0, max: Infinity });
   const [date = '', time = ''] =
     formatEpochNanoseconds(BigInt(values.timestampMs(name)) * 1_000_000n, true)?.split('T') ?? [];

@@ -3,7 +3,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { printJson } from '../json/json-tree.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { createMessageWriter, type WriterSchema } from '../schemas/message-writer.ts';
-import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
+import { buildSchemaWithReferenceChain, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { createValueGenerator } from './value-generator.ts';
 
 /** Generates `count` values for the schema as JSON text, and throws if one of them is invalid. */
@@ -29,9 +29,9 @@ const node = { $ref: '#' };
 
 test.each([
   ['PROTOBUF', readSchemaFixture('tree.proto')],
-  ['PROTOBUF', buildChainedTypesSchema('PROTOBUF', 10, 20)],
-  ['AVRO', buildChainedTypesSchema('AVRO', 10, 20)],
-  ['JSON', buildChainedTypesSchema('JSON', 10, 20)],
+  ['PROTOBUF', buildSchemaWithReferenceChain('PROTOBUF', 10, 20)],
+  ['AVRO', buildSchemaWithReferenceChain('AVRO', 10, 20)],
+  ['JSON', buildSchemaWithReferenceChain('JSON', 10, 20)],
   ['AVRO', record('Sum', { a: ['int', 'Sum'], b: ['int', 'Sum'], c: ['int', 'Sum'], d: ['int', 'Sum'] })],
   [
     'JSON',

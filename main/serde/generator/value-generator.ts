@@ -3,7 +3,7 @@
 
 import type { Json } from '../json/json-tree.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
-import { InvalidSchema, throwInvalidSchemaOnStackOverflow } from '../schemas/invalid-schema.ts';
+import { InvalidSchema, withSchemaStackOverflowGuard } from '../schemas/invalid-schema.ts';
 import { createJsonSchemaValidator } from '../schemas/json/json-checker.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import { parseProtoMessageTypes, type WriterSchema } from '../schemas/message-writer.ts';
@@ -59,8 +59,7 @@ export function createValueGenerator(schema: WriterSchema, message: string | nul
             ),
           attempt >= minimalFrom,
         );
-      return (random) =>
-        throwInvalidSchemaOnStackOverflow(() => checked((attempt) => candidate(random, attempt), check));
+      return (random) => withSchemaStackOverflowGuard(() => checked((attempt) => candidate(random, attempt), check));
     }
   }
 }

@@ -10,7 +10,7 @@ import {
   type ImportFormat,
 } from './import-format.ts';
 import {
-  mappableColumns,
+  listSelectableColumns,
   guessDateOrder,
   guessColumnMapping,
   type ColumnMapping,
@@ -30,12 +30,12 @@ export type ImportChoices = {
  * A question for the user. `head` asks whether the first line is a header. `dates` asks whether the day or the month
  * comes first.
  */
-export type ImportAmbiguity = 'head' | 'dates';
+export type ImportQuestion = 'head' | 'dates';
 
 export type FileAnalysis = RowToRecordOptions & {
   readonly columns: readonly string[];
   /** Questions that the user must answer before the import starts. */
-  readonly questions: readonly ImportAmbiguity[];
+  readonly questions: readonly ImportQuestion[];
   /** The start of the first non-blank line, shown when asking whether it is a header. */
   readonly firstLine: string;
   /** An example of a date whose day and month are ambiguous. Null if there is none or the order is known. */
@@ -77,7 +77,7 @@ export function analyzeSample(
   const unclearDate = dateOrder === null ? unclearDateOf(rows, plan) : null;
   return {
     ...plan,
-    columns: [...new Set([...mappableColumns(rows, form, layout), ...chosen])],
+    columns: [...new Set([...listSelectableColumns(rows, form, layout), ...chosen])],
     questions: [...(asksHead ? (['head'] as const) : []), ...(unclearDate === null ? [] : (['dates'] as const))],
     unclearDate,
     hasRows: rows.length > 0,

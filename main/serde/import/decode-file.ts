@@ -2,7 +2,7 @@
 // otherwise.
 
 import { detectUtf16 } from '../file-text.ts';
-import { openFileContents, type FileContainerFlags } from './file-contents.ts';
+import { openFileContents, type ImportFilePackaging } from './file-contents.ts';
 
 /**
  * The supported encodings and their labels. `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as
@@ -44,7 +44,7 @@ const pieceBytes = 1024 * 1024;
  */
 export async function detectFileTypeAndEncoding(
   source: Blob,
-): Promise<{ packaging: FileContainerFlags; encoding: FileEncoding }> {
+): Promise<{ packaging: ImportFilePackaging; encoding: FileEncoding }> {
   const { packaging, bytes } = await openFileContents(source);
   return { packaging, encoding: detectUtf16(await bytes.peek(4096)) ?? 'utf-8' };
 }

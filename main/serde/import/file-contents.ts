@@ -4,12 +4,12 @@
 import { convertAvroToJsonLines, avroMagic } from './avro-container.ts';
 import { ByteQueue } from './byte-queue.ts';
 import { inflate } from './inflate.ts';
-import { rejectBinaryFile, binaryDetectionPrefixBytes, hasMagicBytes, UnreadableFile } from './unreadable-file.ts';
+import { rejectBinaryFile, binaryCheckSampleSize, hasMagicBytes, UnreadableFile } from './unreadable-file.ts';
 
-export type FileContainerFlags = { readonly isGzip: boolean; readonly isAvro: boolean };
+export type ImportFilePackaging = { readonly isGzip: boolean; readonly isAvro: boolean };
 
 export type OpenedImportFile = {
-  readonly packaging: FileContainerFlags;
+  readonly packaging: ImportFilePackaging;
   readonly bytes: ByteQueue;
   /** Returns how many bytes of the original, possibly compressed, file have been read. */
   readonly readBytes: () => number;
@@ -41,7 +41,7 @@ export async function openFileContents(blob: Blob): Promise<OpenedImportFile> {
   if (isGzip) bytes = new ByteQueue(limited(inflate(bytes, 'gzip', damagedGzip), bytesMax));
   const isAvro = hasMagicBytes(await bytes.peek(avroMagic.length), avroMagic);
   if (isAvro) bytes = new ByteQueue(limited(convertAvroToJsonLines(bytes), bytesMax));
-  else rejectBinaryFile(await bytes.peek(binaryDetectionPrefixBytes));
+  else rejectBinaryFile(await bytes.peek(binaryCheckSampleSize));
   return { packaging: { isGzip, isAvro }, bytes, readBytes: () => readBytes };
 }
 

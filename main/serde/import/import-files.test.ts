@@ -7,7 +7,7 @@ import {
   fixtureSource,
   scanToEnd,
   pastedSource,
-  invalidRowErrors,
+  collectRowErrors,
   importedRecords,
   importedTextRecords,
   type ImportedTextRecord,
@@ -144,7 +144,7 @@ test.each<[string, ImportedTextRecord[]]>([
 });
 
 test('an unclosed quote invalidates only its own line, which is reported', async () => {
-  expect(await invalidRowErrors(fixtureSource('open-quote.csv'))).toEqual([
+  expect(await collectRowErrors(fixtureSource('open-quote.csv'))).toEqual([
     expect.stringMatching(/^2: a quote that opens on this line/),
   ]);
 });
@@ -168,7 +168,7 @@ test('asks whether ambiguous dates are day-first or month-first, and reports inv
     at,
     second,
   ]);
-  expect(await invalidRowErrors(source, { dateOrder: 'day-first' })).toEqual(['4: "order-5" is not a time']);
+  expect(await collectRowErrors(source, { dateOrder: 'day-first' })).toEqual(['4: "order-5" is not a time']);
   // 13.01.2026 can only be day-first, which settles the date format for the whole column.
   const known = pastedSource('value,time\nv,02.01.2026\nv,13.01.2026\n');
   expect((await scanToEnd(known)).view).toMatchObject({ questions: [], dateOrder: 'day-first' });
@@ -189,7 +189,7 @@ test('keeps Kafka timestamps unchanged, even if they are not plausible dates', a
 
 test('reports an invalid JSON line and imports the others', async () => {
   const source = pastedSource('{"key":"a","value":{"n":1}}\n\n{"key":\n{"key":"b","value":null}\n');
-  expect(await invalidRowErrors(source)).toEqual([expect.stringMatching(/^3: not valid JSON/)]);
+  expect(await collectRowErrors(source)).toEqual([expect.stringMatching(/^3: not valid JSON/)]);
   expect(await importedTextRecords(source)).toEqual([
     { key: 'a', value: '{"n":1}' },
     { key: 'b', value: null },
@@ -199,7 +199,7 @@ test('reports an invalid JSON line and imports the others', async () => {
 test('reports a // comment line in a JSON Lines file as invalid, and imports the other lines', async () => {
   const source = pastedSource('// exported today\n{"key":"a","value":1}\n{"key":"b","value":2}\n');
   expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['a', 'b']);
-  expect(await invalidRowErrors(source)).toEqual([expect.stringMatching(/^1: not valid JSON/)]);
+  expect(await collectRowErrors(source)).toEqual([expect.stringMatching(/^1: not valid JSON/)]);
 });
 
 test('reports an invalid record in indented JSON and reads the following ones', async () => {
@@ -213,7 +213,7 @@ test('reports an invalid record in indented JSON and reads the following ones', 
     2,
   );
   const source = pastedSource(list.replace(/2\n\s*\]/, '2'));
-  expect(await invalidRowErrors(source)).toEqual(['6: a bracket or a quote that opens here never closes']);
+  expect(await collectRowErrors(source)).toEqual(['6: a bracket or a quote that opens here never closes']);
   expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['a', 'd']);
   expect((await importedTextRecords(pastedSource(list)))[1]).toEqual({ key: 'b', value: '{"c":[2]}' });
 });
@@ -225,7 +225,7 @@ test('quoted cells can contain separators, quotes and newlines, and "" is an emp
     { key: '2', value: '' },
     { key: '3', value: null },
   ]);
-  expect(await invalidRowErrors(source)).toEqual(['6: it has 3 cells, but the table has 2 columns']);
+  expect(await collectRowErrors(source)).toEqual(['6: it has 3 cells, but the table has 2 columns']);
 });
 
 test.each([
@@ -243,7 +243,7 @@ test.each([
     { key: 'a', value: '1' },
     { key: 'b', value: '2' },
   ]);
-  expect(await invalidRowErrors(pastedSource(text))).toEqual(problems);
+  expect(await collectRowErrors(pastedSource(text))).toEqual(problems);
 });
 
 test('finds no records in a table that has only a header', async () => {
@@ -297,7 +297,7 @@ test('detects Windows-1252 late in a file, and skips only the invalid row of a d
   const damaged = [Buffer.from('key,value\na,Zürich\nb,'), Buffer.from([0xff]), Buffer.from('\nc,北京\n')];
   const source = { fileName: 'a.csv', blob: new Blob(damaged) };
   expect((await importedTextRecords(source)).map(({ value }) => value)).toEqual(['Zürich', '北京']);
-  expect(await invalidRowErrors(source)).toEqual(['3: it contains bytes that are not UTF-8 text']);
+  expect(await collectRowErrors(source)).toEqual(['3: it contains bytes that are not UTF-8 text']);
 });
 
 test('imports a first record of several megabytes', async () => {
@@ -358,7 +358,7 @@ test.each([
 test('reports a JSON record that has no value field, and imports the others normally', async () => {
   const source = pastedSource('{"key":"a","value":1}\n{"key":"b"}\n');
   expect(await importedTextRecords(source)).toEqual([{ key: 'a', value: '1' }]);
-  expect(await invalidRowErrors(source)).toEqual(['2: it has no "value"']);
+  expect(await collectRowErrors(source)).toEqual(['2: it has no "value"']);
 });
 
 test('asks whether the first line is a header when it contains years, dates or column numbers', async () => {
@@ -380,7 +380,7 @@ test('detects a file as JSON even if its first record is invalid', async () => {
   const list = fixtureSource('nan-list.json');
   for (const source of [list, { ...list, fileName: null }]) {
     expect(await importedTextRecords(source)).toEqual([{ key: '2', value: '{"id": 2, "amount": 2.5}' }]);
-    expect(await invalidRowErrors(source)).toEqual([expect.stringMatching(/^2: not valid JSON/)]);
+    expect(await collectRowErrors(source)).toEqual([expect.stringMatching(/^2: not valid JSON/)]);
   }
   const python = { ...pastedSource("{'id': 1, 'n': 2}\n{'id': 2, 'n': 3}\n"), fileName: 'a.jsonl' };
   expect(await scanToEnd(python)).toMatchObject({ records: 0, leftOut: 2 });
@@ -395,7 +395,7 @@ test('reads a JSON key, a tab and a JSON value as one record', async () => {
 test('imports a JSON list, and reports the comments and Markdown fences around it as invalid rows', async () => {
   const source = pastedSource('```json\n// exported in 2026\n[\n  {"id": 1},\n  {"id": 2}\n]\n```');
   expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['1', '2']);
-  expect((await invalidRowErrors(source)).map((problem) => problem.split(':')[0])).toEqual(['1', '2', '7']);
+  expect((await collectRowErrors(source)).map((problem) => problem.split(':')[0])).toEqual(['1', '2', '7']);
 });
 
 const framedCell = '{"base64":"AAAAAAEC"}';

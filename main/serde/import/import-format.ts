@@ -4,7 +4,7 @@
 
 import { isExportCsvHeader } from '../records/record-text.ts';
 import { JsonRowReader, jsonToRow, startsWithComment } from './json-rows.ts';
-import { detectLineEnd, LineReader, emptyCells, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
+import { detectLineEnding, LineReader, emptyCells, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
 import {
   normalizeColumnNames,
   TableLineReader,
@@ -33,7 +33,7 @@ export type FileLayout = {
 /** Pseudo-column that holds the unmodified line. */
 export const wholeLineColumn = '(whole line)';
 /** Pseudo-column that holds a table row as a JSON object. */
-export const wholeRowColumn = '(row as JSON)';
+export const rowAsJsonColumn = '(row as JSON)';
 
 const separators = ['\t', ',', ';', '|'] as const;
 const separatorLine = /^"?sep=(.)"?\r?(?:\n|\r|$)/i;
@@ -101,7 +101,7 @@ export function detectImportFormatDetails(kind: ImportFormatKind, beginning: str
 }
 
 export function detectLineAndColumnLayout(form: ImportFormat, beginning: string): FileLayout {
-  const lineEnd = detectLineEnd(beginning);
+  const lineEnd = detectLineEnding(beginning);
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
   const columns = normalizeColumnNames((lines[0]?.cells ?? []).map((cell) => (hasHead ? cell : null)));
@@ -196,7 +196,7 @@ const titlesMax = 10;
 /** Parses the sample as a table, dropping the `sep=` line, title lines and empty trailing columns. */
 function tableOf(beginning: string, separator: string): Sample {
   const text = beginning.replace(separatorLine, '');
-  const all = new TableLineReader(separator, detectLineEnd(beginning)).take(text, true);
+  const all = new TableLineReader(separator, detectLineEnding(beginning)).take(text, true);
   const filled = all.map(({ cells }) => cells.filter((cell) => cell !== null).length);
   const typicalWidth = median(filled);
   const first = filled.findIndex((count) => count > 1);

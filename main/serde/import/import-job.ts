@@ -2,11 +2,11 @@
 // batches to produce. Memory use is bounded, because only counts, the first rows and the first errors are kept.
 
 import { encodeBase64, encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
-import { findSchemaHeader, type RecordPart, schemaReferenceOf } from '../decoders/schema-reference.ts';
+import { findSchemaHeader, type RecordPart, findSchemaIdOrGuid } from '../decoders/schema-reference.ts';
 import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import { EncodingError } from './decode-file.ts';
-import { extractDecodedJson, rowToRecord, type DecodedKeyValueJson, type ImportRecord } from './import-records.ts';
+import { extractDecodedJson, rowToRecord, type DecodedRecordJson, type ImportRecord } from './import-records.ts';
 import { inspectFile, readRows, type FileImportChoices, type InspectedFile, type ImportSource } from './read-file.ts';
 
 /** A record in the import dialog's preview table. */
@@ -111,7 +111,7 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
 
 function isUnframed(record: ImportRecord, part: RecordPart): boolean {
   const bytes = record[part];
-  return bytes !== null && schemaReferenceOf(bytes, findSchemaHeader(part, record.headers)) === null;
+  return bytes !== null && findSchemaIdOrGuid(bytes, findSchemaHeader(part, record.headers)) === null;
 }
 
 function isFramed(record: ImportRecord, part: RecordPart): boolean {
@@ -142,7 +142,7 @@ export type ImportBatch = {
    * For each record that has a schema id, the readable JSON that a Highwater export stores next to the raw bytes, if
    * any. Keyed by the record's position in the batch.
    */
-  readonly framed: ReadonlyMap<number, DecodedKeyValueJson>;
+  readonly framed: ReadonlyMap<number, DecodedRecordJson>;
 };
 
 export type BatchLimits = { readonly records: number; readonly bytes: number };
@@ -167,7 +167,7 @@ export async function* readBatches(
   const packer = new RecordPacker();
   const indexes = new Float64Array(limits.records);
   const lines = new Float64Array(limits.records);
-  const framed = new Map<number, DecodedKeyValueJson>();
+  const framed = new Map<number, DecodedRecordJson>();
   const takeBatch = (): ImportBatch => {
     const { count } = packer;
     const records = encodeBase64(packer.take());

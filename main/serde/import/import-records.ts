@@ -4,9 +4,9 @@
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';
 import {
-  extractDecodedJsonFromBase64Wrapper,
+  findDecodedMemberText,
   csvCellToBytes,
-  jsonToBytes,
+  jsonFieldToBytes,
   legacyCsvCellToBytes,
   parseJsonHeaders,
   RecordTextError,
@@ -16,7 +16,7 @@ import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import {
   isRecordFieldName,
   wholeLineColumn,
-  wholeRowColumn,
+  rowAsJsonColumn,
   type ImportFormat,
   type FileLayout,
 } from './import-format.ts';
@@ -48,10 +48,14 @@ export type ImportRecord = {
 const columnsMax = 200;
 
 /** Lists the columns that the user can choose for the key, value and other parts of a record. */
-export function mappableColumns(rows: readonly ImportRow[], form: ImportFormat, layout: FileLayout): readonly string[] {
+export function listSelectableColumns(
+  rows: readonly ImportRow[],
+  form: ImportFormat,
+  layout: FileLayout,
+): readonly string[] {
   const named = new Set(layout.table.columns);
   for (const { cells } of rows) for (const name of cells.keys()) if (named.size < columnsMax) named.add(name);
-  return [...named, ...(form.kind === 'table' && form.head === true ? [wholeRowColumn] : []), wholeLineColumn];
+  return [...named, ...(form.kind === 'table' && form.head === true ? [rowAsJsonColumn] : []), wholeLineColumn];
 }
 
 /**
@@ -89,7 +93,7 @@ export function guessColumnMapping(rows: readonly ImportRow[], form: ImportForma
   }
   return {
     key: isKeyCommon ? key : (named(commonColumns, 'id') ?? key),
-    value: form.kind === 'table' && form.head === true ? wholeRowColumn : wholeLineColumn,
+    value: form.kind === 'table' && form.head === true ? rowAsJsonColumn : wholeLineColumn,
     ...none,
   };
 }
@@ -129,9 +133,9 @@ export function rowToRecord(
   const isJsonText = form.kind === 'json';
   const bytes = (column: string | null, isSkipped: boolean): Uint8Array | null => {
     if (column === null) return null;
-    if (isSkipped && (column === wholeLineColumn || column === wholeRowColumn)) return placeholder;
+    if (isSkipped && (column === wholeLineColumn || column === rowAsJsonColumn)) return placeholder;
     if (column === wholeLineColumn) return encodeUtf8(isJsonText ? onOneLine(row.text) : row.text);
-    if (column === wholeRowColumn) return encodeUtf8(rowAsJson(row));
+    if (column === rowAsJsonColumn) return encodeUtf8(rowAsJson(row));
     const cell = row.cells.get(column);
     if (cell === undefined) {
       if (isJsonText && isRecordFieldName(column) && isRecordWithPosition(row)) return null;
@@ -139,7 +143,7 @@ export function rowToRecord(
     }
     if (cell === null || (isJsonText && cell === 'null')) return null;
     if (isSkipped) return placeholder;
-    if (isJsonText) return jsonToBytes(onOneLine(cell));
+    if (isJsonText) return jsonFieldToBytes(onOneLine(cell));
     if (!layout.isExport) return encodeUtf8(cell);
     return layout.table.columns.includes('timestampType') ? csvCellToBytes(cell) : legacyCsvCellToBytes(cell);
   };
@@ -230,7 +234,7 @@ function headersOf(text: string | null): readonly RecordHeader[] {
   const items = jsonItems(json);
   if (items !== null && items.length % 2 === 0 && items.every((item) => item.startsWith('"'))) {
     return items.flatMap((item, index) =>
-      index % 2 === 0 ? [{ key: JSON.parse(item) as string, value: jsonToBytes(items[index + 1] ?? 'null') }] : [],
+      index % 2 === 0 ? [{ key: JSON.parse(item) as string, value: jsonFieldToBytes(items[index + 1] ?? 'null') }] : [],
     );
   }
   if (isJson(json) || !/^[^:,]+:/.test(json)) return parseJsonHeaders(json);
@@ -245,10 +249,10 @@ function headersOf(text: string | null): readonly RecordHeader[] {
  * A record's key and value as readable JSON, which a Highwater export stores next to the raw bytes. Each is null if the
  * file has no such JSON for it.
  */
-export type DecodedKeyValueJson = Readonly<Record<'key' | 'value', string | null>>;
+export type DecodedRecordJson = Readonly<Record<'key' | 'value', string | null>>;
 
-export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedKeyValueJson {
+export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedRecordJson {
   const decodedIn = (column: string | null): string | null =>
-    column === null || form.kind !== 'json' ? null : extractDecodedJsonFromBase64Wrapper(cells.get(column) ?? '');
+    column === null || form.kind !== 'json' ? null : findDecodedMemberText(cells.get(column) ?? '');
   return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
 }

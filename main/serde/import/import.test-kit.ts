@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { formatIsoTime } from '../../core/iso-time.ts';
-import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
+import { type RecordToProduce, unpackRecords } from '../records/packed-records.ts';
 import { scanFile, readBatches, type ImportScanResult } from './import-job.ts';
 import type { FileImportChoices, ImportSource } from './read-file.ts';
 
@@ -22,10 +22,13 @@ export async function scanToEnd(source: ImportSource, choices: FileImportChoices
 }
 
 /** Returns all records that would be sent, using small batches. */
-export async function importedRecords(source: ImportSource, choices: FileImportChoices = {}): Promise<PackedRecord[]> {
+export async function importedRecords(
+  source: ImportSource,
+  choices: FileImportChoices = {},
+): Promise<RecordToProduce[]> {
   const { view } = await scanToEnd(source, choices);
   const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, partitionCount: 3 };
-  const records: PackedRecord[] = [];
+  const records: RecordToProduce[] = [];
   for await (const batch of readBatches(source, view, plan)) {
     const unpacked = unpackRecords(Buffer.from(batch.records, 'base64'));
     expect([batch.indexes.length, batch.lines.length]).toEqual([unpacked.length, unpacked.length]);
@@ -52,7 +55,7 @@ export const fixtureSource = (fileName: string): ImportSource => ({
   blob: new Blob([readFileSync(new URL(`fixtures/${fileName}`, import.meta.url))]),
 });
 export const pastedSource = (text: string): ImportSource => ({ fileName: null, blob: new Blob([text]) });
-export const invalidRowErrors = async (source: ImportSource, choices: FileImportChoices = {}): Promise<string[]> =>
+export const collectRowErrors = async (source: ImportSource, choices: FileImportChoices = {}): Promise<string[]> =>
   (await scanToEnd(source, choices)).shown.flatMap(({ line, problem }) =>
     problem === null ? [] : [`${line}: ${problem}`],
   );

@@ -8,7 +8,7 @@ import {
   type FileEncoding,
   type TextChunk,
 } from './decode-file.ts';
-import type { FileContainerFlags } from './file-contents.ts';
+import type { ImportFilePackaging } from './file-contents.ts';
 import { createRowReader } from './import-format.ts';
 import { rowCharactersMax, type ImportRow } from './rows.ts';
 import { analyzeSample, type ImportChoices, type FileAnalysis } from './analyze-sample.ts';
@@ -18,7 +18,7 @@ export type FileImportChoices = ImportChoices & { readonly encoding?: FileEncodi
 
 export type ImportSource = { readonly blob: Blob; readonly fileName: string | null };
 
-export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: FileContainerFlags };
+export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: ImportFilePackaging };
 
 /**
  * The sample sizes to try, in order, until the sample contains a complete row. The first size is nearly always enough.

@@ -30,7 +30,7 @@ export const emptyCells: ReadonlyMap<string, string | null> = new Map();
 
 /** The character that ends a line: normally LF, or CR for a file from classic Mac OS. */
 export type LineEnd = '\n' | '\r';
-export function detectLineEnd(beginning: string): LineEnd {
+export function detectLineEnding(beginning: string): LineEnd {
   // Ignore quoted cells, which can contain different line endings.
   const between = beginning.replaceAll(/"[^"]*"/g, '');
   return !between.includes('\n') && /\r(?!$)/.test(between) ? '\r' : '\n';

@@ -49,7 +49,7 @@ const binaryFormats: readonly BinaryFormat[] = [
 ];
 
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
-export const binaryDetectionPrefixBytes = 8192;
+export const binaryCheckSampleSize = 8192;
 /**
  * Unless it is UTF-16, a file in an unknown format counts as binary if it contains a zero byte and more than this
  * fraction of control characters. In compressed data, the fraction is about a tenth.

@@ -8,7 +8,7 @@ import { ByteReader } from '../schemas/byte-reader.ts';
 import { parseHexText } from '../schemas/byte-text.ts';
 import { ByteWriter } from '../schemas/byte-writer.ts';
 import { encodeTwosComplement, encodeFixedTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
-import type { MaskPathCursor } from './field-cursor.ts';
+import type { MaskingRuleCursor } from './field-cursor.ts';
 import { maskBytes, maskString } from './json-masker.ts';
 import { maskText, maskUuid } from './text-masks.ts';
 import type { ScalarMasker } from './value-masks.ts';
@@ -20,7 +20,12 @@ const itemsMax = 1_000_000;
  * Masks an Avro payload, which must not include Confluent's framing. Throws SchemaDecodeError if the payload does not
  * match the schema.
  */
-export function maskAvro(masks: ScalarMasker, type: AvroType, payload: Uint8Array, cursor: MaskPathCursor): Uint8Array {
+export function maskAvro(
+  masks: ScalarMasker,
+  type: AvroType,
+  payload: Uint8Array,
+  cursor: MaskingRuleCursor,
+): Uint8Array {
   // If the whole schema is `bytes`, Confluent's serializers write the payload without Avro's length prefix.
   if (type.kind === 'bytes') return maskAvroBytes(masks, type, payload, cursor);
   return new AvroMasker(masks, payload).run(type, cursor);
@@ -39,13 +44,13 @@ class AvroMasker {
     this.#reader = new ByteReader(payload);
   }
 
-  run(type: AvroType, cursor: MaskPathCursor): Uint8Array {
+  run(type: AvroType, cursor: MaskingRuleCursor): Uint8Array {
     this.#value(type, cursor, 0);
     if (this.#reader.left > 0) this.#reader.fail('bytes are left over');
     return this.#out.written();
   }
 
-  #value(declared: AvroType, field: MaskPathCursor, depth: number): void {
+  #value(declared: AvroType, field: MaskingRuleCursor, depth: number): void {
     const [reader, out, masks] = [this.#reader, this.#out, this.#masks];
     if (depth > depthMax) reader.fail('the value is nested too deeply');
     const type = resolveType(declared);
@@ -101,7 +106,7 @@ class AvroMasker {
   }
 
   /** Masks an array or a map. The keys of a masked map are data, so they are masked too. */
-  #collection({ kind, items }: AvroCollectionType, field: MaskPathCursor, depth: number): void {
+  #collection({ kind, items }: AvroCollectionType, field: MaskingRuleCursor, depth: number): void {
     const reader = this.#reader;
     for (;;) {
       const signedCount = Number(reader.long('a block'));
@@ -135,7 +140,7 @@ class AvroMasker {
    * Masks a string field. Debezium writes a database enum as a string and lists the allowed values in the schema, so
    * such a string is masked as an enum.
    */
-  #maskString(type: Extract<AvroType, { properties: unknown }>, text: string, field: MaskPathCursor): string {
+  #maskString(type: Extract<AvroType, { properties: unknown }>, text: string, field: MaskingRuleCursor): string {
     const parameters = type.properties.get('connect.parameters');
     const isEnum = field.masks && type.properties.get('connect.name') === 'io.debezium.data.Enum';
     const allowed: unknown = isEnum && parameters instanceof Map ? parameters.get('allowed') : null;
@@ -166,7 +171,7 @@ class AvroMasker {
   }
 }
 
-function maskAvroBytes(masks: ScalarMasker, type: AvroType, bytes: Uint8Array, field: MaskPathCursor): Uint8Array {
+function maskAvroBytes(masks: ScalarMasker, type: AvroType, bytes: Uint8Array, field: MaskingRuleCursor): Uint8Array {
   if (field.isUntouched) return bytes;
   if (logicalTypeOf(type)?.kind !== 'decimal') return maskBytes(masks, bytes, field);
   return field.masks ? encodeTwosComplement(masks.integer(decodeTwosComplement(bytes))) : bytes;

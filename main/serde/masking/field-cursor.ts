@@ -13,12 +13,12 @@ type Shared = {
    * Cache of cursors, keyed by their matching state. Fields with the same state share one cursor, so the cache stays
    * bounded however many field names the records contain.
    */
-  readonly cursors: Map<string, MaskPathCursor>;
+  readonly cursors: Map<string, MaskingRuleCursor>;
 };
 
 const cachedChildrenMax = 1000;
 
-export class MaskPathCursor {
+export class MaskingRuleCursor {
   /** Whether a scalar at this position is masked. */
   readonly masks: boolean;
   /** True if this field and everything inside it can be copied unchanged. */
@@ -27,7 +27,7 @@ export class MaskPathCursor {
   /** Whether a masking path matches this field or an enclosing field. */
   readonly #isSelected: boolean;
   readonly #partial: readonly PartialMatch[];
-  readonly #children = new Map<string, MaskPathCursor>();
+  readonly #children = new Map<string, MaskingRuleCursor>();
   #maskedFieldPattern: RegExp | null | undefined;
 
   private constructor(shared: Shared, isSelected: boolean, partial: readonly PartialMatch[]) {
@@ -42,16 +42,16 @@ export class MaskPathCursor {
    * Creates the cursor for the root of a record. Whenever one of `paths` matches a field below the root, the path's
    * text is added to `matchedPaths`.
    */
-  static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): MaskPathCursor {
+  static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): MaskingRuleCursor {
     const partial = paths.map((path) => ({ path, at: 0 }));
-    return new MaskPathCursor({ mode, matchedPaths, cursors: new Map() }, false, partial);
+    return new MaskingRuleCursor({ mode, matchedPaths, cursors: new Map() }, false, partial);
   }
 
   /**
    * Returns the cursor for the nested field `name`. `alias` is a second name of that field, such as the JSON name of a
    * Protobuf field.
    */
-  child(name: string, alias = name): MaskPathCursor {
+  child(name: string, alias = name): MaskingRuleCursor {
     if (this.#partial.length === 0) return this;
     const key = alias === name ? name : `${name}\n${alias}`;
     const known = this.#children.get(key);
@@ -70,7 +70,7 @@ export class MaskPathCursor {
     const open = [...next].filter(([, match]) => !isComplete(match));
     const identity = JSON.stringify([isSelected, open.map(([id]) => id).sort()]);
     const partial = open.map(([, match]) => match);
-    const cursor = this.#shared.cursors.get(identity) ?? new MaskPathCursor(this.#shared, isSelected, partial);
+    const cursor = this.#shared.cursors.get(identity) ?? new MaskingRuleCursor(this.#shared, isSelected, partial);
     this.#shared.cursors.set(identity, cursor);
     if (this.#children.size < cachedChildrenMax) this.#children.set(key, cursor);
     return cursor;

@@ -4,7 +4,7 @@
 import { encodeUtf8, decodeUtf8 } from '../../core/bytes.ts';
 import { isJson } from '../json/exact-json.ts';
 import { endOfString } from '../json/json-extent.ts';
-import type { MaskPathCursor } from './field-cursor.ts';
+import type { MaskingRuleCursor } from './field-cursor.ts';
 import { looksPersonal } from './personal-fields.ts';
 import { maskText } from './text-masks.ts';
 import { UnmaskableRecordError } from './unmaskable.ts';
@@ -23,7 +23,12 @@ const space = /[ \t\r\n]*/y;
 const unquotedScalar = /[^,\]} \t\r\n]+/y;
 
 /** Masks the selected fields in a JSON text, which must be valid. */
-export function maskJson(masks: ScalarMasker, text: string, cursor: MaskPathCursor, schema?: JsonConstraints): string {
+export function maskJson(
+  masks: ScalarMasker,
+  text: string,
+  cursor: MaskingRuleCursor,
+  schema?: JsonConstraints,
+): string {
   let [at, copiedTo, result] = [0, 0, ''];
   const skip = (pattern: RegExp): void => {
     pattern.lastIndex = at;
@@ -39,7 +44,7 @@ export function maskJson(masks: ScalarMasker, text: string, cursor: MaskPathCurs
     result += text.slice(copiedTo, at - taken.length) + replacement;
     copiedTo = at;
   };
-  const visitMember = (field: MaskPathCursor, constraints: JsonConstraints | undefined, depth: number): void => {
+  const visitMember = (field: MaskingRuleCursor, constraints: JsonConstraints | undefined, depth: number): void => {
     const quoted = takeScalar();
     const name = String(JSON.parse(quoted));
     const member = field.child(name);
@@ -49,7 +54,7 @@ export function maskJson(masks: ScalarMasker, text: string, cursor: MaskPathCurs
     at = text.indexOf(':', at) + 1;
     visit(member, member.isUntouched ? undefined : constraints?.child(name), depth);
   };
-  const visit = (field: MaskPathCursor, constraints: JsonConstraints | undefined, depth: number): void => {
+  const visit = (field: MaskingRuleCursor, constraints: JsonConstraints | undefined, depth: number): void => {
     if (depth > depthMax) throw new UnmaskableRecordError('is nested too deeply');
     skip(space);
     const opening = text[at];
@@ -73,7 +78,12 @@ export function maskJson(masks: ScalarMasker, text: string, cursor: MaskPathCurs
   return result + text.slice(copiedTo);
 }
 
-function maskField(masks: ScalarMasker, scalar: string, field: MaskPathCursor, constraints?: JsonConstraints): string {
+function maskField(
+  masks: ScalarMasker,
+  scalar: string,
+  field: MaskingRuleCursor,
+  constraints?: JsonConstraints,
+): string {
   const text = scalar.startsWith('"') ? String(JSON.parse(scalar)) : null;
   if (text !== null && (!field.masks || startsLikeJson(text))) {
     const masked = maskString(masks, text, field);
@@ -104,7 +114,7 @@ export function startsLikeJson(text: string): boolean {
  * Throws `UnmaskableRecordError` if copying the string could leak data. That is the case for malformed JSON, and for
  * other text, such as XML, that names a field to be masked.
  */
-export function maskString(masks: ScalarMasker, text: string, field: MaskPathCursor): string {
+export function maskString(masks: ScalarMasker, text: string, field: MaskingRuleCursor): string {
   const mayBeJson = startsLikeJson(text);
   if (mayBeJson && isJson(text)) return maskJson(masks, text, field);
   if (field.masks) return maskText(masks, text);
@@ -114,7 +124,7 @@ export function maskString(masks: ScalarMasker, text: string, field: MaskPathCur
 }
 
 /** Like `maskString`, but for a bytes field of an Avro or Protobuf record. */
-export function maskBytes(masks: ScalarMasker, bytes: Uint8Array, field: MaskPathCursor): Uint8Array {
+export function maskBytes(masks: ScalarMasker, bytes: Uint8Array, field: MaskingRuleCursor): Uint8Array {
   const text = decodeUtf8(bytes);
   if (text !== null && startsLikeJson(text)) return encodeUtf8(maskString(masks, text, field));
   if (field.masks) return masks.bytes(bytes);
@@ -126,6 +136,6 @@ export function maskBytes(masks: ScalarMasker, bytes: Uint8Array, field: MaskPat
  * Throws if non-JSON text, such as XML or a log line, appears to contain a field that should be masked. Fields in such
  * text cannot be masked individually, so copying the text would reveal the value.
  */
-function requireNoMaskedField(text: string, field: MaskPathCursor): void {
+function requireNoMaskedField(text: string, field: MaskingRuleCursor): void {
   if (field.hasMaskedFieldIn(text)) throw new UnmaskableRecordError('has a field to mask inside text that is not JSON');
 }

@@ -8,7 +8,7 @@ import { printJson } from '../json/json-tree.ts';
 import { formatDecimal, parseDecimal } from '../schemas/decimals.ts';
 import { detectSchemaDraft } from '../schemas/json/json-checker.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
-import type { MaskPathCursor } from './field-cursor.ts';
+import type { MaskingRuleCursor } from './field-cursor.ts';
 import { maskJson, maskJsonScalar, type JsonConstraints } from './json-masker.ts';
 import { UnmaskableRecordError } from './unmaskable.ts';
 import type { ScalarMasker } from './value-masks.ts';
@@ -34,7 +34,7 @@ export class JsonSchemaMasker {
     this.#lookup = dereference(this.#root);
   }
 
-  mask(text: string, cursor: MaskPathCursor): string {
+  mask(text: string, cursor: MaskingRuleCursor): string {
     if (!isJson(text)) throw new UnmaskableRecordError('is not valid JSON');
     const original: unknown = JSON.parse(text);
     const masked = maskJson(this.#masks, text, cursor, this.#constraints([this.#root], original));

@@ -16,7 +16,7 @@ export type MaskRules = {
  */
 export type MaskingSettings = { readonly rules: MaskRules; readonly secret: string };
 
-export const maskSecretLengthMin = 12;
+export const maskingSecretLengthMin = 12;
 
 /**
  * One segment of a masking path. The kind `one` is the wildcard `*`, which matches one name. The kind `any` is `**`,

@@ -6,7 +6,7 @@ import { isJson } from '../json/exact-json.ts';
 import { isArray, isObject, JsonNumber, JsonParseError, parseJson, type Json } from '../json/json-tree.ts';
 import { formatMaskPath } from './mask-rules.ts';
 
-export type MaskFieldSuggestion = { readonly path: string; readonly reason: string };
+export type SuggestedFieldToMask = { readonly path: string; readonly reason: string };
 
 const suggestionsMax = 50;
 const inspectedLengthMax = 2000;
@@ -54,11 +54,11 @@ function hasLuhnChecksum(text: string): boolean {
   return digits.reduce((sum, digit) => sum + (digit > 9 ? digit - 9 : digit), 0) % 10 === 0;
 }
 
-export class PersonalFieldFinder {
+export class PersonalDataFinder {
   readonly #found = new Map<string, { readonly names: readonly string[]; readonly reason: string }>();
 
   /** Returns up to `suggestionsMax` fields that appear to hold personal data and are not masked yet. */
-  suggestions(isMasked: (names: readonly string[]) => boolean): readonly MaskFieldSuggestion[] {
+  suggestions(isMasked: (names: readonly string[]) => boolean): readonly SuggestedFieldToMask[] {
     const open = [...this.#found].filter(([, { names }]) => !isMasked(names));
     return open.slice(0, suggestionsMax).map(([path, { reason }]) => ({ path, reason }));
   }

@@ -15,10 +15,10 @@ import {
   type ScalarName,
   type ProtoFieldValueType,
 } from '../schemas/protobuf/message-types.ts';
-import { groupWireTypes, readLengthDelimited, readTag } from '../schemas/protobuf/proto-guess.ts';
+import { proto2GroupWireTypes, readLengthDelimited, readTag } from '../schemas/protobuf/proto-guess.ts';
 import { scalarOfWrapperType, wireTypeOf } from '../schemas/protobuf/proto-reader.ts';
 import { scalarWireTypes } from '../schemas/protobuf/proto-file.ts';
-import type { MaskPathCursor } from './field-cursor.ts';
+import type { MaskingRuleCursor } from './field-cursor.ts';
 import { wellKnownTypeMaskers, maskProtoEnum, maskProtoScalar, writeLengthDelimited } from './proto-scalars.ts';
 import { UnmaskableRecordError } from './unmaskable.ts';
 import type { ScalarMasker } from './value-masks.ts';
@@ -43,7 +43,7 @@ export class ProtoMasker {
    * Masks a Protobuf payload, which must not include Confluent's framing. Throws SchemaDecodeError if the payload does
    * not match the type, and UnmaskableRecordError if it cannot be masked safely.
    */
-  mask(payload: Uint8Array, type: MessageType, cursor: MaskPathCursor, depth = 0): Uint8Array {
+  mask(payload: Uint8Array, type: MessageType, cursor: MaskingRuleCursor, depth = 0): Uint8Array {
     if (depth > depthMax) throw new UnmaskableRecordError('is nested too deeply');
     const written = readFields(new ByteReader(payload), null, depth);
     // Reject a message with fields that the schema does not declare. Their names are unknown, so they could be fields
@@ -56,7 +56,7 @@ export class ProtoMasker {
     const isWrapper = scalarOfWrapperType(type.fullName) !== null;
     const isTransparent = isWrapper || transparentTypes.test(type.fullName);
     const present = new Set(written.map(({ number }) => number));
-    const fields = new Map<number, readonly [MessageField, MaskPathCursor]>();
+    const fields = new Map<number, readonly [MessageField, MaskingRuleCursor]>();
     for (const field of type.fields.values()) {
       const inner = isTransparent ? cursor : cursor.child(field.name, field.jsonName);
       fields.set(field.number, [field, inner]);
@@ -73,7 +73,7 @@ export class ProtoMasker {
     return out.written();
   }
 
-  #maskField(field: MessageField, written: WireField, cursor: MaskPathCursor, out: ByteWriter, depth: number): void {
+  #maskField(field: MessageField, written: WireField, cursor: MaskingRuleCursor, out: ByteWriter, depth: number): void {
     const { type, mapKey, isRepeated } = field;
     const isPacked = isRepeated && written.wire === lengthDelimited && wireTypeOf(type) !== lengthDelimited;
     if (mapKey === null && !isPacked) return this.#maskSingle(type, written, cursor, out, depth);
@@ -89,11 +89,11 @@ export class ProtoMasker {
   #maskSingle(
     type: ProtoFieldValueType,
     written: WireField,
-    cursor: MaskPathCursor,
+    cursor: MaskingRuleCursor,
     out: ByteWriter,
     depth: number,
   ): void {
-    if (type.kind === 'message' && written.wire === groupWireTypes.start) {
+    if (type.kind === 'message' && written.wire === proto2GroupWireTypes.start) {
       const body = cursor.isUntouched ? written.body : this.mask(written.body, type, cursor, depth + 1);
       return writeField(out, { ...written, body });
     }
@@ -107,7 +107,7 @@ export class ProtoMasker {
   #maskValue(
     type: ProtoFieldValueType,
     reader: ByteReader,
-    cursor: MaskPathCursor,
+    cursor: MaskingRuleCursor,
     out: ByteWriter,
     depth: number,
   ): void {
@@ -124,7 +124,7 @@ export class ProtoMasker {
     keyName: ScalarName,
     type: ProtoFieldValueType,
     parts: readonly WireField[],
-    map: MaskPathCursor,
+    map: MaskingRuleCursor,
     out: ByteWriter,
     depth: number,
   ): void {
@@ -145,7 +145,7 @@ export class ProtoMasker {
   #maskWellKnown(
     type: MessageType,
     written: readonly WireField[],
-    cursor: MaskPathCursor,
+    cursor: MaskingRuleCursor,
     out: ByteWriter,
     depth: number,
   ): boolean {
@@ -192,8 +192,8 @@ function readFields(reader: ByteReader, group: number | null, depth: number): Wi
   const fields: WireField[] = [];
   while (group !== null || reader.left > 0) {
     const [number, wire] = readTag(reader);
-    if (wire === groupWireTypes.end && number === group) break;
-    if (wire === groupWireTypes.start) {
+    if (wire === proto2GroupWireTypes.end && number === group) break;
+    if (wire === proto2GroupWireTypes.start) {
       const body = new ByteWriter();
       for (const inner of readFields(reader, number, depth + 1)) writeField(body, inner);
       fields.push({ number, wire, body: body.written() });
@@ -237,5 +237,5 @@ function writeTag(out: ByteWriter, number: number, wire: number): void {
 function writeField(out: ByteWriter, { number, wire, body }: WireField): void {
   writeTag(out, number, wire);
   out.bytes(body);
-  if (wire === groupWireTypes.start) writeTag(out, number, groupWireTypes.end);
+  if (wire === proto2GroupWireTypes.start) writeTag(out, number, proto2GroupWireTypes.end);
 }

@@ -6,7 +6,7 @@ import type { ByteWriter } from '../schemas/byte-writer.ts';
 import { nanosecondsPerDay, formatEpochNanoseconds, parseDateTime } from '../schemas/date-times.ts';
 import type { EnumType, ScalarName } from '../schemas/protobuf/message-types.ts';
 import { readLengthDelimited } from '../schemas/protobuf/proto-guess.ts';
-import type { MaskPathCursor } from './field-cursor.ts';
+import type { MaskingRuleCursor } from './field-cursor.ts';
 import { maskBytes, maskString } from './json-masker.ts';
 import type { ScalarMasker } from './value-masks.ts';
 
@@ -22,7 +22,7 @@ export function writeLengthDelimited(out: ByteWriter, bytes: Uint8Array): void {
 export function maskProtoScalar(
   masks: ScalarMasker,
   name: ScalarName,
-  field: MaskPathCursor,
+  field: MaskingRuleCursor,
   reader: ByteReader,
   out: ByteWriter,
 ): void {

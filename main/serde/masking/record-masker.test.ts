@@ -10,7 +10,7 @@ import { addConfluentFraming } from '../schemas/framing.ts';
 import { createMessageWriter, encodeJsonText } from '../schemas/message-writer.ts';
 import { randomProtoSchemaAndValue } from '../schemas/protobuf/proto.test-data.ts';
 import { findMaskRulesProblem, type MaskRules } from './mask-rules.ts';
-import { PersonalFieldFinder } from './personal-fields.ts';
+import { PersonalDataFinder } from './personal-fields.ts';
 import { RecordMasker, type RecordContents } from './record-masker.ts';
 
 type Schema = RegisteredSchema & { readonly id: number };
@@ -312,7 +312,7 @@ test.each(['', 'a..b', 'items[0].price', 'a["b'])('rejects the path "%s"', (path
 });
 
 test('suggests fields to mask based on their names and values', () => {
-  const finder = new PersonalFieldFinder();
+  const finder = new PersonalDataFinder();
   const value = { id: 1, firstName: 'Ada', note: 'write to ada@example.com', address: { city: 'Oslo' }, sku: 'A-1' };
   finder.inspect(['value'], JSON.stringify(value));
   finder.inspect(['key'], '4111 1111 1111 1111');

@@ -10,7 +10,7 @@ import { parseProtobufFraming } from '../decoders/schema-decoders.ts';
 import {
   findSchemaHeader,
   schemaHeaderNames,
-  schemaReferenceOf,
+  findSchemaIdOrGuid,
   addFramingFromSchemaHeader,
   type RecordPart,
   type SchemaIdOrGuid,
@@ -21,7 +21,7 @@ import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { encodeFixedTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
 import { ProtoMessageTypes } from '../schemas/protobuf/message-types.ts';
 import { maskAvro } from './avro-masker.ts';
-import { MaskPathCursor } from './field-cursor.ts';
+import { MaskingRuleCursor } from './field-cursor.ts';
 import { maskJson, startsLikeJson } from './json-masker.ts';
 import { JsonSchemaMasker } from './json-schema-masker.ts';
 import { KeyedPermutation, type KeyedHash } from './keyed-permutation.ts';
@@ -43,7 +43,7 @@ export type RegistrySchemaResolver = (part: RecordPart, reference: SchemaIdOrGui
  * Masks bytes that start with Confluent's framing. Returns the masked payload without the framing, and the framing's
  * length as `from`.
  */
-type SchemaMasker = (framed: Uint8Array, cursor: MaskPathCursor) => { from: number; payload: Uint8Array };
+type SchemaMasker = (framed: Uint8Array, cursor: MaskingRuleCursor) => { from: number; payload: Uint8Array };
 
 const compiledMax = 200;
 
@@ -52,7 +52,7 @@ export class RecordMasker {
   readonly matchedPaths = new Set<string>();
   readonly #topic: string;
   readonly #masks: ScalarMasker;
-  readonly #record: MaskPathCursor;
+  readonly #record: MaskingRuleCursor;
   readonly #compiled = new Map<string, SchemaMasker>();
 
   /** Throws if the rules are invalid. Callers can check them beforehand with `findMaskRulesProblem`. */
@@ -61,7 +61,7 @@ export class RecordMasker {
     if (problem !== null) throw new Error(problem);
     this.#topic = topic;
     this.#masks = new ScalarMasker(new KeyedPermutation(hash));
-    this.#record = MaskPathCursor.ofRecord(rules.mode, findMaskPathsForTopic(rules, topic), this.matchedPaths);
+    this.#record = MaskingRuleCursor.ofRecord(rules.mode, findMaskPathsForTopic(rules, topic), this.matchedPaths);
   }
 
   /** Whether the rules mask the field at the path `names`, which starts with `key`, `value` or `headers`. */
@@ -84,13 +84,13 @@ export class RecordMasker {
     }
   }
 
-  #maskHeader(header: RecordHeader, all: MaskPathCursor): RecordHeader {
+  #maskHeader(header: RecordHeader, all: MaskingRuleCursor): RecordHeader {
     const { key, value } = header;
     const cursor = all.child(key);
     if (value === null || cursor.isUntouched) return header;
     // Never mask a valid schema header, because consumers need it to decode the record.
     const isSchemaHeader = key === schemaHeaderNames.key || key === schemaHeaderNames.value;
-    if (isSchemaHeader && schemaReferenceOf(new Uint8Array(), value) !== null) return header;
+    if (isSchemaHeader && findSchemaIdOrGuid(new Uint8Array(), value) !== null) return header;
     return { key, value: this.#maskUnframed(value, cursor, true) };
   }
 
@@ -98,7 +98,7 @@ export class RecordMasker {
     const [bytes, cursor] = [record[part], this.#record.child(part)];
     if (bytes === null || cursor.isUntouched) return bytes;
     const header = findSchemaHeader(part, record.headers);
-    const reference = schemaReferenceOf(bytes, header);
+    const reference = findSchemaIdOrGuid(bytes, header);
     const lookup = reference === null ? null : findSchema(part, reference);
     if (lookup === null || isInt64Key({ topic: this.#topic, part, bytes, header }, lookup)) {
       return this.#maskUnframed(bytes, cursor, part === 'key');
@@ -122,7 +122,7 @@ export class RecordMasker {
    * is set for keys and headers, which are often plain binary ids. It is not set for record values, because masking
    * would destroy their internal structure.
    */
-  #maskUnframed(bytes: Uint8Array, cursor: MaskPathCursor, allowsBinary: boolean): Uint8Array {
+  #maskUnframed(bytes: Uint8Array, cursor: MaskingRuleCursor, allowsBinary: boolean): Uint8Array {
     if (bytes.length === 0) return bytes;
     const text = decodeIfReadableText(bytes);
     if (text === null) {

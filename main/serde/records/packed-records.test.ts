@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { type PackedRecord, RecordPacker, unpackRecords } from './packed-records.ts';
+import { type RecordToProduce, RecordPacker, unpackRecords } from './packed-records.ts';
 import { randomRecord } from './records.test-data.ts';
 
-function recordsOf(seed: number): readonly PackedRecord[] {
+function recordsOf(seed: number): readonly RecordToProduce[] {
   const random = seededRandom(seed, 'packed records');
   return Array.from({ length: 1 + random.below(60) }, () => {
     const { partition, timestamp, key, value, headers } = randomRecord(random);

@@ -8,7 +8,7 @@ import { encodeHeaderName, decodeHeaderName } from '../../core/header-name.ts';
 import type { RecordHeader } from './record-text.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 
-export type PackedRecord = {
+export type RecordToProduce = {
   /** The partition to write to, or null to let the producer choose one. */
   readonly partition: number | null;
   readonly key: Uint8Array | null;
@@ -35,7 +35,7 @@ export class RecordPacker {
     return this.#count;
   }
 
-  add({ partition, timestamp, key, value, headers }: PackedRecord): void {
+  add({ partition, timestamp, key, value, headers }: RecordToProduce): void {
     this.#reserve(partitionAndTimestampBytes);
     this.#int(partition ?? -1);
     this.#view.setUint8(this.#end, timestamp === null ? 0 : 1);
@@ -85,7 +85,7 @@ export class RecordPacker {
  * Unpacks the output of a RecordPacker. Keys and values are views into `bytes`, not copies. Throws a RangeError if the
  * bytes are malformed.
  */
-export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
+export function unpackRecords(bytes: Uint8Array): readonly RecordToProduce[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;
   const int = (): number => {
@@ -111,7 +111,7 @@ export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
     if (name === null) throw new RangeError('a header has no name');
     return { key: decodeHeaderName(name), value: readBytes() };
   };
-  const records: PackedRecord[] = [];
+  const records: RecordToProduce[] = [];
   while (at < bytes.length) {
     const partition = int();
     const timestamp = readTimestamp();

@@ -97,8 +97,8 @@ export function parseJsonRecord(text: string): RecordFromFile {
     offset: parseIntegerField('offset', plain('offset')),
     timestamp: parseTimestamp(plain('timestamp')),
     timestampType: plain('timestampType') ?? createTime,
-    key: jsonToBytes(parts.get('key') ?? 'null'),
-    value: jsonToBytes(parts.get('value') ?? 'null'),
+    key: jsonFieldToBytes(parts.get('key') ?? 'null'),
+    value: jsonFieldToBytes(parts.get('value') ?? 'null'),
     headers: parseJsonHeaders(parts.get('headers') ?? 'null'),
   };
 }
@@ -180,14 +180,14 @@ function oneLine(json: string): string {
   return json.replace(/[\r\n]+/g, ' ');
 }
 
-export function jsonToBytes(text: string): Uint8Array | null {
+export function jsonFieldToBytes(text: string): Uint8Array | null {
   if (text === 'null') return null;
   if (text.startsWith('"')) return encodeUtf8(parseJsonString(text));
   return unwrapBase64(text) ?? encodeUtf8(text);
 }
 
 /** Returns the JSON text of the "decoded" member of a {"base64":"…"} wrapper, or null if there is none. */
-export function extractDecodedJsonFromBase64Wrapper(text: string): string | null {
+export function findDecodedMemberText(text: string): string | null {
   if (!/^\{\s*"base64"/.test(text)) return null;
   const members = jsonMembers(text) ?? [];
   return members.length === 2 && members[1]?.name === 'decoded' ? members[1].text : null;
@@ -223,14 +223,14 @@ function jsonOfHeaders(headers: readonly RecordHeader[]): string {
 export function parseJsonHeaders(text: string): readonly RecordHeader[] {
   if (text === 'null') return [];
   const members = jsonMembers(text);
-  if (members !== null) return members.map((member) => ({ key: member.name, value: jsonToBytes(member.text) }));
+  if (members !== null) return members.map((member) => ({ key: member.name, value: jsonFieldToBytes(member.text) }));
   const items = jsonItems(text);
   if (items === null) throw new RecordTextError('headers are a JSON object, or a list of {"key": …, "value": …}');
   return items.map((item) => {
     const parts = new Map(jsonMembers(item)?.map((member) => [member.name, member.text]));
     const key = parts.get('key');
     if (!key?.startsWith('"')) throw new RecordTextError(`a header has no "key": ${item.slice(0, 100)}`);
-    return { key: parseJsonString(key), value: jsonToBytes(parts.get('value') ?? 'null') };
+    return { key: parseJsonString(key), value: jsonFieldToBytes(parts.get('value') ?? 'null') };
   });
 }
 

@@ -7,7 +7,7 @@ export class InvalidSchema extends Error {
  * Runs `follow`, which walks a schema recursively, and turns a stack overflow into InvalidSchema. A fixed depth limit
  * is not used, because a limit that is safe on every runtime would reject some usable schemas.
  */
-export function throwInvalidSchemaOnStackOverflow<Result>(follow: () => Result): Result {
+export function withSchemaStackOverflowGuard<Result>(follow: () => Result): Result {
   try {
     return follow();
   } catch (error) {

@@ -6,7 +6,7 @@ import { parseAvroDocument } from './avro/avro-document.ts';
 import { createAvroToEditableJsonConverter } from './avro/avro-editing.ts';
 import { createAvroWriter } from './avro/avro-writer.ts';
 import { stripLengthPrefix } from './avro/raw-bytes.ts';
-import { throwInvalidSchemaOnStackOverflow } from './invalid-schema.ts';
+import { withSchemaStackOverflowGuard } from './invalid-schema.ts';
 import { createJsonSchemaValidator } from './json/json-checker.ts';
 import { ProtoMessageTypes } from './protobuf/message-types.ts';
 import { createProtoWriter } from './protobuf/proto-writer.ts';
@@ -71,7 +71,7 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
           writing: () => ({ write: (value) => stripLengthPrefix(write(value)), messageIndexes: null }),
         };
       }
-      const toEdit = throwInvalidSchemaOnStackOverflow(() => createAvroToEditableJsonConverter(type));
+      const toEdit = withSchemaStackOverflowGuard(() => createAvroToEditableJsonConverter(type));
       return { ...withoutMessages, writing: () => ({ write, messageIndexes: null }), toEdit };
     }
     case 'PROTOBUF': {

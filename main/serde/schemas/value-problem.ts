@@ -27,7 +27,7 @@ export function formatValuePath(path: ValuePath): string {
 }
 
 /** Tracks the path of the field that an encoder is writing, for error messages. */
-export class PathTracker {
+export class ValuePathTracker {
   #path: (string | number)[] = [];
 
   get path(): ValuePath {
@@ -67,7 +67,7 @@ export function formatValuePreview(value: Json, lengthMax = 40): string {
 }
 
 /** Returns the text of a JSON number or string, or an empty string for any other value. */
-export function getJsonNumberOrStringText(value: Json): string {
+export function textOfNumberOrString(value: Json): string {
   if (value instanceof JsonNumber) return value.text;
   return typeof value === 'string' ? value : '';
 }

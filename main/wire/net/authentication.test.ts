@@ -9,7 +9,7 @@ import { heartbeatApi } from '../protocol/messages/heartbeat.ts';
 import { saslAuthenticateApi } from '../protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../protocol/messages/sasl-handshake.ts';
 import type { Api, Encodable } from '../protocol/schema.ts';
-import { route } from './route.ts';
+import { defineRoute } from './route.ts';
 import { createPlainSaslMechanism } from './sasl/plain-mechanism.ts';
 import { SaslAuthenticator } from './sasl/sasl-authenticator.ts';
 import type { ConnectionProblem } from './server-connection.ts';
@@ -38,7 +38,7 @@ async function start() {
     authentication: { begin: () => new SaslAuthenticator({ clock, mechanisms }), failureDelayMs, tokenBytesMax },
     onProblem: (problem) => problems.push(problem),
     routes: [
-      route(heartbeatApi, {}, ({ principal, listenerName }) => {
+      defineRoute(heartbeatApi, {}, ({ principal, listenerName }) => {
         principals.push(`${principal} by ${listenerName}`);
         return {};
       }),

@@ -9,7 +9,7 @@
 import type { Clock, Connection, Timer } from '../../runtime/runtime.ts';
 import { noConnectionLimit, type ConnectionQuotas } from './connection-quotas.ts';
 import { UnadmittedConnection } from './held-connection.ts';
-import { QuotaRate } from './quota-rate.ts';
+import { QuotaRateMeter } from './quota-rate.ts';
 
 export type AdmissionLimits = {
   /**
@@ -68,7 +68,7 @@ export class ConnectionAdmission {
   readonly #quotas: ConnectionQuotas;
   readonly #isProtected: boolean;
   readonly #callbacks: AdmissionCallbacks;
-  readonly #rate: QuotaRate;
+  readonly #rate: QuotaRateMeter;
   readonly #delayedCloses = new Map<UnadmittedConnection, Timer>();
   #waiting: Waiting[] = [];
   #count = 0;
@@ -81,7 +81,7 @@ export class ConnectionAdmission {
     this.#quotas = quotas;
     this.#isProtected = isProtected;
     this.#callbacks = outcome;
-    this.#rate = new QuotaRate(limits.rateSampleCount, limits.rateSampleMs);
+    this.#rate = new QuotaRateMeter(limits.rateSampleCount, limits.rateSampleMs);
     quotas.onCapacity(() => this.#retryWaiting());
   }
 

@@ -2,7 +2,7 @@
 // ConnectionQuotas.
 
 import type { Clock } from '../../runtime/runtime.ts';
-import { QuotaRate } from './quota-rate.ts';
+import { QuotaRateMeter } from './quota-rate.ts';
 
 export type ConnectionQuotaLimits = {
   /** The node's maximum number of connections (`max.connections`). Connections beyond it wait to be admitted. */
@@ -35,8 +35,8 @@ const addressRatesPruneThreshold = 1000;
 
 export class ConnectionQuotas {
   readonly #clock: Clock;
-  readonly #rate: QuotaRate;
-  readonly #rateOfAddress = new Map<string, QuotaRate>();
+  readonly #rate: QuotaRateMeter;
+  readonly #rateOfAddress = new Map<string, QuotaRateMeter>();
   readonly #countOfAddress = new Map<string, number>();
   /** Per-listener callbacks, run when a connection slot frees up or the limits change. */
   readonly #capacityCallbacks: (() => void)[] = [];
@@ -46,7 +46,7 @@ export class ConnectionQuotas {
   constructor(clock: Clock, limits: ConnectionQuotaLimits) {
     this.#clock = clock;
     this.#limits = limits;
-    this.#rate = new QuotaRate(limits.rateSampleCount, limits.rateSampleMs);
+    this.#rate = new QuotaRateMeter(limits.rateSampleCount, limits.rateSampleMs);
   }
 
   onCapacity(wake: () => void): void {
@@ -125,7 +125,7 @@ export class ConnectionQuotas {
     for (const wake of this.#capacityCallbacks) wake();
   }
 
-  #addressRate(address: string, nowMs: number): QuotaRate {
+  #addressRate(address: string, nowMs: number): QuotaRateMeter {
     const known = this.#rateOfAddress.get(address);
     if (known !== undefined) return known;
     if (this.#rateOfAddress.size >= addressRatesPruneThreshold) {
@@ -133,7 +133,7 @@ export class ConnectionQuotas {
         if (nowMs - rate.lastUsedMs > rateIdleMsMax) this.#rateOfAddress.delete(each);
       }
     }
-    const rate = new QuotaRate(this.#limits.rateSampleCount, this.#limits.rateSampleMs);
+    const rate = new QuotaRateMeter(this.#limits.rateSampleCount, this.#limits.rateSampleMs);
     this.#rateOfAddress.set(address, rate);
     return rate;
   }

@@ -2,7 +2,7 @@
 // at least `sampleCount - 1` sample periods, even if less time has passed. Otherwise a small burst right after the
 // start would look like a very high rate.
 
-export class QuotaRate {
+export class QuotaRateMeter {
   readonly #sampleCount: number;
   readonly #sampleMs: number;
   readonly #samples: { readonly startMs: number; value: number }[] = [];

@@ -1,11 +1,11 @@
 // Memory for unread responses is bounded, and clients that keep reading are still served.
 
 import { expect, test } from 'vitest';
-import { ResponseMemoryLimiter, type ConnectionWithUnreadResponses } from './response-memory.ts';
+import { ResponseMemoryLimiter, type EvictableConnection } from './response-memory.ts';
 
 const mebibyte = 1024 * 1024;
 
-function holderIn(lost: string[], name: string): ConnectionWithUnreadResponses {
+function holderIn(lost: string[], name: string): EvictableConnection {
   return { evict: () => void lost.push(name) };
 }
 
@@ -13,9 +13,9 @@ test('when unread responses exceed 128 MiB, closes the connection that has been 
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const [a, b, c] = ['a', 'b', 'c'].map((name) => holderIn(lost, name)) as [
-    ConnectionWithUnreadResponses,
-    ConnectionWithUnreadResponses,
-    ConnectionWithUnreadResponses,
+    EvictableConnection,
+    EvictableConnection,
+    EvictableConnection,
   ];
   memory.hold(a, 60 * mebibyte);
   memory.hold(b, 60 * mebibyte);

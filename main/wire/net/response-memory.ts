@@ -15,11 +15,11 @@ const recordBudgetFraction = 1 / 4;
 const recordBytesMin = 64 * 1024;
 
 /** A connection that the limiter can close, by calling `evict`, to free the memory of its unread responses. */
-export type ConnectionWithUnreadResponses = { evict(): void };
+export type EvictableConnection = { evict(): void };
 
 export class ResponseMemoryLimiter {
   /** The unread bytes of each connection. The connection that has been stalled the longest comes first. */
-  readonly #holders = new Map<ConnectionWithUnreadResponses, number>();
+  readonly #holders = new Map<EvictableConnection, number>();
   #heldBytes = 0;
 
   /**
@@ -31,7 +31,7 @@ export class ResponseMemoryLimiter {
   }
 
   /** Sets the number of unread bytes for a connection. Zero means that the client has read everything. */
-  hold(holder: ConnectionWithUnreadResponses, bytes: number): void {
+  hold(holder: EvictableConnection, bytes: number): void {
     this.#heldBytes += bytes - (this.#holders.get(holder) ?? 0);
     if (bytes === 0) this.#holders.delete(holder);
     else this.#holders.set(holder, bytes);

@@ -30,7 +30,7 @@ export type Route = {
   readonly handler: Handler<unknown, unknown>;
 };
 
-export function route<Request, Response>(
+export function defineRoute<Request, Response>(
   api: Api<Request, Response>,
   options: RouteOptions,
   handler: Handler<Request, Encodable<Response>>,

@@ -44,7 +44,7 @@ export type ConnectionProblem = {
   readonly error: unknown;
 };
 
-export type ConnectionEnvironment = {
+export type ServerConnectionDependencies = {
   readonly clock: Clock;
   readonly router: Router;
   readonly limits: ConnectionLimits;
@@ -103,7 +103,7 @@ export class ServerConnection implements RequestSource {
    */
   #isIdentified: boolean;
   readonly #connection: Connection;
-  readonly #environment: ConnectionEnvironment;
+  readonly #environment: ServerConnectionDependencies;
   readonly #splitter: FrameSplitter;
   readonly #authenticator: Authenticator | null;
   readonly #waiting: Waiting[] = [];
@@ -131,7 +131,7 @@ export class ServerConnection implements RequestSource {
     if (this.#isOpen) this.#proceed();
   };
 
-  constructor(connection: Connection, connectionId: string, environment: ConnectionEnvironment) {
+  constructor(connection: Connection, connectionId: string, environment: ServerConnectionDependencies) {
     this.#connection = connection;
     this.#environment = environment;
     this.connectionId = connectionId;

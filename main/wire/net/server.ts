@@ -19,7 +19,7 @@ import type { Route } from './route.ts';
 import { Router } from './router.ts';
 import {
   ServerConnection,
-  type ConnectionEnvironment,
+  type ServerConnectionDependencies,
   type ConnectionLimits,
   type ConnectionProblem,
 } from './server-connection.ts';
@@ -111,7 +111,7 @@ export class RpcServer {
   readonly #options: ServerOptions;
   /** The current limits. All connections share this object, so `updateLimits` modifies it in place. */
   readonly #limits: { -readonly [K in keyof ServerLimits]: ServerLimits[K] };
-  readonly #environment: ConnectionEnvironment;
+  readonly #environment: ServerConnectionDependencies;
   readonly #memory = new RequestMemoryLimiter();
   /** The open connections, each with the IP address that its connection quotas are charged to. */
   readonly #connections = new Map<ServerConnection, string>();

@@ -9,7 +9,7 @@ import { offsetCommitApi } from './messages/offset-commit.ts';
 import { produceApi } from './messages/produce.ts';
 import { streamsGroupHeartbeatApi } from './messages/streams-group-heartbeat.ts';
 import { FrameSizeError, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
-import type { Field, Message } from './schema.ts';
+import type { Field, MessageSchema } from './schema.ts';
 import { includesVersion, parseVersions } from './versions.ts';
 import { WireReader } from './wire-reader.ts';
 import { zeroCopyThresholdBytes } from './wire-writer.ts';
@@ -51,7 +51,7 @@ const samples: Readonly<Record<string, unknown>> = {
   records: Buffer.from('records'),
 };
 
-const fuzzedMessages: readonly Message<unknown>[] = [
+const fuzzedMessages: readonly MessageSchema<unknown>[] = [
   produceApi.request,
   fetchApi.request,
   fetchApi.response,
@@ -65,7 +65,7 @@ const fuzzedMessages: readonly Message<unknown>[] = [
  * Decodes the bytes and returns the error, or null if decoding succeeds. Fails the test if the error is not a
  * ProtocolError.
  */
-function decodeError(message: Message<unknown>, version: number, bytes: Buffer): ProtocolError | null {
+function decodeError(message: MessageSchema<unknown>, version: number, bytes: Buffer): ProtocolError | null {
   try {
     message.decodeFrom(bytes, version);
     return null;

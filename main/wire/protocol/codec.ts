@@ -7,10 +7,10 @@
 import { addFieldPathToError, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
 import {
-  resolveValueCodec,
+  toCallableCodec,
   compileStructReader,
   compileStructWriter,
-  type ResolvedValueCodec,
+  type CallableCodec,
   type StructCodecSpec,
   type StructField,
   type ValueCodec,
@@ -103,7 +103,7 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
     if (!existsIn(field.versions, version)) {
       if (!field.ignorable) missing.push({ name, isDefault: compileDefaultValueCheck(field) });
     } else if (existsIn(field.tagged, version)) {
-      const inTag = resolveValueCodec(compileField(field, version, flexible, true));
+      const inTag = toCallableCodec(compileField(field, version, flexible, true));
       tagged.push({ name, isDefault: compileDefaultValueCheck(field), tag: field.tag, codec: inTag });
     } else {
       codec = compileField(field, version, flexible, false);
@@ -127,7 +127,7 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
 const noTags: readonly UnknownTaggedField[] = [];
 
 type OptionalField = { readonly name: string; readonly isDefault: IsDefault };
-type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: ResolvedValueCodec };
+type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: CallableCodec };
 
 function rejectUnsupportedFields(values: StructValues, missing: readonly OptionalField[], version: number): void {
   for (let index = 0; index < missing.length; index++) {
@@ -263,7 +263,7 @@ const mayBeNull: ReadonlySet<PrimitiveKind> = new Set<PrimitiveKind>(['string', 
  */
 function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
   if (!mayBeNull.has(kind)) return nullable;
-  const codec = resolveValueCodec(nullable);
+  const codec = toCallableCodec(nullable);
   return {
     bytesMin: codec.bytesMin,
     read: (reader) => {
@@ -279,7 +279,7 @@ function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
 }
 
 function compileArray(field: Field, version: number, flexible: boolean, nullable: boolean): ValueCodec {
-  const element = resolveValueCodec(elementCodec(field.element, version, flexible));
+  const element = toCallableCodec(elementCodec(field.element, version, flexible));
   // In old message versions, an array element can take zero bytes. Like Kafka, assume at least one byte per element, so
   // that a huge array length is still rejected.
   const elementBytesMin = Math.max(1, element.bytesMin);

@@ -22,7 +22,7 @@ export type MessageSpec<F extends Fields> = {
 };
 
 /** A message schema. It builds the codec for each version on first use and caches it, and is otherwise immutable. */
-export class Message<T> {
+export class MessageSchema<T> {
   readonly name: string;
   readonly versions: VersionRange;
   readonly flexible: VersionRange;
@@ -79,14 +79,14 @@ export class Message<T> {
 }
 
 /** The decoded type of a message, as in `DecodedOf<typeof topicRecord>`. */
-export type DecodedOf<M> = M extends Message<infer T> ? T : never;
+export type DecodedOf<M> = M extends MessageSchema<infer T> ? T : never;
 
-export function message<const F extends Fields>(spec: MessageSpec<F>): Message<Struct<F>> {
-  return new Message<Struct<F>>(spec);
+export function message<const F extends Fields>(spec: MessageSpec<F>): MessageSchema<Struct<F>> {
+  return new MessageSchema<Struct<F>>(spec);
 }
 
 /** A message that is stored in a log and identified by a type number (`key`). */
-export class LogRecordSchema<T, Key extends number = number, Name extends string = string> extends Message<T> {
+export class LogRecordSchema<T, Key extends number = number, Name extends string = string> extends MessageSchema<T> {
   readonly key: Key;
   override readonly name: Name;
 
@@ -113,8 +113,8 @@ export type Api<Request = unknown, Response = unknown> = {
   /** True if the latest version is defined but neither advertised nor accepted. */
   readonly latestVersionUnstable: boolean;
   readonly listeners: readonly ListenerKind[];
-  readonly request: Message<Request>;
-  readonly response: Message<Response>;
+  readonly request: MessageSchema<Request>;
+  readonly response: MessageSchema<Response>;
 };
 
 export type RequestOf<A> = A extends Api<infer T, unknown> ? T : never;

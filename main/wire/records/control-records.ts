@@ -18,7 +18,7 @@ import {
 } from '../protocol/messages/control-records.ts';
 import { ProtocolError } from '../protocol/protocol-error.ts';
 import { BatchBuilder } from './batch-builder.ts';
-import { invalidRecord } from './errors.ts';
+import { createInvalidRecordError } from './errors.ts';
 import type { RecordBatch } from './record-batch.ts';
 import { readBatchRecords, type StoredRecord } from './record.ts';
 
@@ -58,13 +58,15 @@ const bodyVersion = 0;
 export function readControlRecordType(key: Buffer | null): number {
   const bytes = key?.length ?? 0;
   if (key === null || bytes < 4) {
-    throw invalidRecord(
+    throw createInvalidRecordError(
       `Invalid value size found for control record key. Must have at least 4 bytes, but found only ${bytes}`,
     );
   }
   const version = key.readInt16BE(0);
   if (version < 0)
-    throw invalidRecord(`Invalid version found for control record: ${version}. May indicate data corruption`);
+    throw createInvalidRecordError(
+      `Invalid version found for control record: ${version}. May indicate data corruption`,
+    );
   return key.readInt16BE(2);
 }
 
@@ -105,7 +107,7 @@ export function readEndTransactionMarker(
     if (type !== undefined) return { type, coordinatorEpoch: readEndMarker(record.value) };
     const [name = 'UNKNOWN'] = Object.entries(ControlRecordType).find(([, each]) => each === id) ?? [];
     // The message has no space before the type name, because Kafka's message has none.
-    throw invalidRecord(`Invalid control record type for end transaction marker${name}`);
+    throw createInvalidRecordError(`Invalid control record type for end transaction marker${name}`);
   }
   return null;
 }
@@ -167,13 +169,15 @@ function encodeBody(record: WritableControlRecord): Buffer {
 function readEndMarker(value: Buffer | null): number {
   const bytes = value?.length ?? 0;
   if (value === null || bytes < 6) {
-    throw invalidRecord(
+    throw createInvalidRecordError(
       `Invalid value size found for end transaction marker. Must have at least 6 bytes, but found only ${bytes}`,
     );
   }
   const version = value.readInt16BE(0);
   if (version < 0)
-    throw invalidRecord(`Invalid version found for end transaction marker: ${version}. May indicate data corruption`);
+    throw createInvalidRecordError(
+      `Invalid version found for end transaction marker: ${version}. May indicate data corruption`,
+    );
   // Newer versions can only append fields, so the coordinator epoch is always at this position.
   return value.readInt32BE(2);
 }
@@ -183,13 +187,13 @@ type BodyCodec<T> = { decodeFrom(buffer: Buffer, version: number): T; readonly v
 /** Decodes the value of a control record. The value starts with its version, which determines how the rest is read. */
 function readBody<T>(message: BodyCodec<T>, value: Buffer | null, what: string): T {
   const bytes = value?.length ?? 0;
-  if (bytes < 2) throw invalidRecord(`Control record (${what}) has a body of ${bytes} bytes`);
+  if (bytes < 2) throw createInvalidRecordError(`Control record (${what}) has a body of ${bytes} bytes`);
   const body = assertDefined(value, 'control record body');
   try {
     return message.decodeFrom(body, Math.min(body.readInt16BE(0), message.versions.max));
   } catch (error) {
     if (error instanceof ProtocolError)
-      throw invalidRecord(`Control record (${what}) is malformed: ${error.message}`, error);
+      throw createInvalidRecordError(`Control record (${what}) is malformed: ${error.message}`, error);
     throw error;
   }
 }

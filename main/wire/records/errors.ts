@@ -21,6 +21,6 @@ export function createCorruptRecordError(message: string): RecordsError {
   return new RecordsError(ErrorCode.CORRUPT_MESSAGE, message);
 }
 
-export function invalidRecord(message: string, cause?: unknown): RecordsError {
+export function createInvalidRecordError(message: string, cause?: unknown): RecordsError {
   return new RecordsError(ErrorCode.INVALID_RECORD, message, [], cause);
 }

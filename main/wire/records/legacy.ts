@@ -7,7 +7,7 @@ import { crc32 } from 'node:zlib';
 import { compressionTypeFromId } from './compression-type.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import { decompress } from './compression/compression.ts';
-import { createCorruptRecordError, invalidRecord } from './errors.ts';
+import { createCorruptRecordError, createInvalidRecordError } from './errors.ts';
 
 const logOverheadBytes = 12;
 const crcAt = 12;
@@ -103,10 +103,10 @@ export function readLegacyMessages(buffer: Buffer, position: number): LegacyMess
 
   const magic = buffer.readInt8(position + magicAt);
   if (compression === 'zstd') {
-    throw invalidRecord(`Invalid wrapper compressionType found in legacy deep record iterator ${magic}`);
+    throw createInvalidRecordError(`Invalid wrapper compressionType found in legacy deep record iterator ${magic}`);
   }
   if (wrapper.value === null) {
-    throw invalidRecord(`Found invalid compressed record set with null value (magic = ${magic})`);
+    throw createInvalidRecordError(`Found invalid compressed record set with null value (magic = ${magic})`);
   }
   const inner = decompress(compression, wrapper.value, { legacyLz4: magic === 0 });
   const messages = readInnerMessages(inner, magic, (attributes & 8) !== 0 ? wrapper.timestamp : null);
@@ -127,17 +127,18 @@ function readInnerMessages(inner: Buffer, wrapperMagic: number, logAppendTime: n
     if (inner.length - position - logOverheadBytes < size) break;
     const magic = inner.readInt8(position + magicAt);
     if (magic !== wrapperMagic) {
-      throw invalidRecord(`Compressed message magic ${magic} does not match wrapper magic ${wrapperMagic}`);
+      throw createInvalidRecordError(`Compressed message magic ${magic} does not match wrapper magic ${wrapperMagic}`);
     }
     if ((inner.readUInt8(position + attributesAt) & 7) !== 0) {
-      throw invalidRecord('Inner messages must not be compressed');
+      throw createInvalidRecordError('Inner messages must not be compressed');
     }
     ensureValidMessage(inner, position, size, magic);
     const message = readMessage(inner, position);
     messages.push(logAppendTime === null ? message : message.as(message.offset, logAppendTime));
     position += logOverheadBytes + size;
   }
-  if (messages.length === 0) throw invalidRecord('Found invalid compressed record set with no inner records');
+  if (messages.length === 0)
+    throw createInvalidRecordError('Found invalid compressed record set with no inner records');
   return messages;
 }
 
@@ -150,7 +151,7 @@ function withAbsoluteOffsets(messages: LegacyMessage[], wrapperOffset: number): 
   // Some versions of librdkafka left the wrapper's offset at 0.
   if (wrapperOffset === 0) return messages;
   if (wrapperOffset < lastInner) {
-    throw invalidRecord(
+    throw createInvalidRecordError(
       `Found invalid wrapper offset in compressed v1 message set, wrapper offset '${wrapperOffset}' is less than the ` +
         `last inner message offset '${lastInner}' and it is not zero.`,
     );
@@ -175,15 +176,15 @@ function ensureValidMessage(buffer: Buffer, position: number, size: number, magi
 function readMessage(buffer: Buffer, position: number): LegacyMessage {
   const magic = buffer.readInt8(position + magicAt);
   const size = buffer.readInt32BE(position + 8);
-  if (size < legacyMessageOverheadBytes(magic)) throw invalidRecord('Found invalid record structure');
+  if (size < legacyMessageOverheadBytes(magic)) throw createInvalidRecordError('Found invalid record structure');
   const timestamp = magic === 0 ? -1 : int64At(buffer, position + timestampAt);
   return new LegacyMessage(buffer, position, int64At(buffer, position), timestamp);
 }
 
 function endOfField(buffer: Buffer, at: number, end: number): number {
-  if (end - at < 4) throw invalidRecord('Found invalid record structure');
+  if (end - at < 4) throw createInvalidRecordError('Found invalid record structure');
   const fieldEnd = at + 4 + Math.max(0, buffer.readInt32BE(at));
-  if (fieldEnd > end) throw invalidRecord('Found invalid record structure');
+  if (fieldEnd > end) throw createInvalidRecordError('Found invalid record structure');
   return fieldEnd;
 }
 

@@ -6,7 +6,7 @@ import { ErrorCode } from '../protocol/errors.ts';
 import type { LeaderAppendSettings } from './append-settings.ts';
 import { BatchBuilder, type BatchOptions } from './batch-builder.ts';
 import type { CompressionType } from './compression-type.ts';
-import { invalidRecord, type RecordError, RecordsError } from './errors.ts';
+import { createInvalidRecordError, type RecordError, RecordsError } from './errors.ts';
 import { readLegacyMessages } from './legacy.ts';
 import { forEachBatch, RecordBatch } from './record-batch.ts';
 import { RecordCursor } from './record.ts';
@@ -54,7 +54,8 @@ function limitsOf(settings: LeaderAppendSettings): { outputBytesMax?: number } {
 
 function checkOneBatch(records: Buffer, first: RecordBatch, source: CompressionType): void {
   if (first.isLegacy && source === 'none') return;
-  if (first.sizeInBytes !== records.length) throw invalidRecord('Compressed outer record has more than one batch');
+  if (first.sizeInBytes !== records.length)
+    throw createInvalidRecordError('Compressed outer record has more than one batch');
 }
 
 function checkClientBatch(batch: RecordBatch, settings: LeaderAppendSettings): void {
@@ -62,22 +63,23 @@ function checkClientBatch(batch: RecordBatch, settings: LeaderAppendSettings): v
   const where = `in topic partition ${settings.topicPartition}`;
   const count = batch.recordCount ?? 0;
   const range = `[${batch.baseOffset}, ${batch.lastOffset}]`;
-  if (batch.lastOffset < batch.baseOffset) throw invalidRecord(`Batch has an invalid offset range: ${range} ${where}`);
-  if (count <= 0) throw invalidRecord(`Invalid reported count for record batch: ${count} ${where}`);
+  if (batch.lastOffset < batch.baseOffset)
+    throw createInvalidRecordError(`Batch has an invalid offset range: ${range} ${where}`);
+  if (count <= 0) throw createInvalidRecordError(`Invalid reported count for record batch: ${count} ${where}`);
   if (batch.lastOffset - batch.baseOffset + 1 !== count) {
-    throw invalidRecord(`Inconsistent batch offset range ${range} and count of records ${count} ${where}`);
+    throw createInvalidRecordError(`Inconsistent batch offset range ${range} and count of records ${count} ${where}`);
   }
-  if (batch.isControl) throw invalidRecord(`Clients are not allowed to write control records ${where}`);
+  if (batch.isControl) throw createInvalidRecordError(`Clients are not allowed to write control records ${where}`);
   if (!batch.hasProducerId) return;
   if (batch.baseSequence < 0) {
-    throw invalidRecord(
+    throw createInvalidRecordError(
       `Invalid sequence number ${batch.baseSequence} in record batch with producerId ${batch.producerId} ${where}`,
     );
   }
   // Reject producer ids beyond 2^53, which no broker assigns. A JavaScript number would round them, so two producers
   // could appear to have the same id.
   if (!Number.isSafeInteger(batch.producerId)) {
-    throw invalidRecord(`Producer id ${batch.producerId} in record batch is beyond 2^53 ${where}`);
+    throw createInvalidRecordError(`Producer id ${batch.producerId} in record batch is beyond 2^53 ${where}`);
   }
 }
 
@@ -159,7 +161,7 @@ function convertLegacy(
   let maxTimestamp = -1;
   forEachBatch(records, (batch) => {
     if (batch.magic !== magic) {
-      throw invalidRecord(
+      throw createInvalidRecordError(
         `Batch magic ${batch.magic} is not the same as the first batch's magic byte ${magic} ` +
           `in topic partition ${settings.topicPartition}`,
       );

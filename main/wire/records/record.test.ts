@@ -1,12 +1,12 @@
 import { beforeAll, expect, test } from 'vitest';
 import { buildBatch } from './batch-builder.ts';
 import type { CompressionType } from './compression-type.ts';
-import { prepareCompression } from './compression/compression.ts';
+import { loadCompressionCodec } from './compression/compression.ts';
 import { RecordsError } from './errors.ts';
 import { forEachBatch, RecordBatch } from './record-batch.ts';
 import { RecordCursor, readBatchRecords } from './record.ts';
 
-beforeAll(() => prepareCompression());
+beforeAll(() => loadCompressionCodec());
 
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 

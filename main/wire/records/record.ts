@@ -4,7 +4,7 @@
 import { decodeHeaderName } from '../../core/header-name.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import { decompress, type DecompressOptions } from './compression/compression.ts';
-import { createCorruptRecordError, invalidRecord, type RecordsError } from './errors.ts';
+import { createCorruptRecordError, createInvalidRecordError, type RecordsError } from './errors.ts';
 import { readVarlongAsBigInt } from './varints.ts';
 import { readLegacyMessages, type LegacyMessage } from './legacy.ts';
 import { incrementSequence, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
@@ -87,7 +87,7 @@ export class RecordCursor {
       );
     }
     const count = batch.recordCount ?? 0;
-    if (count < 0) throw invalidRecord(`Found invalid record count ${count} in magic v${batch.magic} batch`);
+    if (count < 0) throw createInvalidRecordError(`Found invalid record count ${count} in magic v${batch.magic} batch`);
     if (batch.isCompressed) {
       const packed = batch.buffer.subarray(batch.recordsPosition, batch.endPosition);
       // Skip decompression if the batch has no records, because the cursor will not read its payload.
@@ -147,25 +147,25 @@ export class RecordCursor {
 
   next(): boolean {
     if (this.remaining === 0) return false;
-    if (this.at >= this.end) throw invalidRecord('Incorrect declared batch size, premature EOF reached');
+    if (this.at >= this.end) throw createInvalidRecordError('Incorrect declared batch size, premature EOF reached');
     this.position = this.at;
     const size = this.readSize();
     const bodyAt = this.at;
     if (this.end - bodyAt < size) {
-      throw invalidRecord(
+      throw createInvalidRecordError(
         `Invalid record size: expected ${size} bytes in record payload, but instead the buffer has only ` +
           `${this.end - bodyAt} remaining bytes.`,
       );
     }
     this.readBody();
     if (this.at - bodyAt !== size) {
-      throw invalidRecord(
+      throw createInvalidRecordError(
         `Invalid record size: expected to read ${size} bytes in record payload, but instead read ${this.at - bodyAt}`,
       );
     }
     this.sizeInBytes = this.at - this.position;
     if (--this.remaining === 0 && this.at !== this.end) {
-      throw invalidRecord('Incorrect declared batch size, records still remaining in file');
+      throw createInvalidRecordError('Incorrect declared batch size, records still remaining in file');
     }
     return true;
   }
@@ -234,15 +234,15 @@ export class RecordCursor {
   }
 
   private skipHeaders(headerCount: number): void {
-    if (headerCount < 0) throw invalidRecord(`Found invalid number of record headers ${headerCount}`);
+    if (headerCount < 0) throw createInvalidRecordError(`Found invalid number of record headers ${headerCount}`);
     if (headerCount > this.end - this.at) {
-      throw invalidRecord(
+      throw createInvalidRecordError(
         `Found invalid number of record headers. ${headerCount} is larger than the remaining size of the buffer`,
       );
     }
     for (let index = 0; index < headerCount; index++) {
       const keyLength = this.readVarint();
-      if (keyLength < 0) throw invalidRecord(`Invalid negative header key size ${keyLength}`);
+      if (keyLength < 0) throw createInvalidRecordError(`Invalid negative header key size ${keyLength}`);
       if (keyLength > this.end - this.at) throw brokenStructure();
       this.at += keyLength;
       const valueLength = this.readLength();
@@ -285,12 +285,12 @@ export class RecordCursor {
   private readSize(): number {
     let raw = 0;
     for (let shift = 0; shift < 35; shift += 7) {
-      if (this.at >= this.end) throw invalidRecord('Incorrect declared batch size, premature EOF reached');
+      if (this.at >= this.end) throw createInvalidRecordError('Incorrect declared batch size, premature EOF reached');
       const byte = this.bytes[this.at++] ?? 0;
       raw |= (byte & 0x7f) << shift;
       if (byte < 0x80) return (raw >>> 1) ^ -(raw & 1);
     }
-    throw invalidRecord('Varint is too long, the most significant bit in the 5th byte is set');
+    throw createInvalidRecordError('Varint is too long, the most significant bit in the 5th byte is set');
   }
 
   private readVarlong(): number {
@@ -321,7 +321,7 @@ export class RecordCursor {
 }
 
 function brokenStructure(): RecordsError {
-  return invalidRecord('Found invalid record structure');
+  return createInvalidRecordError('Found invalid record structure');
 }
 
 /**

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { ErrorCode } from '../protocol/errors.ts';
 import { type BatchOptions, buildBatch, type NewRecord } from './batch-builder.ts';
-import { prepareCompression } from './compression/compression.ts';
+import { loadCompressionCodec } from './compression/compression.ts';
 import { RecordBatch } from './record-batch.ts';
 import { readBatchRecords } from './record.ts';
 import {
@@ -13,7 +13,7 @@ import {
   validateForLeader,
 } from './validation.ts';
 
-beforeAll(() => prepareCompression());
+beforeAll(() => loadCompressionCodec());
 
 const settings: LeaderAppendSettings = {
   topicPartition: 'orders-3',

@@ -5,7 +5,7 @@ import { ErrorCode } from '../protocol/errors.ts';
 import { unreachable } from '../../core/assert.ts';
 import type { AppendOrigin, LeaderAppendSettings } from './append-settings.ts';
 import type { CompressionType } from './compression-type.ts';
-import { createCorruptRecordError, invalidRecord, type RecordError, RecordsError } from './errors.ts';
+import { createCorruptRecordError, createInvalidRecordError, type RecordError, RecordsError } from './errors.ts';
 import { assignOffsets } from './offset-assignment.ts';
 import { forEachBatch, RecordBatch, recordBatchOverheadBytes, sizeOfCompleteBatch } from './record-batch.ts';
 
@@ -80,10 +80,10 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
     const bytes = records ?? nothingToAppend.records;
     const firstSize = sizeOfCompleteBatch(bytes, 0);
     const request = `Produce requests with version ${apiVersion}`;
-    if (firstSize === 0) throw invalidRecord(`${request} must have at least one record batch per partition`);
+    if (firstSize === 0) throw createInvalidRecordError(`${request} must have at least one record batch per partition`);
     const batch = new RecordBatch(bytes);
     if (batch.magic !== 2) {
-      throw invalidRecord(`${request} are only allowed to contain record batches with magic version 2`);
+      throw createInvalidRecordError(`${request} are only allowed to contain record batches with magic version 2`);
     }
     if (apiVersion < 7 && batch.compressionId === 4) {
       throw new RecordsError(
@@ -92,7 +92,7 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
       );
     }
     if (sizeOfCompleteBatch(bytes, firstSize) !== 0) {
-      throw invalidRecord(`${request} are only allowed to contain exactly one record batch per partition`);
+      throw createInvalidRecordError(`${request} are only allowed to contain exactly one record batch per partition`);
     }
   });
 }
@@ -156,7 +156,9 @@ export function validateForFollower(records: Buffer, settings: FollowerAppendSet
       );
     }
     if (!Number.isSafeInteger(analysis.lastOffset)) {
-      throw invalidRecord(`Offset ${analysis.lastOffset} in append to ${settings.topicPartition} is beyond 2^53`);
+      throw createInvalidRecordError(
+        `Offset ${analysis.lastOffset} in append to ${settings.topicPartition} is beyond 2^53`,
+      );
     }
     checkSegmentSize(analysis.validBytes, { topicPartition, segmentBytesMax });
     return {
@@ -224,12 +226,12 @@ function checkBatch(batch: RecordBatch, settings: AnalysisSettings, isFollower: 
     switch (settings.origin) {
       case 'raft':
         if (batch.partitionLeaderEpoch !== settings.leaderEpoch) {
-          throw invalidRecord('Append from Raft leader did not set the batch epoch correctly');
+          throw createInvalidRecordError('Append from Raft leader did not set the batch epoch correctly');
         }
         break;
       case 'client':
         if (!batch.isLegacy && batch.baseOffset !== 0) {
-          throw invalidRecord(
+          throw createInvalidRecordError(
             `The baseOffset of the record batch in the append to ${topicPartition} should be 0, but it is ${batch.baseOffset}`,
           );
         }

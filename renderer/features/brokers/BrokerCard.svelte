@@ -21,7 +21,7 @@
   import Button from '../../ui/Button.svelte';
   import Menu from '../../ui/Menu.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { createFlashOnChange } from '../../ui/flash.ts';
+  import { flashOnChange } from '../../ui/flash.ts';
   import { isExternalBroker } from '../../state/actions.ts';
   import { buildBrokerMenu, formatBrokerLossImpact } from './broker-menu.ts';
 
@@ -52,7 +52,7 @@
   >
 {/snippet}
 
-<div class="card {status}" {@attach createFlashOnChange(() => status, 'var(--accent)')}>
+<div class="card {status}" {@attach flashOnChange(() => status, 'var(--accent)')}>
   <div class="title">
     <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} />
     <span class="name">Broker {broker.id}</span>

@@ -3,7 +3,7 @@
   import Plus from '@lucide/svelte/icons/plus';
   import type { BrokerView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { diskUsageByBroker, partitionsWithoutPreferredLeader, brokerStatus } from '../../state/matrix-rows.ts';
+  import { diskUsageByBroker, findPreferredLeaderElectionCandidates, brokerStatus } from '../../state/matrix-rows.ts';
   import {
     formatBytes,
     formatByteRate,
@@ -33,7 +33,7 @@
     return sum === 0 ? 0 : (Math.max(...leaders) * leaders.length) / sum - 1;
   });
   /** The partitions that are not led by their preferred leader, although that replica is in sync. */
-  const misplaced = $derived(partitionsWithoutPreferredLeader(model.current.partitions));
+  const misplaced = $derived(findPreferredLeaderElectionCandidates(model.current.partitions));
   /** A broker without a process shows its CPU and memory as unknown, not as zero. */
   const hasNoProcess = ({ pid }: BrokerView): boolean => pid === null;
   let sort = $state<TableSortOrder | null>(null);

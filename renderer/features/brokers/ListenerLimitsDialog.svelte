@@ -11,7 +11,7 @@
     type ListenerLimitKind,
     listenerLimits,
     nonControllerListenerNames,
-    planLimitChanges,
+    planListenerLimitChanges,
   } from './listener-limits.ts';
 
   type Props = {
@@ -52,7 +52,7 @@
     const scope = { brokerId, forAllBrokers: forAll, isScopeChanged: forAll !== isSetForAll };
     const changes = (['connections', 'newPerSecond'] as const).flatMap((limit) => {
       const name = listenerLimitConfigName(listener, limit);
-      return planLimitChanges(configOf(limit), { ...scope, value: values[limit] }).map((change) => ({
+      return planListenerLimitChanges(configOf(limit), { ...scope, value: values[limit] }).map((change) => ({
         ...change,
         name,
       }));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { BrokerView, GroupView, QuorumView } from '../../../main/contract/views.ts';
 import { predictBrokerLossImpact } from './blast-radius.ts';
 import { type ClusterModel, buildClusterModel } from '../../state/cluster-model.ts';
-import { testPartition, buildTestClusterView } from '../../state/fixtures.test-data.ts';
+import { buildTestPartitionView, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, process, registration: 'active' }) as BrokerView;
@@ -21,13 +21,18 @@ function cluster(brokers: readonly BrokerView[]): ClusterModel {
       brokers,
       quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [1, 2, 3].map(node) },
       partitions: [
-        testPartition('orders', 0, { leader: 1, inSyncReplicas: [1, 2, 3], highWatermark: 100, logEndOffset: 107 }),
-        testPartition('orders', 1, { leader: 2, inSyncReplicas: [1, 2, 3] }),
-        testPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
-        testPartition('orders', 3, { leader: 3, inSyncReplicas: [2, 3] }),
-        testPartition('strict', 0, { leader: 2, inSyncMin: 3 }),
-        testPartition('relaxed', 0, { leader: 2, inSyncMin: 2 }),
-        testPartition('__consumer_offsets', 0, { leader: 2, inSyncMin: 3 }),
+        buildTestPartitionView('orders', 0, {
+          leader: 1,
+          inSyncReplicas: [1, 2, 3],
+          highWatermark: 100,
+          logEndOffset: 107,
+        }),
+        buildTestPartitionView('orders', 1, { leader: 2, inSyncReplicas: [1, 2, 3] }),
+        buildTestPartitionView('orders', 2, { leader: 1, inSyncReplicas: [1] }),
+        buildTestPartitionView('orders', 3, { leader: 3, inSyncReplicas: [2, 3] }),
+        buildTestPartitionView('strict', 0, { leader: 2, inSyncMin: 3 }),
+        buildTestPartitionView('relaxed', 0, { leader: 2, inSyncMin: 2 }),
+        buildTestPartitionView('__consumer_offsets', 0, { leader: 2, inSyncMin: 3 }),
       ],
       groups: [{ groupId: 'billing', coordinator: 1, partitions: [], members: [] } as unknown as GroupView],
     }),

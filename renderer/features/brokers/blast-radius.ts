@@ -1,6 +1,6 @@
 // Summarizes the predicted impact of losing a broker, from the same cluster model that the screens show.
 
-import { predictEffects, determineOutageConditions } from '../../../main/contract/outage/predict-outage.ts';
+import { predictOutageEffects, determineOutageConditions } from '../../../main/contract/outage/predict-outage.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { buildOutagePredictorInput } from '../../state/outage-input.ts';
 
@@ -39,7 +39,7 @@ export function predictBrokerLossImpact(model: ClusterModel, brokerId: number): 
   if (!cluster.brokers.some(({ id, isUp }) => id === brokerId && isUp)) return null;
   const { quorum, conditions } = determineOutageConditions(cluster, [{ kind: 'broker', id: brokerId }]);
   const counts = { moved: 0, leaderless: 0, mayBeLeaderless: 0, writesRefused: 0, shrunk: 0 };
-  const { groupsStopped } = predictEffects(cluster, conditions, ({ leader, inSyncReplicas }, outcome) => {
+  const { groupsStopped } = predictOutageEffects(cluster, conditions, ({ leader, inSyncReplicas }, outcome) => {
     if (!inSyncReplicas.includes(brokerId)) return;
     if (outcome.state === 'offline') counts.leaderless += 1;
     else if (outcome.state === 'unknown') counts.mayBeLeaderless += 1;
@@ -50,7 +50,7 @@ export function predictBrokerLossImpact(model: ClusterModel, brokerId: number): 
     }
   });
   const stoppedBefore = new Set(
-    predictEffects(cluster, determineOutageConditions(cluster, []).conditions).groupsStopped,
+    predictOutageEffects(cluster, determineOutageConditions(cluster, []).conditions).groupsStopped,
   );
   let uncommitted = 0;
   for (const { leader, logEndOffset, highWatermark } of [...model.partitions.values()].flat()) {

@@ -88,7 +88,7 @@ export function buildBrokerMenu(
  * Appends the broker's name to a menu item's label, as in "Fail requests to broker 2…". This is for menus that also
  * contain actions unrelated to that broker.
  */
-export function labelWithBroker(label: string, brokerId: number): string {
+export function appendBrokerToLabel(label: string, brokerId: number): string {
   const action = label === failRequestsLabel ? 'Fail requests to…' : label;
   return action.endsWith('…') ? `${action.slice(0, -1)} broker ${brokerId}…` : `${action} broker ${brokerId}`;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
-import { listenerLimitConfigName, nonControllerListenerNames, planLimitChanges } from './listener-limits.ts';
+import { listenerLimitConfigName, nonControllerListenerNames, planListenerLimitChanges } from './listener-limits.ts';
 
 const config = (name: string, value: string) => ({ name, value }) as ConfigView;
 
@@ -18,13 +18,15 @@ test("planLimitChanges deletes the broker's own value when a limit is changed to
   const onBroker: ConfigView = { ...config('limit', '10'), source: 'broker' };
   const onCluster: ConfigView = { ...onBroker, source: 'cluster' };
   const edit = { brokerId: 1, value: 10, forAllBrokers: false, isScopeChanged: false };
-  expect(planLimitChanges(onBroker, edit)).toEqual([]);
-  expect(planLimitChanges(onBroker, { ...edit, value: null })).toEqual([{ brokerId: 1, value: null }]);
-  expect(planLimitChanges(onCluster, { ...edit, isScopeChanged: true })).toEqual([{ brokerId: 1, value: '10' }]);
+  expect(planListenerLimitChanges(onBroker, edit)).toEqual([]);
+  expect(planListenerLimitChanges(onBroker, { ...edit, value: null })).toEqual([{ brokerId: 1, value: null }]);
+  expect(planListenerLimitChanges(onCluster, { ...edit, isScopeChanged: true })).toEqual([
+    { brokerId: 1, value: '10' },
+  ]);
   const forAll = { ...edit, forAllBrokers: true, isScopeChanged: true };
-  expect(planLimitChanges(onBroker, forAll)).toEqual([
+  expect(planListenerLimitChanges(onBroker, forAll)).toEqual([
     { brokerId: null, value: '10' },
     { brokerId: 1, value: null },
   ]);
-  expect(planLimitChanges(undefined, { ...forAll, value: null })).toEqual([]);
+  expect(planListenerLimitChanges(undefined, { ...forAll, value: null })).toEqual([]);
 });

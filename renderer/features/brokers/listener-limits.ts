@@ -40,7 +40,7 @@ type LimitEdit = {
  * Returns the config changes that apply an edit to a listener's connection limit. Send them in the returned order. A
  * change whose `brokerId` is null targets the cluster-wide default.
  */
-export function planLimitChanges(current: ConfigView | undefined, edit: LimitEdit): readonly LimitChange[] {
+export function planListenerLimitChanges(current: ConfigView | undefined, edit: LimitEdit): readonly LimitChange[] {
   const { brokerId, forAllBrokers, isScopeChanged } = edit;
   const value = edit.value === null ? null : `${edit.value}`;
   const isSameValue = value === (current?.value ?? null);

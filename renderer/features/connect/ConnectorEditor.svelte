@@ -23,7 +23,7 @@
   import Switch from '../../ui/Switch.svelte';
   import ConfigFields from './ConfigFields.svelte';
   import { ConnectorDraft } from './connector-draft.svelte.ts';
-  import { LiveConnectorValidation } from './live-validation.svelte.ts';
+  import { DebouncedConnectorValidation } from './live-validation.svelte.ts';
 
   type Props = {
     /** The connector to edit, or null to create one. */
@@ -52,7 +52,7 @@
     if (existing === null) return validateConnectorName(name);
     return 'name' in draft.changes ? 'a connector cannot be renamed' : null;
   });
-  const validation = new LiveConnectorValidation(
+  const validation = new DebouncedConnectorValidation(
     () => (className === '' ? null : draft.config),
     (config) =>
       cluster.bridge.request('connect.validate', { config: { ...config, name }, existing: existing?.name ?? null }),

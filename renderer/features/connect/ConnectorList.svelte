@@ -11,7 +11,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { hasConnectorFailure, connectorsReadOnlyReason } from './connector-actions.ts';
-  import { summarizeDeadLetterTopic, findSinkConsumerGroup, findConnectKafkaCluster } from './connector-figures.ts';
+  import { summarizeDeadLetterTopic, findSinkConsumerGroup, findKafkaClusterOfWorkers } from './connector-figures.ts';
   import {
     markConnectorStateOutdated,
     connectorStateStyles,
@@ -29,7 +29,7 @@
   const clusterModel = getModel();
   const list = new PolledRequestState(() => cluster.bridge.request('connect.list', {}));
 
-  const model = $derived(findConnectKafkaCluster(clusterModel.current, list.value));
+  const model = $derived(findKafkaClusterOfWorkers(clusterModel.current, list.value));
   const connectors = $derived(
     (list.value?.connectors ?? []).map((each) => (list.refusal ? markConnectorStateOutdated(each) : each)),
   );

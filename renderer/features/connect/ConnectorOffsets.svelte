@@ -10,7 +10,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { findConnectKafkaCluster } from './connector-figures.ts';
+  import { findKafkaClusterOfWorkers } from './connector-figures.ts';
   import { listSinkOffsets } from './offset-plan.ts';
   import OffsetsDialog from './OffsetsDialog.svelte';
   import { PolledRequestState } from './polled.svelte.ts';
@@ -28,7 +28,7 @@
       ? listSinkOffsets(
           offsets,
           [...topics, ...(details.usedTopics ?? [])],
-          findConnectKafkaCluster(model.current, details),
+          findKafkaClusterOfWorkers(model.current, details),
         )
       : [],
   );

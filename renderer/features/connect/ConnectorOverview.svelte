@@ -11,7 +11,7 @@
   import DataTable from '../../ui/DataTable.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import { hasConnectorFailure } from './connector-actions.ts';
-  import { summarizeDeadLetterTopic, findSinkConsumerGroup, findConnectKafkaCluster } from './connector-figures.ts';
+  import { summarizeDeadLetterTopic, findSinkConsumerGroup, findKafkaClusterOfWorkers } from './connector-figures.ts';
   import { connectorStateStyles } from './connector-styles.ts';
 
   type Props = { details: ConnectorDetails; blocked: string | null; onrestart: (task: number) => void };
@@ -20,7 +20,7 @@
   const clusterModel = getModel();
 
   const { connector, config, traces, usedTopics } = $derived(details);
-  const model = $derived(findConnectKafkaCluster(clusterModel.current, details));
+  const model = $derived(findKafkaClusterOfWorkers(clusterModel.current, details));
   const topics = $derived([...new Set([...connector.topics, ...(usedTopics ?? [])])]);
   const group = $derived(findSinkConsumerGroup(model, connector));
   const letters = $derived(summarizeDeadLetterTopic(model, connector));

@@ -8,7 +8,7 @@
   import { getModel } from '../../state/context.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
-  import { findConnectKafkaCluster } from './connector-figures.ts';
+  import { findKafkaClusterOfWorkers } from './connector-figures.ts';
 
   type Props = {
     connect: Omit<ConnectOverview, 'connectors'> | null;
@@ -18,7 +18,7 @@
   const { connect, refusal, onretry }: Props = $props();
   const model = getModel();
   const troubled = $derived(refusal ? [] : (connect?.workers.filter(({ problem }) => problem !== null) ?? []));
-  const isOtherCluster = $derived(findConnectKafkaCluster(model.current, connect) === null);
+  const isOtherCluster = $derived(findKafkaClusterOfWorkers(model.current, connect) === null);
 </script>
 
 {#if refusal || troubled.length > 0 || isOtherCluster}

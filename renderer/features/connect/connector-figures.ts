@@ -8,7 +8,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
  * Returns `model`, or null if the Connect workers report that they use a different Kafka cluster. This keeps the page
  * from linking a connector to unrelated topics and groups that merely have the same names.
  */
-export function findConnectKafkaCluster(
+export function findKafkaClusterOfWorkers(
   model: ClusterModel,
   connect: Pick<ConnectOverview, 'kafkaClusterId'> | null,
 ): ClusterModel | null {

@@ -6,7 +6,7 @@ import { RequestState } from '../../state/loaded.svelte.ts';
 
 const debounceMs = 400;
 
-export class LiveConnectorValidation extends RequestState<ConfigValidation> {
+export class DebouncedConnectorValidation extends RequestState<ConfigValidation> {
   /**
    * The config that the latest result (`value` or `refusal`) belongs to. It starts as null, and setting it to null
    * triggers a new validation.

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { formatMeasureLabel, formatMeasureValue } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import { formatMetricLabel, formatMetricValue } from '../../../main/rehearsal/timeline/measure-words.ts';
 
   const { one, other }: { one: DrillVerdict; other: DrillVerdict } = $props();
 
@@ -19,8 +19,8 @@
       .filter((name) => (one.measures[name] ?? null) !== (other.measures[name] ?? null) && !isRedundantRow(name))
       .map((name) => ({
         name,
-        here: formatMeasureValue(name, one.measures[name] ?? null),
-        there: formatMeasureValue(name, other.measures[name] ?? null),
+        here: formatMetricValue(name, one.measures[name] ?? null),
+        there: formatMetricValue(name, other.measures[name] ?? null),
       })),
   );
 </script>
@@ -37,7 +37,7 @@
     <tbody>
       {#each rows as row (row.name)}
         <tr
-          ><th scope="row">{formatMeasureLabel(row.name)}</th><td class="end">{row.here}</td><td class="end"
+          ><th scope="row">{formatMetricLabel(row.name)}</th><td class="end">{row.here}</td><td class="end"
             >{row.there}</td
           ></tr
         >

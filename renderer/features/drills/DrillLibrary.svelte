@@ -10,7 +10,7 @@
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { drillLevelLabels, runStateLabels } from './drill-words.ts';
-  import { matchesDrill } from './drill-search.ts';
+  import { drillMatchesSearch } from './drill-search.ts';
   import { drillPreviewText } from '../../text/drill-preview.ts';
   import { containsEveryWord } from '../../text/word-search.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -44,11 +44,11 @@
   const drafts = $derived(feed.drafts.all);
   const own = $derived([...drafts.keys()].filter((name) => !drills.some((each) => each.name === name)));
   const search = $derived(router.query('q'));
-  const found = $derived(drills.filter((each) => matchesDrill(each, search)));
+  const found = $derived(drills.filter((each) => drillMatchesSearch(each, search)));
   const foundOwn = $derived(
     own.filter((file) => {
       const summary = drafts.get(file)?.summary;
-      return containsEveryWord(file, search) || (summary && matchesDrill(summary, search));
+      return containsEveryWord(file, search) || (summary && drillMatchesSearch(summary, search));
     }),
   );
   const name = $derived(

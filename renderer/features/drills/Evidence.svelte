@@ -6,8 +6,8 @@
   import { formatCount } from '../../text/format.ts';
   import {
     extractCopierMetrics,
-    formatMeasureLabel,
-    formatMeasureValue,
+    formatMetricLabel,
+    formatMetricValue,
   } from '../../../main/rehearsal/timeline/measure-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
@@ -182,8 +182,8 @@
     {#each verdict.expectations as each (each.measure)}
       <li>
         <StateGlyph shape={each.passed ? 'disc' : 'cross'} tone={each.passed ? 'muted' : 'lost'} />
-        <span>{formatMeasureLabel(each.measure)}</span>
-        <strong>{formatMeasureValue(each.measure, each.actual)}</strong>
+        <span>{formatMetricLabel(each.measure)}</span>
+        <strong>{formatMetricValue(each.measure, each.actual)}</strong>
         <span class="because">{each.passed ? 'as expected:' : 'expected'} {each.expected}</span>
       </li>
     {/each}

@@ -5,14 +5,14 @@
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import type { DrillRunRecord, DrillSummary } from '../../../main/contract/drill-views.ts';
-  import { chooseNextStep } from '../../../main/rehearsal/timeline/next-step.ts';
+  import { suggestNextDrill } from '../../../main/rehearsal/timeline/next-step.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
 
   const { run, library }: { run: DrillRunRecord; library: readonly DrillSummary[] } = $props();
   const { router } = getPage();
 
-  const next = $derived(chooseNextStep(run));
+  const next = $derived(suggestNextDrill(run));
 </script>
 
 <section aria-label="Next">

@@ -7,13 +7,13 @@
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import {
     incidentCauses,
-    formatIncidentChoice,
+    formatCauseOrRepair,
     type OnCallView,
     incidentRepairs,
   } from '../../../main/contract/incident-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatDuration } from '../../text/format.ts';
-  import { formatStopwatch, formatLogRepeatCount } from '../incidents/incident-words.ts';
+  import { formatMinutesAndSeconds, formatLogRepeatCount } from '../incidents/incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
@@ -54,10 +54,10 @@
       ...(onCall.noticedAtMs === null ? [] : [{ atMs: onCall.noticedAtMs, text: 'Report a problem' }]),
       ...onCall.diagnoses.map(({ atMs, cause, place }) => ({
         atMs,
-        text: formatIncidentChoice(incidentCauses[cause], [place]),
+        text: formatCauseOrRepair(incidentCauses[cause], [place]),
       })),
       ...onCall.repairs.map(({ atMs, repair, place, refusal }) => {
-        const text = formatIncidentChoice(incidentRepairs[repair], [place]);
+        const text = formatCauseOrRepair(incidentRepairs[repair], [place]);
         return { atMs, text: refusal === null ? text : `${text}. Failed: ${refusal}` };
       }),
     ].sort((a, b) => a.atMs - b.atMs),
@@ -78,7 +78,7 @@
 </script>
 
 <PageHead title="On call" crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
-  {#snippet facts()}<span>for {formatStopwatch(run.elapsedMs)}</span>{/snippet}
+  {#snippet facts()}<span>for {formatMinutesAndSeconds(run.elapsedMs)}</span>{/snippet}
   {#snippet actions()}
     <Button
       look="primary"
@@ -95,7 +95,7 @@
   {:else if onCall.noticedAtMs === null}Watch the clients, here or on the other screens. Something will break, if it has
     not yet.
   {:else if diagnosis === undefined}You reported a problem. Use any screen to find the cause.
-  {:else}Your diagnosis: {formatIncidentChoice(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows
+  {:else}Your diagnosis: {formatCauseOrRepair(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows
     whether it is right.{/if}
 </Narrator>
 <div class="body">

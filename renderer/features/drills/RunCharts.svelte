@@ -5,9 +5,9 @@
 <script lang="ts">
   import type { ClientOutage, DrillSample } from '../../../main/contract/drill-views.ts';
   import { epochColors } from '../../../main/rehearsal/timeline/lane-types.ts';
-  import { buildRunCharts, type RunChart } from '../../../main/rehearsal/timeline/run-charts.ts';
+  import { buildDrillCharts, type DrillChart } from '../../../main/rehearsal/timeline/run-charts.ts';
   import TimeChart, { type ChartSeries } from '../../ui/TimeChart.svelte';
-  import { sampleIndexesAt } from './samples-at.ts';
+  import { findLatestSampleIndexes } from './samples-at.ts';
   import { plotMarginLeft, plotMarginRight } from './time-axis.ts';
 
   type Props = {
@@ -18,7 +18,7 @@
      */
     gaps?: readonly ClientOutage[] | null;
     /** Selects the charts to draw. */
-    shows?: (kind: RunChart['kind']) => boolean;
+    shows?: (kind: DrillChart['kind']) => boolean;
     /** Draws the charts larger. This is set for the main chart at the top of a finished run's page. */
     isMain?: boolean;
     /** Samples of a second run to compare with. */
@@ -47,13 +47,13 @@
   let width = $state(800);
   const longer = $derived(other !== null && other.length > samples.length ? other : samples);
   const times = $derived(longer.map((sample) => sample.atMs));
-  const ownIndexes = $derived(sampleIndexesAt(times, samples));
-  const otherIndexes = $derived(sampleIndexesAt(times, other ?? []));
-  const ownCharts = $derived(buildRunCharts({ samples, gaps }));
+  const ownIndexes = $derived(findLatestSampleIndexes(times, samples));
+  const otherIndexes = $derived(findLatestSampleIndexes(times, other ?? []));
+  const ownCharts = $derived(buildDrillCharts({ samples, gaps }));
   // The compared run is drawn with dashed lines. Leave it out of the offsets chart, which already uses dashes for
   // another purpose.
   const otherCharts = $derived(
-    buildRunCharts({ samples: other ?? [], gaps: [] }).filter(({ kind }) => kind !== 'offsets'),
+    buildDrillCharts({ samples: other ?? [], gaps: [] }).filter(({ kind }) => kind !== 'offsets'),
   );
   const onlyInOther = $derived(otherCharts.filter(({ kind }) => !ownCharts.some((own) => own.kind === kind)));
   const charts = $derived(
@@ -63,7 +63,7 @@
   );
 
   /** Returns this run's lines, followed by the compared run's lines. A client has the same color in both runs. */
-  function seriesOf(chart: RunChart, compared: RunChart | undefined): ChartSeries[] {
+  function seriesOf(chart: DrillChart, compared: DrillChart | undefined): ChartSeries[] {
     const lines = [
       ...chart.lines.map((line) => ({ ...line, indexes: ownIndexes })),
       ...(compared?.lines ?? []).map((line) => {

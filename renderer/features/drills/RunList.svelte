@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { DrillRunSummary } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -19,7 +19,7 @@
       id: 'when',
       label: 'Time',
       width: 170,
-      text: (run) => formatDateTimeSeconds(run.startedWallMs),
+      text: (run) => formatDateTimeWithoutMillis(run.startedWallMs),
       sortBy: (run) => run.startedWallMs,
     },
     {

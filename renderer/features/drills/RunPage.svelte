@@ -16,9 +16,9 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { timelineInputFromRun, buildDrillTimelineLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
-  import { buildRunCharts, chooseMainChart } from '../../../main/rehearsal/timeline/run-charts.ts';
+  import { buildDrillCharts, chooseMainChart } from '../../../main/rehearsal/timeline/run-charts.ts';
   import { findOutageAt, reconstructOutages } from '../../../main/rehearsal/timeline/waterfall.ts';
-  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -77,10 +77,10 @@
   const otherLanes = $derived(other === null ? [] : buildDrillTimelineLanes(timelineInputFromRun(other)));
   const gaps = $derived(run?.verdict?.gaps ?? null);
   const mainChart = $derived(
-    run === null ? null : chooseMainChart(run.verdict, buildRunCharts({ samples: run.samples, gaps })),
+    run === null ? null : chooseMainChart(run.verdict, buildDrillCharts({ samples: run.samples, gaps })),
   );
   const nameOf = ({ title, startedWallMs }: DrillRunSummary | DrillRunRecord): string =>
-    `${title}, ${formatDateTimeSeconds(startedWallMs)}`;
+    `${title}, ${formatDateTimeWithoutMillis(startedWallMs)}`;
   const lengthMs = $derived(axisLengthMs(Math.max(run?.elapsedMs ?? 0, other?.elapsedMs ?? 0)));
   /** By default, the replay starts at the first fault, or else at the first step that is not a wait. */
   const startingStep = $derived(

@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { findLongestElectionOutage, layOutElectionPhases } from '../../../main/rehearsal/timeline/election-phases.ts';
-  import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import { describeShortenedTimeouts } from '../../../main/rehearsal/timeline/measure-words.ts';
   import { buildDrillSummaryStatistics } from '../../../main/rehearsal/timeline/verdict-figures.ts';
   import { formatDuration } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -14,7 +14,7 @@
   const { verdict }: { verdict: DrillVerdict } = $props();
 
   const outage = $derived(findLongestElectionOutage(verdict));
-  const timeouts = $derived(shortenedTimeoutsText(verdict.shortTimeouts));
+  const timeouts = $derived(describeShortenedTimeouts(verdict.shortTimeouts));
 </script>
 
 <section aria-label="Details">

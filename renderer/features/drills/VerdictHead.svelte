@@ -4,11 +4,11 @@
 -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { buildVerdictHeadline } from '../../../main/rehearsal/timeline/verdict-headline.ts';
+  import { buildDrillResultHeadline } from '../../../main/rehearsal/timeline/verdict-headline.ts';
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 
-  const { status, parts, unmet } = $derived(buildVerdictHeadline(verdict));
+  const { status, parts, unmet } = $derived(buildDrillResultHeadline(verdict));
   /**
    * The takeaway to display, which applies only to a run that passed. If the result has an `incident` report,
    * `IncidentReport` displays the takeaway instead.

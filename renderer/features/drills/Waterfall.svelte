@@ -1,7 +1,7 @@
 <!-- A waterfall chart of each client's recovery phases, from the fault to the next acknowledged record. -->
 <script lang="ts">
   import {
-    type ClientPartitionOutage,
+    type ClientObservedOutage,
     type OutagePhase,
     totalPhaseDurationMs,
     splitOutageIntoPhases,
@@ -9,7 +9,7 @@
   } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatDuration, unknownValueText } from '../../text/format.ts';
 
-  type Props = { outages: readonly ClientPartitionOutage[]; lengthMs: number; onseek: (atMs: number) => void };
+  type Props = { outages: readonly ClientObservedOutage[]; lengthMs: number; onseek: (atMs: number) => void };
   const { outages, lengthMs, onseek }: Props = $props();
 
   /** Maximum number of rows. A caption reports any that are omitted. */

@@ -9,6 +9,9 @@ type Searchable = Pick<DrillSummary, 'name' | 'title' | 'situation' | 'teaches' 
  * Whether a drill matches the search text. This also searches text that the list may not show, such as the drill's
  * explanation.
  */
-export function matchesDrill({ name, title, situation, teaches, story, tags }: Searchable, search: string): boolean {
+export function drillMatchesSearch(
+  { name, title, situation, teaches, story, tags }: Searchable,
+  search: string,
+): boolean {
   return containsEveryWord([name, title, situation ?? '', teaches, story, ...tags].join(' '), search);
 }

@@ -9,7 +9,10 @@ const ageMsMax = 300;
  * Returns the index of the latest sample at or before each time, or null if there is no recent one. Both inputs must be
  * sorted by time.
  */
-export function sampleIndexesAt(times: readonly number[], samples: readonly DrillSample[]): readonly (number | null)[] {
+export function findLatestSampleIndexes(
+  times: readonly number[],
+  samples: readonly DrillSample[],
+): readonly (number | null)[] {
   let next = 0;
   return times.map((time) => {
     while ((samples[next]?.atMs ?? Infinity) <= time) next += 1;

@@ -10,7 +10,7 @@
   import { untrack } from 'svelte';
   import { maxRetainedJournalEvents } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { type EventBurst, groupIntoBursts } from '../../state/bursts.ts';
+  import { type EventBurst, groupEventsIntoBursts } from '../../state/bursts.ts';
   import { describeEventBurst } from './burst-sentences.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
@@ -20,13 +20,13 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EventDetails from './EventDetails.svelte';
   import { formatAffectedBroker } from './event-subject.ts';
-  import { foldRoutineEvents } from './routine-folds.ts';
+  import { collapseRoutineEvents } from './routine-folds.ts';
   import { eventToneStyles } from './tone-styles.ts';
 
   const { screen } = getPage();
   const model = getModel();
 
-  const bursts = $derived(groupIntoBursts(model.current.events, screen.families).toReversed());
+  const bursts = $derived(groupEventsIntoBursts(model.current.events, screen.families).toReversed());
   const selectedIndex = $derived(
     screen.selectedEvent === null
       ? -1
@@ -40,7 +40,9 @@
    * selected row is expanded as well.
    */
   let opened = $state.raw<ReadonlySet<string>>(new Set());
-  const rows = $derived(foldRoutineEvents(bursts, readyWallMs, selected ? new Set([...opened, selected.key]) : opened));
+  const rows = $derived(
+    collapseRoutineEvents(bursts, readyWallMs, selected ? new Set([...opened, selected.key]) : opened),
+  );
 
   // Rows wrap, so their heights differ and the list cannot be virtualized. It renders the newest rows, and more as the
   // user scrolls. The browser's scroll anchoring keeps the visible rows in place when new ones are prepended.

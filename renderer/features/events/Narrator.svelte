@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { eventTimeMs } from '../../state/bursts.ts';
-  import { buildClusterHeadline } from './headline.ts';
+  import { buildClusterStatusSummary } from './headline.ts';
   import { describeLatestEvent } from './narrator.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatAge } from '../../text/format.ts';
@@ -11,7 +11,7 @@
 
   const { cluster, screen } = getPage();
   const model = getModel();
-  const headline = $derived(buildClusterHeadline(model.current, cluster.extrapolatedMs));
+  const headline = $derived(buildClusterStatusSummary(model.current, cluster.extrapolatedMs));
   const narration = $derived(describeLatestEvent(model.current.events));
   const ageMs = $derived(narration === null ? 0 : cluster.engineNowMs - eventTimeMs(narration.event));
 </script>

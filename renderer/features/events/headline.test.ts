@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { clusterStatus } from '../../state/cluster-status.ts';
-import { testPartition, buildTestClusterView } from '../../state/fixtures.test-data.ts';
-import { buildClusterHeadline } from './headline.ts';
+import { buildTestPartitionView, buildTestClusterView } from '../../state/fixtures.test-data.ts';
+import { buildClusterStatusSummary } from './headline.ts';
 
 const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
   id,
@@ -31,24 +31,24 @@ const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
 });
 const brokers = [broker(1), broker(2), broker(3)];
 const headlineOf = (changes: Partial<ClusterView> = {}, extrapolatedMs = 0) =>
-  buildClusterHeadline(buildClusterModel(buildTestClusterView({ brokers, ...changes })), extrapolatedMs);
+  buildClusterStatusSummary(buildClusterModel(buildTestClusterView({ brokers, ...changes })), extrapolatedMs);
 
 test('the cluster headline reports a healthy cluster, a killed broker and a leaderless partition', () => {
   expect(headlineOf()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });
   const killed = [broker(1, { process: 'killed' }), broker(2), broker(3)];
-  const short = [testPartition('orders', 0, { inSyncReplicas: [2, 3], leader: 2 })];
+  const short = [buildTestPartitionView('orders', 0, { inSyncReplicas: [2, 3], leader: 2 })];
   expect(headlineOf({ brokers: killed, partitions: short })).toEqual({
     sentence: 'Broker 1 is down (killed). 1 partition has fewer in-sync replicas than configured.',
     tone: 'warn',
   });
-  expect(headlineOf({ partitions: [testPartition('orders', 0, { leader: -1 })] })).toMatchObject({
+  expect(headlineOf({ partitions: [buildTestPartitionView('orders', 0, { leader: -1 })] })).toMatchObject({
     sentence: '1 partition without a leader: no reads, no writes.',
     tone: 'bad',
   });
 });
 
 test('reports a problem while writes are rejected or the workload is blocked', () => {
-  const refusing = [testPartition('orders', 0, { inSyncReplicas: [1], inSyncMin: 2 })];
+  const refusing = [buildTestPartitionView('orders', 0, { inSyncReplicas: [1], inSyncMin: 2 })];
   expect(headlineOf({ partitions: refusing })).toEqual({
     sentence: '1 partition refuses writes with acks=all: fewer replicas are in sync than min.insync.replicas.',
     tone: 'bad',

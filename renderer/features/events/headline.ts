@@ -44,7 +44,7 @@ const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
  * Builds the headline for the cluster's current state. `extrapolatedMs` is the time since the last cluster update, and
  * is added to the reported duration of a write outage.
  */
-export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number): ClusterStatusSummary {
+export function buildClusterStatusSummary(model: ClusterModel, extrapolatedMs: number): ClusterStatusSummary {
   const { facts, brokers } = model;
   if (isUnreachable(model)) return bad('No broker is responding. The page shows the last known state.');
   if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };

@@ -10,7 +10,7 @@ import {
   eventStyleOf,
   type EventTone,
 } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-import { type EventBurst, LatestFaultTracker, msSinceFault, groupIntoBursts } from '../../state/bursts.ts';
+import { type EventBurst, BrokerFaultTracker, msSinceFault, groupEventsIntoBursts } from '../../state/bursts.ts';
 
 /** Number of recent events to consider. */
 const narratedEventsMax = 400;
@@ -20,7 +20,7 @@ export type EventDescription = { readonly sentence: string; readonly event: Jour
 
 export function describeLatestEvent(events: readonly JournalEvent[]): EventDescription | null {
   const recent = events.slice(-narratedEventsMax);
-  const bursts = groupIntoBursts(recent, everyFamily);
+  const bursts = groupEventsIntoBursts(recent, everyFamily);
   const hasWeight = (weight: number) => (burst: EventBurst) => eventStyleOf(burst.events[0].entry).weight === weight;
   const burst = bursts.findLast(hasWeight(2)) ?? bursts.findLast(hasWeight(1));
   if (!burst) return null;
@@ -37,7 +37,7 @@ export function describeLatestEvent(events: readonly JournalEvent[]): EventDescr
  * there was no recent fault, or if the event is itself a fault.
  */
 function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: readonly JournalEvent[]): string {
-  const finder = new LatestFaultTracker();
+  const finder = new BrokerFaultTracker();
   let fault: JournalEvent | null = null;
   for (const earlier of recent) {
     if (earlier === event) break;

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../../main/contract/views.ts';
 import type { EventBurst } from '../../state/bursts.ts';
-import { foldRoutineEvents } from './routine-folds.ts';
+import { collapseRoutineEvents } from './routine-folds.ts';
 
 const started: JournalEntry = { kind: 'process.started', brokerId: 1, pid: 7 };
 const frozen: JournalEntry = { kind: 'process.paused', brokerId: 1, pid: 7 };
 const minor: JournalEntry = { kind: 'broker.registered', brokerId: 1, brokerEpoch: 4 };
 
 /**
- * Returns the keys of the rows that `foldRoutineEvents` builds, newest first. The event for `entries[i]` has key `i`
+ * Returns the keys of the rows that `collapseRoutineEvents` builds, newest first. The event for `entries[i]` has key `i`
  * and timestamp `i`.
  */
 function rowsOf(entries: readonly JournalEntry[], readyWallMs = -1, opened: string[] = []): string[] {
@@ -24,7 +24,7 @@ function rowsOf(entries: readonly JournalEntry[], readyWallMs = -1, opened: stri
     } as const;
     return { key: event.id, events: [event], sinceFaultMs: null };
   });
-  return foldRoutineEvents(bursts.toReversed(), readyWallMs, new Set(opened)).map(({ key }) => key);
+  return collapseRoutineEvents(bursts.toReversed(), readyWallMs, new Set(opened)).map(({ key }) => key);
 }
 
 test('collapses consecutive minor events into one row, but leaves a single minor event visible', () => {

@@ -32,7 +32,7 @@ function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolea
  * or more consecutive minor or startup bursts collapse into one row, which is expanded if `opened` contains any of
  * their keys.
  */
-export function foldRoutineEvents(
+export function collapseRoutineEvents(
   bursts: readonly EventBurst[],
   readyWallMs: number,
   opened: ReadonlySet<string>,

@@ -8,13 +8,13 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import { commonApis, listCommonErrors } from './common-errors.ts';
+  import { producerAndConsumerApis, listCommonErrors } from './common-errors.ts';
 
   const { brokerId, onclose }: { brokerId: number; onclose: () => void } = $props();
   const { cluster } = getPage();
   const model = getModel();
   const uid = $props.id();
-  const otherApis = apisWithInjectableErrors.filter((name) => !commonApis.includes(name)).sort();
+  const otherApis = apisWithInjectableErrors.filter((name) => !producerAndConsumerApis.includes(name)).sort();
 
   let api = $state('Produce');
   let code = $state('');
@@ -51,7 +51,7 @@
       {#snippet control(props)}
         <select {...props} bind:value={api}>
           <optgroup label="Producers and consumers">
-            {#each commonApis as name (name)}<option value={name}>{name}</option>{/each}
+            {#each producerAndConsumerApis as name (name)}<option value={name}>{name}</option>{/each}
           </optgroup>
           <optgroup label="Other">
             {#each otherApis as name (name)}<option value={name}>{name}</option>{/each}

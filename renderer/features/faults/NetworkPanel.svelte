@@ -16,7 +16,7 @@
   } from './network-plan.ts';
   import { buildNetworkPresets } from './network-presets.ts';
   import { plural } from '../../text/format.ts';
-  import { describeNetworkPrediction } from './network-words.ts';
+  import { describePredictedNetworkFaultEffects } from './network-words.ts';
   import Button from '../../ui/Button.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -39,7 +39,9 @@
   const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
   const conditionAt = $derived((link: NetworkLink) => getLinkConditionAfterEdits(faults, draft, link));
 
-  const predictionLines = $derived(describeNetworkPrediction(predictNetworkEffects(model.current, conditionAt)));
+  const predictionLines = $derived(
+    describePredictedNetworkFaultEffects(predictNetworkEffects(model.current, conditionAt)),
+  );
   const noFaultsPreset = {
     label: 'No network faults',
     hint: 'resets every link',

@@ -32,4 +32,4 @@ export function listCommonErrors(api: string): readonly string[] {
 }
 
 /** The APIs of producers and consumers, which the dialog lists before the others. */
-export const commonApis: readonly string[] = Object.keys(errorsByApi);
+export const producerAndConsumerApis: readonly string[] = Object.keys(errorsByApi);

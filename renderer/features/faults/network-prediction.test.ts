@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { faultFreeLink } from '../../../main/core/link-conditions.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
-import { testPartition, buildTestClusterView } from '../../state/fixtures.test-data.ts';
+import { buildTestPartitionView, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 import { predictNetworkEffects } from './network-prediction.ts';
 import { linkKey, type NetworkLinkEdits } from './network-plan.ts';
 import { buildNetworkPresets } from './network-presets.ts';
@@ -14,9 +14,9 @@ const model = buildClusterModel(
     brokers: [1, 2, 3].map(broker),
     quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [1, 2, 3].map(node) },
     partitions: [
-      testPartition('orders', 0, { leader: 1 }),
-      testPartition('orders', 1, { leader: 2 }),
-      testPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
+      buildTestPartitionView('orders', 0, { leader: 1 }),
+      buildTestPartitionView('orders', 1, { leader: 2 }),
+      buildTestPartitionView('orders', 2, { leader: 1, inSyncReplicas: [1] }),
     ],
   }),
 );
@@ -88,7 +88,7 @@ test('predicts no election when a leader is unreachable only for clients', () =>
 });
 
 test('uses each topic’s own min.insync.replicas', () => {
-  const partitions = [2, 3].map((inSyncMin) => testPartition(`minimum-${inSyncMin}`, 0, { inSyncMin }));
+  const partitions = [2, 3].map((inSyncMin) => buildTestPartitionView(`minimum-${inSyncMin}`, 0, { inSyncMin }));
   const view = buildTestClusterView({ brokers: [1, 2, 3].map(broker), quorum: model.facts.quorum, partitions });
   const prediction = predictNetworkEffects(buildClusterModel(view), ({ from }) => ({
     ...faultFreeLink,

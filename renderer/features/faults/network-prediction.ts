@@ -1,7 +1,7 @@
 // Predicts the effects of network faults before they are applied: which nodes can become the controller, which brokers
 // are fenced, and which partitions are affected.
 
-import { predictEffects } from '../../../main/contract/outage/predict-outage.ts';
+import { predictOutageEffects } from '../../../main/contract/outage/predict-outage.ts';
 import type { LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { buildOutagePredictorInput } from '../../state/outage-input.ts';
@@ -60,7 +60,7 @@ export function predictNetworkEffects(
     hasController: controller !== null,
     canReplicate: isOpen,
   };
-  predictEffects(cluster, conditions, (partition, outcome) => {
+  predictOutageEffects(cluster, conditions, (partition, outcome) => {
     // Skip partitions that already have no running leader, because the network faults are not the cause of their
     // outage.
     if (!ids.includes(partition.leader)) return;

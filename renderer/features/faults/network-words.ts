@@ -1,6 +1,6 @@
 // The texts of the network fault editor: endpoint names, link conditions and predicted effects.
 
-import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
+import { formatNetworkFaultLabel } from '../../../main/core/fault-text.ts';
 import { linkConditionToFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { PredictedNetworkFaultEffects } from './network-prediction.ts';
 import type { NetworkLink } from './network-plan.ts';
@@ -13,10 +13,10 @@ export function linkEndpointName(end: NetworkLink['from']): string {
 /** Returns the text of a link's grid cell, or an empty string if the link has no faults. */
 export function linkConditionText(link: LinkCondition): string {
   const faults = link.isCut ? [{ kind: 'cut' } as const] : linkConditionToFaults(link);
-  return faults.map(networkMatrixLabel).join(' ');
+  return faults.map(formatNetworkFaultLabel).join(' ');
 }
 
-export function describeNetworkPrediction(prediction: PredictedNetworkFaultEffects): readonly string[] {
+export function describePredictedNetworkFaultEffects(prediction: PredictedNetworkFaultEffects): readonly string[] {
   const { controllers, keepsController, fenced, moved, leaderless, belowMinInSync, stuck, unreachable, addedMs } =
     prediction;
   const lines = [

@@ -3,7 +3,7 @@
   import * as v from 'valibot';
   import { untrack } from 'svelte';
   import type { MessageGenerationPlan } from '../../../main/serde/generator/message-generator.ts';
-  import { type KeySkew, keySkews } from '../../../main/serde/generator/key-skews.ts';
+  import { type KeySkew, keyDistributions } from '../../../main/serde/generator/key-skews.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { rememberForm } from '../../state/form-memory.svelte.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
@@ -42,7 +42,7 @@
     {
       schema: v.object({
         keyCount: v.nullable(v.number()),
-        skew: v.picklist(keySkews),
+        skew: v.picklist(keyDistributions),
         perSecond: v.nullable(v.number()),
         seconds: v.nullable(v.number()),
         seed: v.string(),

@@ -1,6 +1,6 @@
 // Labels and descriptions for the key distributions of generated messages.
 
-import { hotKeyCountBySkew, hotKeyTrafficShare, type KeySkew } from '../../../main/serde/generator/key-skews.ts';
+import { hotKeyCounts, hotKeyTrafficShare, type KeySkew } from '../../../main/serde/generator/key-skews.ts';
 
 export const keySkewChoices: readonly { readonly value: KeySkew; readonly label: string }[] = [
   { value: 'even', label: 'Even' },
@@ -12,6 +12,6 @@ const share = `${hotKeyTrafficShare * 100} %`;
 
 export const keySkewDescriptions: Readonly<Record<KeySkew, string>> = {
   even: 'All keys are equally frequent.',
-  some: `${hotKeyCountBySkew.some} keys get ${share} of the messages.`,
+  some: `${hotKeyCounts.some} keys get ${share} of the messages.`,
   one: `One key gets ${share} of the messages, and so does its partition.`,
 };

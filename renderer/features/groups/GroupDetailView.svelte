@@ -17,7 +17,7 @@
   import GroupLag from './GroupLag.svelte';
   import GroupMembers from './GroupMembers.svelte';
   import GroupRebalances from './GroupRebalances.svelte';
-  import { timeToDrainText, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
+  import { formatTimeToDrain, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
   import { buildGroupHistory } from '../../../main/rehearsal/timeline/rebalances.ts';
   import ResetOffsetsDialog from './ResetOffsetsDialog.svelte';
   import UndoOffsets from './UndoOffsets.svelte';
@@ -58,7 +58,7 @@
   let sample = $state.raw<GroupMetricsSample>();
   $effect(() => cluster.bridge.subscribe('cluster.sample', ({ groups }) => (sample = groups[groupId])));
   const drain = $derived.by(() => {
-    const text = timeToDrainText(sample, group.members.length);
+    const text = formatTimeToDrain(sample, group.members.length);
     return /\d/.test(text) ? `time to drain ${text}` : text;
   });
   const history = $derived(buildGroupHistory(groupId, group.protocolType, events));

@@ -19,8 +19,8 @@
   import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
   import GroupLagHistory from './GroupLagHistory.svelte';
   import GroupLagSummary from './GroupLagSummary.svelte';
-  import { formatTimeUntilRecordDeletion, timeUntilDeletionTip, timeBehindText, timeLagTooltip } from './lag-text.ts';
-  import { GroupTimeLagPoller } from './lag-times.svelte.ts';
+  import { formatTimeUntilRecordDeletion, timeUntilDeletionTip, formatTimeBehind, timeLagTooltip } from './lag-text.ts';
+  import { TimeLagPoller } from './lag-times.svelte.ts';
 
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
@@ -39,7 +39,7 @@
       : undefined,
   );
 
-  const feed = new GroupTimeLagPoller();
+  const feed = new TimeLagPoller();
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 2000 : 5000);
   $effect(() => (isConnected ? feed.follow(cluster.bridge, () => [groupId], lagTimesIntervalMs) : undefined));
   const lagTimes = $derived(feed.byGroup.get(groupId));
@@ -178,7 +178,7 @@
       width: 104,
       align: 'end',
       tip: timeLagTooltip,
-      text: (row) => timeBehindText(timesByKey.get(row.key)),
+      text: (row) => formatTimeBehind(timesByKey.get(row.key)),
       sortBy: (row) => timesByKey.get(row.key)?.timeBehindMs ?? null,
     },
     {

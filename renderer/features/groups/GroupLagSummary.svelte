@@ -10,7 +10,7 @@
     formatTimeUntilRecordDeletion,
     timeUntilDeletionTip,
     lagStatusStyles,
-    timeBehindText,
+    formatTimeBehind,
     timeLagTooltip,
     unknownLagStatusTooltip,
   } from './lag-text.ts';
@@ -35,7 +35,7 @@
       value: lagText(group),
       note: group.totalLag === null && group.partitions.length > 0 ? 'incomplete' : undefined,
     },
-    { label: 'Time behind', value: timeBehindText(times), tip: timeLagTooltip },
+    { label: 'Time behind', value: formatTimeBehind(times), tip: timeLagTooltip },
     {
       label: 'Time until deletion',
       value: formatTimeUntilRecordDeletion(times),

@@ -13,15 +13,15 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { timeToDrainText, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
+  import { formatTimeToDrain, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
   import {
     lagStatusStyles,
     lagStatusSortRank,
-    timeBehindText,
+    formatTimeBehind,
     timeLagTooltip,
     unknownLagStatusTooltip,
   } from './lag-text.ts';
-  import { GroupTimeLagPoller } from './lag-times.svelte.ts';
+  import { TimeLagPoller } from './lag-times.svelte.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
   const { cluster, router } = getPage();
@@ -36,7 +36,7 @@
   const perSecond = (value: number | null | undefined): string =>
     typeof value === 'number' ? formatRate(value) : unknownValueText;
 
-  const feed = new GroupTimeLagPoller();
+  const feed = new TimeLagPoller();
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 3000 : 15_000);
   /**
    * Returns the ids of the listed groups that have the most lag. "Time behind" is measured only for these groups,
@@ -135,7 +135,7 @@
       width: 104,
       align: 'end',
       tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag`,
-      text: (group) => (group.totalLag === 0 ? '0 s' : timeBehindText(feed.byGroup.get(group.groupId))),
+      text: (group) => (group.totalLag === 0 ? '0 s' : formatTimeBehind(feed.byGroup.get(group.groupId))),
       sortBy: (group) => (group.totalLag === 0 ? 0 : (feed.byGroup.get(group.groupId)?.timeBehindMs ?? null)),
     },
     {
@@ -163,7 +163,7 @@
       width: 120,
       align: 'end',
       tip: 'Lag right after a commit, divided by (consume rate − produce rate); estimated',
-      text: (group) => timeToDrainText(sampleOf(group), group.members.length),
+      text: (group) => formatTimeToDrain(sampleOf(group), group.members.length),
       sortBy: (group) => sampleOf(group)?.timeToDrainMs ?? null,
     },
     {

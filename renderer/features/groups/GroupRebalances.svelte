@@ -10,7 +10,7 @@
   import SplitPane from '../../ui/SplitPane.svelte';
   import {
     type GroupHistory,
-    longestUnownedMs,
+    longestPartitionUnassignedMs,
     movedPartitionCount,
     type Rebalance,
   } from '../../../main/rehearsal/timeline/rebalances.ts';
@@ -29,7 +29,7 @@
     return [joinedText, removed.length === 0 ? '' : `−${removed.length}`].filter(Boolean).join(' ') || unknownValueText;
   }
   function gapText(row: Rebalance): string {
-    const longest = longestUnownedMs(row);
+    const longest = longestPartitionUnassignedMs(row);
     return longest === null ? unknownValueText : formatDuration(longest);
   }
 </script>

@@ -1,6 +1,6 @@
 <!-- The timeline of one rebalance: the partitions that each member held over time, and those that were unassigned. -->
 <script lang="ts">
-  import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
+  import { formatPartitionsByTopic } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import { formatTimeOfDayWithMillis, formatDuration, plural } from '../../text/format.ts';
   import {
     diagramTimeAxis,
@@ -9,8 +9,8 @@
     type RebalanceDiagram,
   } from '../../../main/rehearsal/timeline/rebalance-diagram.ts';
   import type {
-    OwnershipSpan,
-    MemberOwnershipHistory,
+    PartitionOwnershipSpan,
+    MemberAssignmentHistory,
     Rebalance,
   } from '../../../main/rehearsal/timeline/rebalances.ts';
 
@@ -36,9 +36,9 @@
     return percent < 9 ? `${count}` : plural(count, 'partition');
   }
 
-  function tipOf(lane: MemberOwnershipHistory, holding: OwnershipSpan): string {
+  function tipOf(lane: MemberAssignmentHistory, holding: PartitionOwnershipSpan): string {
     const until = holding.toMs === null ? 'still' : `until ${formatTimeOfDayWithMillis(holding.toMs)}`;
-    return `${lane.name} held ${plural(holding.count, 'partition')}: ${partitionsText(holding.partitions)}\nfrom ${formatTimeOfDayWithMillis(holding.fromMs)} ${until}, epoch ${holding.epoch}`;
+    return `${lane.name} held ${plural(holding.count, 'partition')}: ${formatPartitionsByTopic(holding.partitions)}\nfrom ${formatTimeOfDayWithMillis(holding.fromMs)} ${until}, epoch ${holding.epoch}`;
   }
 </script>
 
@@ -69,7 +69,8 @@
                 0.3,
                 axis.percentOf(holding.toMs ?? picture.toMs) - axis.percentOf(holding.fromMs),
               )}%"
-              data-tip={tipOf(lane, holding)}><span class="truncate">{partitionsText(holding.partitions)}</span></span
+              data-tip={tipOf(lane, holding)}
+              ><span class="truncate">{formatPartitionsByTopic(holding.partitions)}</span></span
             >
           {/each}
           {#if isWithinTimeRange(picture, lane.joinedMs)}<span

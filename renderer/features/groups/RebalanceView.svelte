@@ -8,24 +8,24 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import RebalanceLanes from './RebalanceLanes.svelte';
-  import { rebalanceKinds } from '../../../main/rehearsal/timeline/rebalance-kinds.ts';
+  import { rebalanceProtocolDescriptions } from '../../../main/rehearsal/timeline/rebalance-kinds.ts';
   import { layOutRebalanceDiagram } from '../../../main/rehearsal/timeline/rebalance-diagram.ts';
   import {
-    longestUnownedMs,
-    type MemberOwnershipHistory,
+    longestPartitionUnassignedMs,
+    type MemberAssignmentHistory,
     movedPartitionCount,
     type PartitionMove,
     type Rebalance,
   } from '../../../main/rehearsal/timeline/rebalances.ts';
 
-  type Props = { rebalance: Rebalance; lanes: readonly MemberOwnershipHistory[] };
+  type Props = { rebalance: Rebalance; lanes: readonly MemberAssignmentHistory[] };
   const { rebalance, lanes }: Props = $props();
   const { router } = getPage();
   const model = getModel();
   const picture = $derived(layOutRebalanceDiagram(rebalance, lanes, model.current.facts.wallMs));
   const names = $derived(new Map(lanes.map((lane) => [lane.memberId, lane.name])));
-  const kind = $derived(rebalance.kind === null ? null : rebalanceKinds[rebalance.kind]);
-  const longest = $derived(longestUnownedMs(rebalance));
+  const kind = $derived(rebalance.kind === null ? null : rebalanceProtocolDescriptions[rebalance.kind]);
+  const longest = $derived(longestPartitionUnassignedMs(rebalance));
   const nameOf = (memberId: string | null): string =>
     memberId === null ? 'unassigned' : (names.get(memberId) ?? memberId);
   let sort = $state<TableSortOrder | null>({ column: 'partition', descending: false });

@@ -5,7 +5,7 @@
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatDateTimeInput } from '../../text/date-time.ts';
+  import { formatForDateTimeInput } from '../../text/date-time.ts';
   import { parseDateTimeInput, timeZoneLabel } from '../../text/time-zone.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import { compareNames } from '../../text/name-order.ts';
@@ -38,7 +38,7 @@
   let amount = $state(-100);
   let offset = $state(0);
   const anHourAgoMs = Date.now() - 3_600_000;
-  let at = $derived(formatDateTimeInput(anHourAgoMs));
+  let at = $derived(formatForDateTimeInput(anHourAgoMs));
   let minutes = $state(10);
   let topic = $state('');
   let partitions = $state('');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { timeToDrainText, groupTypeBadge, lagText } from './group-rows.ts';
+import { formatTimeToDrain, groupTypeBadge, lagText } from './group-rows.ts';
 
 it('groupTypeBadge labels share and connect groups, but not plain consumer groups', () => {
   expect(groupTypeBadge('consumer')).toBeNull();
@@ -19,11 +19,11 @@ it('lagText shows a lower bound when the lag of some partitions is unknown', () 
 
 it('timeToDrainText estimates a time only if the group is catching up', () => {
   const sample = { lag: 900, consumedPerSecond: 200, producedPerSecond: 100, timeToDrainMs: 9_000, partitionLags: {} };
-  expect(timeToDrainText(sample, 1)).toBe('≈ 9.0 s');
-  expect(timeToDrainText({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('not draining');
-  expect(timeToDrainText({ ...sample, timeToDrainMs: 0 }, 1)).toBe('< 1 s');
+  expect(formatTimeToDrain(sample, 1)).toBe('≈ 9.0 s');
+  expect(formatTimeToDrain({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('not draining');
+  expect(formatTimeToDrain({ ...sample, timeToDrainMs: 0 }, 1)).toBe('< 1 s');
   // A group can have lag but no consumers, for example after an offset reset.
-  expect(timeToDrainText({ ...sample, consumedPerSecond: 0, timeToDrainMs: null }, 0)).toBe('no consumers');
-  expect(timeToDrainText({ ...sample, lag: 0, consumedPerSecond: 0, timeToDrainMs: 0 }, 0)).toBe('—');
-  expect(timeToDrainText({ ...sample, lag: null }, 1)).toBe('—');
+  expect(formatTimeToDrain({ ...sample, consumedPerSecond: 0, timeToDrainMs: null }, 0)).toBe('no consumers');
+  expect(formatTimeToDrain({ ...sample, lag: 0, consumedPerSecond: 0, timeToDrainMs: 0 }, 0)).toBe('—');
+  expect(formatTimeToDrain({ ...sample, lag: null }, 1)).toBe('—');
 });

@@ -56,7 +56,7 @@ export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions'>): stri
 }
 
 /** Formats the estimated time until the lag reaches zero at the recent rates. */
-export function timeToDrainText(sample: GroupMetricsSample | undefined, members: number): string {
+export function formatTimeToDrain(sample: GroupMetricsSample | undefined, members: number): string {
   if (sample === undefined || sample.lag === null) return unknownValueText;
   if (members === 0 && (sample.consumedPerSecond ?? 0) === 0)
     return sample.lag === 0 ? unknownValueText : 'no consumers';

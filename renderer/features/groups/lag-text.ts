@@ -49,7 +49,7 @@ export function lagStatusSortRank(status: GroupStatus | null = null): number | n
 
 const ageText = (ms: number): string => (ms === 0 ? '0 s' : ms < 1000 ? '< 1 s' : formatDuration(ms));
 
-export function timeBehindText(times: GroupLagTimes | PartitionLagTimes | undefined): string {
+export function formatTimeBehind(times: GroupLagTimes | PartitionLagTimes | undefined): string {
   if (times === undefined || times.timeBehindMs === null) return unknownValueText;
   if (!('isPartial' in times) || !times.isPartial) return ageText(times.timeBehindMs);
   return times.timeBehindMs < 1000 ? unknownValueText : `≥ ${ageText(times.timeBehindMs)}`;

@@ -4,7 +4,7 @@ import type { EngineTransport, ErrorResponse } from '../../../main/contract/cont
 import type { GroupLagTimes } from '../../../main/contract/lag-views.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
 
-export class GroupTimeLagPoller {
+export class TimeLagPoller {
   byGroup = $state.raw<ReadonlyMap<string, GroupLagTimes>>(new Map());
   refusal = $state.raw<ErrorResponse | null>(null);
 

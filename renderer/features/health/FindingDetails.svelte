@@ -1,9 +1,9 @@
 <!-- Shows one finding of the health check, with its consequences, the suggested fix and the affected resources. -->
 <script lang="ts">
-  import { healthCheckNames, type Finding } from '../../../main/contract/findings.ts';
+  import { healthCheckNames, type HealthFinding } from '../../../main/contract/findings.ts';
   import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
   import { explainWhyRehearsalUnavailable } from '../../../main/contract/rehearsal-views.ts';
-  import { targetName } from '../../../main/rehearsal/timeline/check-words.ts';
+  import { describeOutageTarget } from '../../../main/rehearsal/timeline/check-words.ts';
   import { getPage } from '../../state/context.ts';
   import { formatList } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -11,11 +11,11 @@
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import FindingFix from './FindingFix.svelte';
   import { healthSeverityStyles } from './health-styles.ts';
-  import { listAffectedByFinding } from './subjects.ts';
+  import { listResourcesAffectedByFinding } from './subjects.ts';
   import SubjectTable from './SubjectTable.svelte';
   import { formatOutageTargetsParameter } from './what-if-address.ts';
 
-  const { finding }: { finding: Finding } = $props();
+  const { finding }: { finding: HealthFinding } = $props();
   const { router } = getPage();
 
   const level = $derived(healthSeverityStyles[finding.level]);
@@ -44,7 +44,7 @@
           size="small"
           onclick={() => router.go('health', [], { tab: 'what-if', without: formatOutageTargetsParameter(targets) })}
         >
-          Show the impact of losing {formatList(targets.map(targetName))}
+          Show the impact of losing {formatList(targets.map(describeOutageTarget))}
         </Button>
         <RehearseButton subject={{ findingId: finding.id }} />
       </div>
@@ -53,7 +53,7 @@
     {/if}
     <FindingFix {finding} />
   </div>
-  <SubjectTable lists={listAffectedByFinding(finding)} />
+  <SubjectTable lists={listResourcesAffectedByFinding(finding)} />
 </article>
 
 <style>

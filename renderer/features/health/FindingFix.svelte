@@ -3,16 +3,16 @@
   that apply the fix.
 -->
 <script lang="ts">
-  import type { Finding } from '../../../main/contract/findings.ts';
+  import type { HealthFinding } from '../../../main/contract/findings.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import HangingDialog from '../transactions/HangingDialog.svelte';
-  import { reassignmentForFix, buildFixScript, buildTopicConfigLinks } from './fix-steps.ts';
+  import { findSuggestedReassignment, buildFixScript, buildTopicConfigLinks } from './fix-steps.ts';
 
-  const { finding }: { finding: Finding } = $props();
+  const { finding }: { finding: HealthFinding } = $props();
   const { router, screen } = getPage();
   const model = getModel();
   const shownLinesMax = 50;
@@ -26,7 +26,7 @@
       .map((line) => (line.length > shownCharactersPerLineMax ? `${line.slice(0, shownCharactersPerLineMax)}…` : line))
       .join('\n'),
   );
-  const reassignment = $derived(reassignmentForFix(finding));
+  const reassignment = $derived(findSuggestedReassignment(finding));
   const abortsTransaction = $derived(finding.fix.actions.some(({ kind }) => kind === 'abort-transaction'));
   const pages = $derived(buildTopicConfigLinks(finding));
   const settingItems = $derived(

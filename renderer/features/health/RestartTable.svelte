@@ -5,7 +5,11 @@
 <script lang="ts">
   import type { OutageTableRow } from '../../../main/contract/outage/outage-table.ts';
   import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
-  import { describeOutageRowNotes, targetName, verdictLabels } from '../../../main/rehearsal/timeline/check-words.ts';
+  import {
+    describeOutageSideEffects,
+    describeOutageTarget,
+    outageVerdictLabels,
+  } from '../../../main/rehearsal/timeline/check-words.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
@@ -36,18 +40,18 @@
     sortBy: (row) => row[id],
   });
   const columns: readonly Column<OutageTableRow>[] = [
-    { id: 'target', label: 'Without', width: 96, text: ({ target }) => targetName(target) },
+    { id: 'target', label: 'Without', width: 96, text: ({ target }) => describeOutageTarget(target) },
     { id: 'verdict', label: 'Restart', width: 116, cell: verdictCell, sortBy: ({ verdict }) => verdict },
     count('offline', 'Offline', 68, 'Partitions that would go offline'),
     count('writesRefused', 'Writes fail', 84, 'Partitions that would fail writes with acks=all'),
     count('groupsStopped', 'Groups stop', 96, 'Groups that would stop'),
-    { id: 'notes', label: 'Other effects', width: 100, grow: true, quiet: true, text: describeOutageRowNotes },
+    { id: 'notes', label: 'Other effects', width: 100, grow: true, quiet: true, text: describeOutageSideEffects },
   ];
 </script>
 
 {#snippet verdictCell({ verdict }: OutageTableRow)}
   {@const { shape, tone } = restartSafetyIcons[verdict]}
-  <span class="verdict"><StateGlyph {shape} {tone} size={10} />{verdictLabels[verdict]}</span>
+  <span class="verdict"><StateGlyph {shape} {tone} size={10} />{outageVerdictLabels[verdict]}</span>
 {/snippet}
 
 <PanelHead

@@ -5,9 +5,9 @@
 <script lang="ts">
   import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
   import { toClusterBeforeOutage } from '../../../main/contract/outage/from-shape.ts';
-  import { predictEachOutage } from '../../../main/contract/outage/outage-table.ts';
-  import { brokersOfTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
-  import { targetName } from '../../../main/rehearsal/timeline/check-words.ts';
+  import { buildOutageTable } from '../../../main/contract/outage/outage-table.ts';
+  import { findBrokersInOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+  import { describeOutageTarget } from '../../../main/rehearsal/timeline/check-words.ts';
   import { getPage } from '../../state/context.ts';
   import { formatList } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -22,13 +22,13 @@
   const { router } = getPage();
 
   const cluster = $derived(toClusterBeforeOutage(shape));
-  const rows = $derived(predictEachOutage(cluster));
+  const rows = $derived(buildOutageTable(cluster));
   const without = $derived(router.query('without'));
   const parsedTargets = $derived(parseOutageTargetsParameter(without));
-  const exists = (target: OutageTarget): boolean => brokersOfTarget(cluster.brokers, target).length > 0;
+  const exists = (target: OutageTarget): boolean => findBrokersInOutageTarget(cluster.brokers, target).length > 0;
   const targets = $derived(parsedTargets.targets.filter(exists));
   const missing = $derived([
-    ...parsedTargets.targets.filter((target) => !exists(target)).map(targetName),
+    ...parsedTargets.targets.filter((target) => !exists(target)).map(describeOutageTarget),
     ...parsedTargets.malformed.map((text) => `“${text}”`),
   ]);
   let resultWidth = $state(520);

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
-import { clusterShape, buildTestGroup, buildTestTopic } from '../../../main/contract/cluster-shape.test-kit.ts';
+import {
+  buildTestClusterShape,
+  buildTestGroup,
+  buildTestTopic,
+} from '../../../main/contract/cluster-shape.test-kit.ts';
 import { toClusterBeforeOutage } from '../../../main/contract/outage/from-shape.ts';
 import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
 import { predictOutage } from '../../../main/contract/outage/predict-outage.ts';
 import type { PartitionView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
-import { buildTestClusterView, testPartition } from '../../state/fixtures.test-data.ts';
+import { buildTestClusterView, buildTestPartitionView } from '../../state/fixtures.test-data.ts';
 import { replicationFingerprint } from './fingerprint.ts';
 import { buildFixScript } from './fix-steps.ts';
 import { listResourcesAffectedByOutage, routeForAffectedItem } from './subjects.ts';
@@ -24,14 +28,16 @@ test('outage targets round-trip through the URL, including rack names with comma
 
 test('the hash of the replication state changes with the ISR or min.insync.replicas, but not with offsets', () => {
   const of = (changes: Partial<PartitionView>): number =>
-    replicationFingerprint(buildClusterModel(buildTestClusterView({ partitions: [testPartition('t', 0, changes)] })));
+    replicationFingerprint(
+      buildClusterModel(buildTestClusterView({ partitions: [buildTestPartitionView('t', 0, changes)] })),
+    );
   expect(of({ highWatermark: 7 })).toBe(of({}));
   expect(new Set([of({}), of({ inSyncReplicas: [1, 2] }), of({ inSyncMin: 3 })]).size).toBe(3);
 });
 
 test('listAffectedByOutage lists the affected partitions and groups, and marks the ones that were already failing', () => {
   const topic = buildTestTopic('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
-  const shape = clusterShape({ topics: [topic], groups: [buildTestGroup('billing', [topic])] });
+  const shape = buildTestClusterShape({ topics: [topic], groups: [buildTestGroup('billing', [topic])] });
   const rows = listResourcesAffectedByOutage(
     predictOutage(toClusterBeforeOutage(shape), [{ kind: 'broker', id: 1 }]),
   ).flatMap((list) => list.rows);

@@ -4,7 +4,7 @@
 -->
 <script lang="ts" generics="Kind extends string">
   import type { IncidentTargetKind, IncidentTargets } from '../../../main/contract/incident-views.ts';
-  import { formatBrokerTopicOrClient } from './incident-words.ts';
+  import { formatIncidentTarget } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
 
@@ -43,8 +43,7 @@
     <Field label={where} wide>
       {#snippet control(props)}<select {...props} disabled={disabled || at === null} bind:value={place}>
           <option value="">Choose …</option>
-          {#if at !== null}{#each fitting as each (each)}<option value={each}
-                >{formatBrokerTopicOrClient(at, each)}</option
+          {#if at !== null}{#each fitting as each (each)}<option value={each}>{formatIncidentTarget(at, each)}</option
               >{/each}{/if}
         </select>{/snippet}
     </Field>

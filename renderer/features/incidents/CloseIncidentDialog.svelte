@@ -3,7 +3,7 @@
   undone.
 -->
 <script lang="ts">
-  import { formatIncidentChoice, incidentCauses, type OnCallView } from '../../../main/contract/incident-views.ts';
+  import { formatCauseOrRepair, incidentCauses, type OnCallView } from '../../../main/contract/incident-views.ts';
   import { getPage } from '../../state/context.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -26,7 +26,7 @@
       {#if diagnosis === undefined}
         <p><b>You have not submitted a diagnosis</b>, so the cause will count as not found.</p>
       {:else}
-        <p>Your diagnosis: <b>{formatIncidentChoice(incidentCauses[diagnosis.cause], [diagnosis.place])}</b>.</p>
+        <p>Your diagnosis: <b>{formatCauseOrRepair(incidentCauses[diagnosis.cause], [diagnosis.place])}</b>.</p>
       {/if}
       <p>A fix that you have already made gets time to take effect.</p>
     </div>

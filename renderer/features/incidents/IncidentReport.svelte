@@ -3,8 +3,8 @@
   and fix the problem, and explains the cause and its symptoms.
 -->
 <script lang="ts">
-  import { incidentCauses, formatIncidentChoice, type IncidentReport } from '../../../main/contract/incident-views.ts';
-  import { incidentLessonText } from '../../../main/rehearsal/timeline/incident-lesson.ts';
+  import { incidentCauses, formatCauseOrRepair, type IncidentReport } from '../../../main/contract/incident-views.ts';
+  import { formatIncidentFeedback } from '../../../main/rehearsal/timeline/incident-lesson.ts';
   import {
     buildIncidentSummaryStatistics,
     timeSinceFailureText,
@@ -16,7 +16,7 @@
 
   const { onCall } = $derived(report);
   const lastDiagnosis = $derived(onCall?.diagnoses.at(-1));
-  const lesson = $derived(incidentLessonText(report));
+  const lesson = $derived(formatIncidentFeedback(report));
 </script>
 
 <section aria-label="Incident summary">
@@ -25,7 +25,7 @@
     <div>
       {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
       {#if lastDiagnosis !== undefined && onCall?.diagnosedAtMs === null}
-        <p>Your diagnosis: {formatIncidentChoice(incidentCauses[lastDiagnosis.cause], [lastDiagnosis.place])}.</p>
+        <p>Your diagnosis: {formatCauseOrRepair(incidentCauses[lastDiagnosis.cause], [lastDiagnosis.place])}.</p>
       {/if}
       <p class="why"><b>Cause</b> {report.why}</p>
       <p class="why"><b>Fix</b> {report.cure}</p>

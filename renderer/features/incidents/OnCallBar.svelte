@@ -5,7 +5,7 @@
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';
   import { getPage } from '../../state/context.ts';
-  import { formatStopwatch } from './incident-words.ts';
+  import { formatMinutesAndSeconds } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
 
   const { actions, drills, router } = getPage();
@@ -16,7 +16,7 @@
 {#if onCall !== null && !isHere}
   <section class="bar" aria-label="On call">
     <Phone size={14} />
-    <p><b>On call</b> for {formatStopwatch(drills.run?.elapsedMs ?? 0)}</p>
+    <p><b>On call</b> for {formatMinutesAndSeconds(drills.run?.elapsedMs ?? 0)}</p>
     {#if onCall.noticedAtMs === null}
       <Button size="small" onclick={() => void actions.notice()}>Something is wrong</Button>
     {/if}

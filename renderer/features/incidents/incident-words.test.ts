@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatStopwatch, formatLogRepeatCount } from './incident-words.ts';
+import { formatMinutesAndSeconds, formatLogRepeatCount } from './incident-words.ts';
 
 test('logRepetitionText indicates whether a repeated log line is still recurring', () => {
   const mark = {
@@ -12,5 +12,5 @@ test('logRepetitionText indicates whether a repeated log line is still recurring
   } as const;
   expect(formatLogRepeatCount(mark, 9500)).toBe('1,200 times, ongoing');
   expect(formatLogRepeatCount(mark, 60_000)).toBe('1,200 times, for 8.0 s');
-  expect(formatStopwatch(247_900)).toBe('4:07');
+  expect(formatMinutesAndSeconds(247_900)).toBe('4:07');
 });

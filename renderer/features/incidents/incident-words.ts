@@ -8,12 +8,12 @@ import { formatCount, formatDuration } from '../../text/format.ts';
 export const difficultyLabels = { first: 'Easy', basic: 'Medium', advanced: 'Hard' } as const;
 
 /** Formats an incident target. Brokers become `broker 2`; topics and clients are shown by name. */
-export function formatBrokerTopicOrClient(kind: IncidentTargetKind, place: string): string {
+export function formatIncidentTarget(kind: IncidentTargetKind, place: string): string {
   return kind === 'broker' ? `broker ${place}` : place;
 }
 
 /** Formats elapsed time like a stopwatch, as `4:07`. Whole seconds keep it readable while it runs. */
-export function formatStopwatch(ms: number): string {
+export function formatMinutesAndSeconds(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }

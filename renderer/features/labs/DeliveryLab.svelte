@@ -7,13 +7,13 @@
   import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import {
-    consumerVariants,
+    deliveryLabConsumers,
     generateDeliverySemanticsDrill,
     deliveryDrillName,
-    type DeliveryFault,
+    type DeliveryLabFault,
     deliveryFaults,
-    type DeliveryClientConfig,
-    producerVariants,
+    type DeliveryLabClient,
+    deliveryLabProducers,
   } from '../../../main/rehearsal/labs/models/delivery-lab.ts';
   import type { DrillRunSummary, LedgerCounts } from '../../../main/contract/drill-views.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
@@ -32,7 +32,7 @@
   const runs = new RequestState<readonly DrillRunSummary[]>();
 
   const running = $derived(feed.isRunning ? feed.run : null);
-  let waiting = $state.raw<readonly DeliveryFault[]>([]);
+  let waiting = $state.raw<readonly DeliveryLabFault[]>([]);
   let starting = $state(false);
   /** Whether a drill is running, starting or queued. */
   const busy = $derived(running !== null || starting || waiting.length > 0);
@@ -44,9 +44,9 @@
       deliveryFaults.map(({ name }) => [name, runs.value?.find(({ drill }) => drill === deliveryDrillName(name))]),
     ),
   );
-  const ledgerOf = ({ name }: DeliveryFault, { client }: DeliveryClientConfig): LedgerCounts | undefined =>
+  const ledgerOf = ({ name }: DeliveryLabFault, { client }: DeliveryLabClient): LedgerCounts | undefined =>
     newest.get(name)?.ledgers.find((each) => each.client === client);
-  const isRunning = ({ name }: DeliveryFault): boolean => running?.drill === deliveryDrillName(name);
+  const isRunning = ({ name }: DeliveryLabFault): boolean => running?.drill === deliveryDrillName(name);
 
   $effect(() => {
     // Faults are tested one at a time. When no test is running, reload the results and start the next one in `waiting`.
@@ -58,7 +58,7 @@
     void start(next);
   });
 
-  async function start(fault: DeliveryFault): Promise<void> {
+  async function start(fault: DeliveryLabFault): Promise<void> {
     refusal = null;
     starting = true;
     try {
@@ -83,7 +83,7 @@
   const cell = $derived(router.query('cell').split('/'));
   const chosenFault = $derived(deliveryFaults.find(({ name }) => name === cell[0]));
   const chosenClientConfig = $derived(
-    [...producerVariants, ...consumerVariants].find(({ client }) => client === cell[1]),
+    [...deliveryLabProducers, ...deliveryLabConsumers].find(({ client }) => client === cell[1]),
   );
   const chosenRun = $derived(chosenFault ? newest.get(chosenFault.name) : undefined);
 </script>
@@ -96,7 +96,7 @@
   {/if}
 {/snippet}
 
-{#snippet rows(variants: readonly DeliveryClientConfig[], what: string)}
+{#snippet rows(variants: readonly DeliveryLabClient[], what: string)}
   <tbody>
     <tr class="part"><th scope="rowgroup" colspan={deliveryFaults.length + 1}>{what}</th></tr>
     {#each variants as variant (variant.client)}
@@ -157,8 +157,8 @@
           {/each}
         </tr>
       </thead>
-      {@render rows(producerVariants, 'Producers: four writing to one partition at once')}
-      {@render rows(consumerVariants, 'Consumers: read a record, write a copy, commit the offset')}
+      {@render rows(deliveryLabProducers, 'Producers: four writing to one partition at once')}
+      {@render rows(deliveryLabConsumers, 'Consumers: read a record, write a copy, commit the offset')}
     </table>
   </div>
 {/snippet}

@@ -8,7 +8,7 @@
   import {
     flowDiagramViewBoxWidth,
     type FlowDiagramData,
-    type FlowDiagramConsumerOrBroker,
+    type ConsumerOrBrokerNode,
     type PartitionLoadRow,
     layOutFlowDiagram,
     bandwidthSaturationThreshold,
@@ -51,7 +51,7 @@
   const overloadedAbove = $derived(isLive ? (isOfBrokers ? bandwidthSaturationThreshold : 0.97) : 1);
   const toneOf = (busyShare: number): string =>
     busyShare > overloadedAbove ? 'lost' : busyShare > 0.8 ? 'degraded' : 'ok';
-  function blockTipOf({ name, busyShare, perSecond }: FlowDiagramConsumerOrBroker): string {
+  function blockTipOf({ name, busyShare, perSecond }: ConsumerOrBrokerNode): string {
     const capacity = isOfBrokers ? 'bandwidth' : 'time';
     const share =
       busyShare === null

@@ -4,16 +4,21 @@
 -->
 <script lang="ts">
   import {
-    computeKeyLoad,
+    computeKeyLoadDistribution,
     findPartitionsForKey,
     findRequiredConsumerCount,
   } from '../../../main/rehearsal/labs/models/key-load.ts';
-  import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
+  import { listKeysByTraffic } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { suggestMoreConsumers, describeKeySkewFixDrawbacks } from './lab-sentences.ts';
+  import { suggestMoreConsumers, describeDrawbacksOfSkewFix } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KeyLookup from './KeyLookup.svelte';
-  import { keySkewParameterRanges, readProposedKeySkewFix, readKeySkewSetup, usableBrokerIds } from './key-setup.ts';
+  import {
+    keySkewParameterRanges,
+    readProposedKeySkewFix,
+    readKeySkewSetup,
+    chooseBrokersForKeySkew,
+  } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import LoadPane from './LoadPane.svelte';
   import NumberField from './NumberField.svelte';
@@ -24,17 +29,17 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const model = getModel();
-  // `usableBrokerIds` returns a new array after every cluster update. Its JSON text changes only when the ids do, which
+  // `chooseBrokersForKeySkew` returns a new array after every cluster update. Its JSON text changes only when the ids do, which
   // avoids needless recomputation.
-  const brokerIdsText = $derived(JSON.stringify(usableBrokerIds(model.current)));
+  const brokerIdsText = $derived(JSON.stringify(chooseBrokersForKeySkew(model.current)));
   const setup = $derived(readKeySkewSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
   const streamText = $derived(JSON.stringify(setup.stream));
   // Svelte compares strings by value, so going through `streamText` rehashes the keys only when the key distribution
   // changes.
-  const keys = $derived(expandKeyDistribution(JSON.parse(streamText) as typeof setup.stream));
+  const keys = $derived(listKeysByTraffic(JSON.parse(streamText) as typeof setup.stream));
   const fixedLayout = $derived(readProposedKeySkewFix(query, setup.layout));
-  const before = $derived(computeKeyLoad(setup, keys));
-  const after = $derived(computeKeyLoad(setup, keys, fixedLayout));
+  const before = $derived(computeKeyLoadDistribution(setup, keys));
+  const after = $derived(computeKeyLoadDistribution(setup, keys, fixedLayout));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
    * A suggestion to add consumers, which keeps each key's records in order. It is offered when the proposed fix splits
@@ -89,7 +94,7 @@
       {most}
       {room}
       marked={markedIn(fixedLayout)}
-      price={describeKeySkewFixDrawbacks(setup, keys, fixedLayout)}
+      price={describeDrawbacksOfSkewFix(setup, keys, fixedLayout)}
       {cheaper}
       {onkey}
     >

@@ -13,7 +13,7 @@
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { isHotBrokerCase, readKeySkewSetup, usableBrokerIds } from './key-setup.ts';
+  import { isHotBrokerScenario, readKeySkewSetup, chooseBrokersForKeySkew } from './key-setup.ts';
   import KeySkewLab from './KeySkewLab.svelte';
   import KeySkewRun from './KeySkewRun.svelte';
   import LabFrame from './LabFrame.svelte';
@@ -44,7 +44,9 @@
     }
   }
   const watch = (): void => router.go('labs', ['keys', 'run'], router.route.query);
-  const setup = $derived(readKeySkewSetup((name) => router.query(name), kept.keyList, usableBrokerIds(model.current)));
+  const setup = $derived(
+    readKeySkewSetup((name) => router.query(name), kept.keyList, chooseBrokersForKeySkew(model.current)),
+  );
   const hasKeys = $derived(setup.stream.kind !== 'list' || setup.stream.list.length > 0);
   async function run(): Promise<void> {
     if (await awaitRequest(cluster.bridge.request('labs.runKeys', setup))) watch();
@@ -53,7 +55,7 @@
 
 {#snippet actions()}
   {#if !showsRun || feed.run === null}
-    {@const isHotBroker = isHotBrokerCase((name) => router.query(name))}
+    {@const isHotBroker = isHotBrokerScenario((name) => router.query(name))}
     {#if isHotBroker}<NumberField label="Broker bandwidth, KB/s" name="link" />{/if}
     <Segmented
       label="Bottleneck"

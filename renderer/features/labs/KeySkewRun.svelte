@@ -4,8 +4,12 @@
 -->
 <script lang="ts">
   import { epochColors } from '../../../main/rehearsal/timeline/lane-types.ts';
-  import { areLayoutsEqual, computeKeyLoad, computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
-  import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
+  import {
+    areKeySkewTuningsEqual,
+    computeKeyLoadDistribution,
+    computeSkew,
+  } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import { listKeysByTraffic } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import type { KeySkewLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import {
@@ -17,13 +21,13 @@
     plural,
     unknownValueText,
   } from '../../text/format.ts';
-  import { describeKeySkewFixDrawbacks, describeKeySkewRun } from './lab-sentences.ts';
+  import { describeDrawbacksOfSkewFix, describeKeySkewRun } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import TimeChart from '../../ui/TimeChart.svelte';
   import Narrator from '../drills/Narrator.svelte';
-  import { buildLiveRunDiagramData } from './flow-picture.ts';
+  import { buildMeasuredFlowDiagram } from './flow-picture.ts';
   import KeyFlow from './KeyFlow.svelte';
   import { readProposedKeySkewFix } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
@@ -35,10 +39,10 @@
 
   const setupText = $derived(JSON.stringify(run.setup));
   const setup = $derived(JSON.parse(setupText) as typeof run.setup);
-  const keys = $derived(expandKeyDistribution(setup.stream));
+  const keys = $derived(listKeysByTraffic(setup.stream));
   const layoutText = $derived(JSON.stringify(run.layout));
-  const load = $derived(computeKeyLoad(setup, keys, JSON.parse(layoutText) as typeof run.layout));
-  const measured = $derived(buildLiveRunDiagramData(run, load));
+  const load = $derived(computeKeyLoadDistribution(setup, keys, JSON.parse(layoutText) as typeof run.layout));
+  const measured = $derived(buildMeasuredFlowDiagram(run, load));
   const skew = $derived(computeSkew(run.partitions.map(({ perSecond }) => perSecond)));
   /**
    * The scale of the bars: a partition that receives this fraction of all records gets a full bar. It is predicted from
@@ -46,12 +50,12 @@
    */
   const most = $derived(
     Math.max(
-      ...computeKeyLoad(setup, keys).partitions.map(({ share }) => share),
+      ...computeKeyLoadDistribution(setup, keys).partitions.map(({ share }) => share),
       ...load.partitions.map(({ share }) => share),
     ),
   );
   const wanted = $derived(readProposedKeySkewFix((name) => router.query(name), run.setup.layout));
-  const isNew = $derived(!areLayoutsEqual(wanted, run.layout));
+  const isNew = $derived(!areKeySkewTuningsEqual(wanted, run.layout));
   let applying = $state(false);
   /** Height in pixels reserved for the header and padding. */
   const reservedHeight = 74;
@@ -126,8 +130,8 @@
       {/snippet}
     </PanelHead>
     <div class="fields"><LayoutFields layout={wanted} /></div>
-    {#if describeKeySkewFixDrawbacks(setup, keys, wanted)}<p class="price">
-        {describeKeySkewFixDrawbacks(setup, keys, wanted)}
+    {#if describeDrawbacksOfSkewFix(setup, keys, wanted)}<p class="price">
+        {describeDrawbacksOfSkewFix(setup, keys, wanted)}
       </p>{/if}
     {#if setup.brokers}
       <div class="chart">

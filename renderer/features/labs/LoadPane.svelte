@@ -13,7 +13,7 @@
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
-  import { buildPredictedFlowData } from './flow-picture.ts';
+  import { buildPredictedFlowDiagram } from './flow-picture.ts';
   import KeyFlow from './KeyFlow.svelte';
   import LoadCurve from './LoadCurve.svelte';
 
@@ -79,7 +79,7 @@
   {:else}
     <KeyFlow
       label="{title}: keys, partitions, {brokers.length > 0 ? 'brokers' : 'consumers'}"
-      load={buildPredictedFlowData(setup, load)}
+      load={buildPredictedFlowDiagram(setup, load)}
       skew={load.skew}
       recordBytes={setup.recordBytes}
       {most}

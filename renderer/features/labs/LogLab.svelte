@@ -18,9 +18,9 @@
   import {
     keyCount,
     cleanupScenarios,
-    retentionCheckMs,
+    retentionCheckIntervalMs,
     tombstoneRecord,
-    keyedSampleRecordCount,
+    sampleRecordsPerWrite,
     generateKeyedSampleRecords,
   } from './log-lab.ts';
 
@@ -49,7 +49,7 @@
       cluster.bridge
         .request('labs.checkRetention', { topic })
         .catch((error: unknown) => (refusal = toDisplayableError(error)));
-    }, retentionCheckMs);
+    }, retentionCheckIntervalMs);
     return () => clearInterval(timer);
   });
 
@@ -69,7 +69,7 @@
       }
       // Split the records into two batches, because all the updates together exceed Kafka's default batch size limit of
       // about 1 MB.
-      for (const some of [records.slice(0, keyedSampleRecordCount / 2), records.slice(keyedSampleRecordCount / 2)]) {
+      for (const some of [records.slice(0, sampleRecordsPerWrite / 2), records.slice(sampleRecordsPerWrite / 2)]) {
         if (some.length === 0) continue;
         const input = { topic: scenario.topic, compression: 'none', acks: -1, records: some } as const;
         const { results } = await cluster.bridge.request('messages.produceMany', input);
@@ -96,7 +96,7 @@
     >
   {/if}
   <Button look="primary" disabled={busy} onclick={() => void update()}
-    ><Play size={14} /> Write {formatCount(keyedSampleRecordCount)} updates</Button
+    ><Play size={14} /> Write {formatCount(sampleRecordsPerWrite)} updates</Button
   >
 {/snippet}
 
@@ -116,7 +116,7 @@
   {:else}
     <EmptyState title="Nothing written yet">
       The first click creates the topic {scenario?.topic}, with segments of 1 MB, and writes {formatCount(
-        keyedSampleRecordCount,
+        sampleRecordsPerWrite,
       )} updates of {keyCount} keys. After three or four clicks, there are records to remove.
     </EmptyState>
   {/if}

@@ -12,9 +12,9 @@
     rebalanceDrillName,
     rebalanceEvents,
     type RebalanceEvent,
-    rebalanceVariants,
+    rebalanceLabGroups,
   } from '../../../main/rehearsal/labs/models/rebalance-lab.ts';
-  import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import { describeShortenedTimeouts } from '../../../main/rehearsal/timeline/measure-words.ts';
   import { findRebalancesInRun } from '../../../main/rehearsal/timeline/rebalance-comparison.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -51,7 +51,7 @@
   }
 
   const rebalances = $derived(last.value ? findRebalancesInRun(last.value) : []);
-  const timeouts = $derived(shortenedTimeoutsText(last.value?.verdict?.shortTimeouts));
+  const timeouts = $derived(describeShortenedTimeouts(last.value?.verdict?.shortTimeouts));
 
   async function run(): Promise<void> {
     refusal = null;
@@ -63,7 +63,7 @@
     }
   }
   const titleOf = (groupId: string): string =>
-    rebalanceVariants.find(({ group }) => groupId.endsWith(group))?.title ?? groupId;
+    rebalanceLabGroups.find(({ group }) => groupId.endsWith(group))?.title ?? groupId;
 </script>
 
 {#snippet actions()}

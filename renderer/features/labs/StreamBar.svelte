@@ -10,7 +10,7 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import { keyListLengthMax, parseHotKeys, parseKeyList } from './key-list.ts';
   import {
-    readHotRecordKeysParameter,
+    readHotKeysParameter,
     readKeyDistributionKind,
     readNumericParameter,
     keySkewParameterRanges,
@@ -21,7 +21,7 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const kind = $derived(readKeyDistributionKind(query));
-  const hot = $derived(readHotRecordKeysParameter(query));
+  const hot = $derived(readHotKeysParameter(query));
   const exponent = $derived(readNumericParameter(query, 'exponent'));
   const list = $derived(parseKeyList(kept.keyList));
 

@@ -1,8 +1,8 @@
 import type { KeySkewLabRunView, KeySkewLabSetup } from '../../../main/contract/lab-views.ts';
 import { expect, test } from 'vitest';
-import { computeKeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { buildPredictedFlowData, buildLiveRunDiagramData, layOutFlowDiagram } from './flow-picture.ts';
+import { computeKeyLoadDistribution } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { listKeysByTraffic } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { buildPredictedFlowDiagram, buildMeasuredFlowDiagram, layOutFlowDiagram } from './flow-picture.ts';
 
 const setup: KeySkewLabSetup = {
   stream: { kind: 'hot', keys: 100, hot: [{ key: 'shoes', share: 0.5 }] },
@@ -11,7 +11,7 @@ const setup: KeySkewLabSetup = {
   workMs: 5,
   layout: { partitions: 4, members: 2, keying: { kind: 'plain' } },
 };
-const load = computeKeyLoad(setup, expandKeyDistribution(setup.stream));
+const load = computeKeyLoadDistribution(setup, listKeysByTraffic(setup.stream));
 
 test('the Sankey diagram stacks record keys vertically, and is scaled so that the busiest partition fills its row', () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
@@ -29,7 +29,7 @@ test('the Sankey diagram stacks record keys vertically, and is scaled so that th
 });
 
 test('the key-skew diagram draws a consumer once for each range of adjacent partitions that it owns', () => {
-  const computed = buildPredictedFlowData(setup, load);
+  const computed = buildPredictedFlowDiagram(setup, load);
   expect(computed.blocks.map(({ name, row, rows }) => [name, row, rows])).toEqual([
     ['worker-1', 0, 2],
     ['worker-2', 2, 2],
@@ -50,7 +50,7 @@ test('the key-skew diagram draws a consumer once for each range of adjacent part
     samples: [],
     problem: null,
   };
-  const measured = buildLiveRunDiagramData(run, load);
+  const measured = buildMeasuredFlowDiagram(run, load);
   expect(measured.rows.map(({ share }) => share)).toEqual([0.25, 0.25, 0.25, 0.25]);
   expect(measured.blocks.map(({ row, rows }) => [row, rows])).toEqual([
     [0, 2],

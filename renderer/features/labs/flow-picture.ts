@@ -17,7 +17,7 @@ export type PartitionLoadRow = {
 };
 
 /** A consumer or a broker, drawn beside its partitions. */
-export type FlowDiagramConsumerOrBroker = {
+export type ConsumerOrBrokerNode = {
   readonly name: string;
   /**
    * The load as a fraction of the capacity, or null if the broker's bandwidth is unlimited or unknown. A predicted
@@ -40,12 +40,12 @@ export type FlowDiagramData = {
   readonly rows: readonly PartitionLoadRow[];
   /** Whether the diagram shows consumers or partition leaders beside the partitions. */
   readonly side: 'Consumers' | 'Brokers';
-  readonly blocks: readonly FlowDiagramConsumerOrBroker[];
+  readonly blocks: readonly ConsumerOrBrokerNode[];
 };
 
 export const labConsumerName = (member: number): string => `worker-${member + 1}`;
 
-export function buildPredictedFlowData(setup: KeySkewLabSetup, load: KeyLoadDistribution): FlowDiagramData {
+export function buildPredictedFlowDiagram(setup: KeySkewLabSetup, load: KeyLoadDistribution): FlowDiagramData {
   const { perSecond } = setup;
   const brokers = computeBrokerLoads(setup, load);
   const rows = load.partitions.map(({ partition, share }) => {
@@ -69,7 +69,7 @@ export function buildPredictedFlowData(setup: KeySkewLabSetup, load: KeyLoadDist
  * Builds the diagram for a workload that is running on the cluster. `run` provides the measured rates and lag. Traffic
  * per key is not measured, so it is taken from the computed distribution in `load`.
  */
-export function buildLiveRunDiagramData(run: KeySkewLabRunView, load: KeyLoadDistribution): FlowDiagramData {
+export function buildMeasuredFlowDiagram(run: KeySkewLabRunView, load: KeyLoadDistribution): FlowDiagramData {
   const total = run.partitions.reduce((sum, { perSecond }) => sum + perSecond, 0);
   const rows = run.partitions.map(({ partition, perSecond, leader, lag }) => {
     return { partition, perSecond, leader, lag, share: total === 0 ? 0 : perSecond / total };
@@ -111,7 +111,7 @@ function groupByLeader(
   busyShares: ReadonlyMap<number, number | null>,
 ): FlowDiagramData {
   const rows = partitions.toSorted((a, b) => (a.leader ?? -1) - (b.leader ?? -1));
-  const blocks = [...busyShares].map(([id, busyShare]): FlowDiagramConsumerOrBroker => {
+  const blocks = [...busyShares].map(([id, busyShare]): ConsumerOrBrokerNode => {
     const led = rows.filter(({ leader }) => leader === id);
     return {
       name: `Broker ${id}`,
@@ -136,7 +136,7 @@ function blocksOf(partitions: readonly number[]): readonly { readonly row: numbe
   return blocks;
 }
 
-export type RecordKeyDiagramNode = {
+export type FlowDiagramKeyNode = {
   readonly key: string | null;
   readonly share: number;
   readonly top: number;
@@ -146,7 +146,7 @@ export type KeyToPartitionSvgPath = { readonly key: string | null; readonly part
 export type FlowDiagramLayout = {
   readonly height: number;
   readonly rowHeight: number;
-  readonly keys: readonly RecordKeyDiagramNode[];
+  readonly keys: readonly FlowDiagramKeyNode[];
   readonly bands: readonly KeyToPartitionSvgPath[];
 };
 
@@ -183,7 +183,7 @@ export function layOutFlowDiagram(
   const used = new Map<number, number>();
   const bands: KeyToPartitionSvgPath[] = [];
   let top = 0;
-  const keys = flows.map(({ key, share, to }): RecordKeyDiagramNode => {
+  const keys = flows.map(({ key, share, to }): FlowDiagramKeyNode => {
     const node = { key, share, top, height: keyHeightMin + share * free };
     top += node.height + keyGap;
     let from = node.top;

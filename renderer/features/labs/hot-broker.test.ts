@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
-import { computeKeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { buildPredictedFlowData, brokerBandwidthUtilization } from './flow-picture.ts';
+import { computeKeyLoadDistribution } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { listKeysByTraffic } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { buildPredictedFlowDiagram, brokerBandwidthUtilization } from './flow-picture.ts';
 import { readKeySkewSetup, readProposedKeySkewFix } from './key-setup.ts';
 import { describeBrokerLoad } from './lab-sentences.ts';
 
 const query = (name: string): string => (name === 'case' ? 'broker' : '');
 const setup = readKeySkewSetup(query, '', [4, 5, 6]);
-const keys = expandKeyDistribution(setup.stream);
+const keys = listKeysByTraffic(setup.stream);
 
 test('the `case=broker` scenario overloads exactly one broker and no consumer', () => {
-  const load = computeKeyLoad(setup, keys);
-  const { rows, blocks } = buildPredictedFlowData(setup, load);
+  const load = computeKeyLoadDistribution(setup, keys);
+  const { rows, blocks } = buildPredictedFlowDiagram(setup, load);
   expect(rows.map(({ partition }) => partition)).toEqual([0, 3, 6, 9, 1, 4, 7, 10, 2, 5, 8, 11]);
   expect(blocks.map(({ name, row, busyShare }) => [name, row, busyShare?.toFixed(1)])).toEqual([
     ['Broker 4', 0, '1.5'],
@@ -24,7 +24,7 @@ test('the `case=broker` scenario overloads exactly one broker and no consumer', 
 });
 
 test('splitting the hot keys keeps every broker below 85 % of its bandwidth', () => {
-  const fixed = computeKeyLoad(setup, keys, readProposedKeySkewFix(query, setup.layout));
+  const fixed = computeKeyLoadDistribution(setup, keys, readProposedKeySkewFix(query, setup.layout));
   expect(Math.max(...computeBrokerLoads(setup, fixed).map(({ utilisation }) => utilisation))).toBeLessThan(0.85);
 });
 

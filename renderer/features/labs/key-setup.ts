@@ -48,17 +48,17 @@ export type NumericParameterName = keyof typeof keySkewParameterRanges;
 type Query = (name: string) => string;
 const fractions: readonly NumericParameterName[] = ['exponent', 'work'];
 
-export const isHotBrokerCase = (query: Query): boolean => query('case') === 'broker';
+export const isHotBrokerScenario = (query: Query): boolean => query('case') === 'broker';
 
-export function readHotRecordKeysParameter(query: Query): string {
-  return query('hot') || (isHotBrokerCase(query) ? hotBrokerKeys : hotConsumerKeys);
+export function readHotKeysParameter(query: Query): string {
+  return query('hot') || (isHotBrokerScenario(query) ? hotBrokerKeys : hotConsumerKeys);
 }
 
 /**
  * Returns the ids of up to three active brokers to use in the key-skew experiment. If no broker is active, it picks
  * from all brokers.
  */
-export function usableBrokerIds({ brokers }: Pick<ClusterModel, 'brokers'>): readonly number[] {
+export function chooseBrokersForKeySkew({ brokers }: Pick<ClusterModel, 'brokers'>): readonly number[] {
   const active = brokers.filter(({ registration }) => registration === 'active');
   return (active.length > 0 ? active : brokers).slice(0, brokersMax).map(({ id }) => id);
 }
@@ -66,7 +66,7 @@ export function usableBrokerIds({ brokers }: Pick<ClusterModel, 'brokers'>): rea
 /** Reads a numeric URL parameter, clamped to its range. Returns the default if it is missing or not a number. */
 export function readNumericParameter(query: Query, name: NumericParameterName, as: string = name): number {
   const [least, most, usual] = keySkewParameterRanges[name];
-  const first = (isHotBrokerCase(query) ? hotBrokerDefaults[name] : undefined) ?? usual;
+  const first = (isHotBrokerScenario(query) ? hotBrokerDefaults[name] : undefined) ?? usual;
   const text = query(as);
   const value = fractions.includes(name) ? Number(text) : Math.round(Number(text));
   return text === '' || !Number.isFinite(value) ? first : Math.max(least, Math.min(most, value));
@@ -83,7 +83,7 @@ export function readKeyDistributionKind(query: Query): KeyDistributionKind {
 export function readKeySkewSetup(query: Query, list: string, brokerIds: readonly number[]): KeySkewLabSetup {
   const brokers = { ids: brokerIds, bytesPerSecond: readNumericParameter(query, 'link') * 1000 };
   return {
-    ...(isHotBrokerCase(query) ? { brokers } : {}),
+    ...(isHotBrokerScenario(query) ? { brokers } : {}),
     stream: readStream(query, list),
     perSecond: readNumericParameter(query, 'rate'),
     recordBytes: readNumericParameter(query, 'bytes'),
@@ -105,7 +105,7 @@ function readStream(query: Query, list: string): KeyDistribution {
     case 'zipf':
       return { kind, keys, exponent: readNumericParameter(query, 'exponent') };
     case 'hot':
-      return { kind, keys, hot: parseHotKeys(readHotRecordKeysParameter(query)).keys };
+      return { kind, keys, hot: parseHotKeys(readHotKeysParameter(query)).keys };
     case 'list':
       return { kind, list: parseKeyList(list).keys };
   }

@@ -1,11 +1,11 @@
 import type { KeySkewLabRunView, KeySkewLabSetup } from '../../../main/contract/lab-views.ts';
 import { expect, test } from 'vitest';
-import { computeKeyLoad, findRequiredConsumerCount } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { expandKeyDistribution } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { computeKeyLoadDistribution, findRequiredConsumerCount } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { listKeysByTraffic } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import {
   describeConsumerLoad,
   suggestMoreConsumers,
-  describeKeySkewFixDrawbacks,
+  describeDrawbacksOfSkewFix,
   describeKeySkewRun,
 } from './lab-sentences.ts';
 
@@ -16,29 +16,29 @@ const setup: KeySkewLabSetup = {
   workMs: 5,
   layout: { partitions: 2, members: 2, keying: { kind: 'plain' } },
 };
-const keys = expandKeyDistribution(setup.stream);
+const keys = listKeysByTraffic(setup.stream);
 
 test('describeConsumerLoad reports how fast an overloaded consumer falls behind', () => {
   // The load is 400 records per second. At 5 ms per record, one consumer can process only 200 per second.
-  expect(describeConsumerLoad(setup, computeKeyLoad(setup, keys))).toMatch(
+  expect(describeConsumerLoad(setup, computeKeyLoadDistribution(setup, keys))).toMatch(
     /^worker-\d needs 200 % of its time and falls behind by 200 records per second; the consumers’ total capacity is too low\.$/,
   );
   const calm = { ...setup, workMs: 1 };
-  expect(describeConsumerLoad(calm, computeKeyLoad(calm, keys))).toBe(
+  expect(describeConsumerLoad(calm, computeKeyLoadDistribution(calm, keys))).toBe(
     'No consumer is busy for more than 40 % of its time: lag stays near zero.',
   );
 });
 
 test('describeLayoutDrawbacks explains the cost of each fix for key skew', () => {
   const { layout } = setup;
-  expect(describeKeySkewFixDrawbacks(setup, keys, layout)).toBeNull();
-  expect(describeKeySkewFixDrawbacks(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
+  expect(describeDrawbacksOfSkewFix(setup, keys, layout)).toBeNull();
+  expect(describeDrawbacksOfSkewFix(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
     'Records without a key have no order',
   );
-  expect(describeKeySkewFixDrawbacks(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
+  expect(describeDrawbacksOfSkewFix(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
     /^Records of shoes keep their order by composite key only\. After the change, new records are read before the backlog\./,
   );
-  expect(describeKeySkewFixDrawbacks(setup, keys, { ...layout, members: 3 })).toBe(
+  expect(describeDrawbacksOfSkewFix(setup, keys, { ...layout, members: 3 })).toBe(
     '1 consumer will idle: in a consumer group a partition has one consumer.',
   );
 });
@@ -47,12 +47,7 @@ test('suggests adding consumers when more consumers alone would remove the overl
   const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeySkewLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
-  const requiredConsumers = findRequiredConsumerCount(
-    blackFriday,
-    expandKeyDistribution(blackFriday.stream),
-    layout,
-    12,
-  );
+  const requiredConsumers = findRequiredConsumerCount(blackFriday, listKeysByTraffic(blackFriday.stream), layout, 12);
   expect(requiredConsumers && suggestMoreConsumers(requiredConsumers)).toBe(
     'Or keep the plain keys and their order: with 12 consumers the busiest needs 47 % of its time.',
   );

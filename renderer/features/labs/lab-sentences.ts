@@ -5,9 +5,9 @@ import type { KeySkewLabRunView, KeySkewLabSetup, KeySkewLabTuning } from '../..
 import type { BrokerLoad } from '../../../main/rehearsal/labs/models/broker-load.ts';
 import {
   type KeyLoadDistribution,
-  findMovedKeys,
-  type RequiredConsumerCount,
-  expandCompositeKeys,
+  findRepartitionedKeys,
+  type ConsumerGroupSizing,
+  addSuffixesToHotKeys,
 } from '../../../main/rehearsal/labs/models/key-load.ts';
 import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { formatCount, formatDuration, formatPercent, formatList, plural } from '../../text/format.ts';
@@ -62,7 +62,7 @@ function describeSaturation({ brokers }: KeySkewLabRunView): string | null {
 }
 
 /** Describes the drawbacks of `layout` compared with the current setup, or returns null if there are none. */
-export function describeKeySkewFixDrawbacks(
+export function describeDrawbacksOfSkewFix(
   setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
   layout: KeySkewLabTuning,
@@ -73,7 +73,7 @@ export function describeKeySkewFixDrawbacks(
     return 'Records without a key have no order. They fill one partition after another, batch by batch.';
   if (layout.partitions !== before.partitions) sentences.push(moveSentence(keys, before.partitions, layout.partitions));
   if (layout.keying.kind === 'composite') {
-    const split = new Set(expandCompositeKeys(setup, keys, layout).flatMap(({ key, of }) => (key === of ? [] : [of])));
+    const split = new Set(addSuffixesToHotKeys(setup, keys, layout).flatMap(({ key, of }) => (key === of ? [] : [of])));
     const names = [...split].slice(0, namedMax);
     const more = split.size - names.length;
     sentences.push(
@@ -94,12 +94,12 @@ export function describeKeySkewFixDrawbacks(
  * Returns a sentence that suggests adding consumers. Unlike spreading a hot key over several partitions, this preserves
  * per-key ordering.
  */
-export function suggestMoreConsumers({ members, busiest }: RequiredConsumerCount): string {
+export function suggestMoreConsumers({ members, busiest }: ConsumerGroupSizing): string {
   return `Or keep the plain keys and their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
 }
 
 function moveSentence(keys: readonly HashedKey[], before: number, after: number): string {
-  const { count, hottest } = findMovedKeys(keys, before, after, namedMax);
+  const { count, hottest } = findRepartitionedKeys(keys, before, after, namedMax);
   if (count === 0) return 'No key moves.';
   const examples = hottest.map(({ key, from, to }) => `${key} from ${from} to ${to}`).join(', ');
   return `${formatCount(count)} of ${plural(keys.length, 'key')} move (${examples}): their new records may be read before their old ones.`;

@@ -4,13 +4,13 @@ import {
   keyCount,
   cleanupScenarios,
   tombstoneRecord,
-  keyedSampleRecordCount,
+  sampleRecordsPerWrite,
   generateKeyedSampleRecords,
 } from './log-lab.ts';
 
 test('generateKeyedSampleRecords repeats a fixed set of keys, and generates enough data to fill a log segment', () => {
   const records = generateKeyedSampleRecords(3000);
-  expect(records).toHaveLength(keyedSampleRecordCount);
+  expect(records).toHaveLength(sampleRecordsPerWrite);
   expect(new Set(records.map(({ key }) => key)).size).toBe(keyCount);
   const values = records.map(({ value }) => atob(value ?? ''));
   expect(JSON.parse(values[7] ?? '')).toMatchObject({ update: 3007 });

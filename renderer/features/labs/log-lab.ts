@@ -13,7 +13,7 @@ export type CleanupScenario = {
 /** The smallest segment size that Kafka allows, so that a thousand sample records fill a segment. */
 const segmentBytes = 1_048_576;
 /** How often the retention demo triggers a retention check of its own topic. Kafka's default is five minutes. */
-export const retentionCheckMs = 5000;
+export const retentionCheckIntervalMs = 5000;
 
 export const cleanupScenarios: readonly CleanupScenario[] = [
   {
@@ -32,7 +32,7 @@ export const cleanupScenarios: readonly CleanupScenario[] = [
   {
     name: 'retention',
     title: 'Retention',
-    story: `At least 2 MB are kept, regardless of keys. Whole segments are deleted, the oldest first. Kafka checks every five minutes; this lab checks its own topic every ${retentionCheckMs / 1000} s.`,
+    story: `At least 2 MB are kept, regardless of keys. Whole segments are deleted, the oldest first. Kafka checks every five minutes; this lab checks its own topic every ${retentionCheckIntervalMs / 1000} s.`,
     topic: 'lab-retention',
     configs: {
       'cleanup.policy': 'delete',
@@ -42,7 +42,7 @@ export const cleanupScenarios: readonly CleanupScenario[] = [
   },
 ];
 
-export const keyedSampleRecordCount = 1000;
+export const sampleRecordsPerWrite = 1000;
 export const keyCount = 20;
 const valueBytes = 1100;
 
@@ -62,7 +62,7 @@ const record = (key: string, value: string | null): LabRecord => ({
  * numbers start at `written`, the number of records written so far.
  */
 export function generateKeyedSampleRecords(written: number): LabRecord[] {
-  return Array.from({ length: keyedSampleRecordCount }, (_, index) => {
+  return Array.from({ length: sampleRecordsPerWrite }, (_, index) => {
     const text = JSON.stringify({ update: written + index, note: '' });
     return record(keyAt(index), btoa(text.replace('""', `"${'.'.repeat(valueBytes - text.length)}"`)));
   });

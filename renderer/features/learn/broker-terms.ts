@@ -1,45 +1,45 @@
 // The glossary's terms for logs, replication and KRaft. The config defaults that they mention are those of Apache Kafka
 // 4.3.1.
 
-import { drillLink, defineCommonTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
+import { drillLink, defineEverydayTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
 
 export const logGlossaryTerms = [
-  defineCommonTerm(
+  defineEverydayTerm(
     'Cluster',
     glossaryLinkTargets.cluster,
     'A set of brokers and controllers that share one metadata log and serve the same topics.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Broker',
     glossaryLinkTargets.brokers,
     'A Kafka server, which stores replicas of partitions and handles the requests of clients.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Topic',
     glossaryLinkTargets.topics,
     'A named stream of records, split into one or more partitions.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Partition',
     glossaryLinkTargets.cluster,
     'One ordered, append-only log of a topic, and the unit in which Kafka replicates data and divides it among consumers.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Record|message',
     glossaryLinkTargets.messages,
     'One entry of a partition, with an optional key, a value, headers and a timestamp.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Key',
     glossaryLinkTargets.keyLab,
     'The optional part of a record that by default selects its partition, and that compaction uses to identify it.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Header',
     glossaryLinkTargets.messages,
     'A name and a value attached to a record, for data such as a trace id that does not belong in its value.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Timestamp',
     glossaryLinkTargets.messages,
     'A record’s time, set by the producer (CreateTime, the default) or by the leader when it appends the record (LogAppendTime).',
@@ -142,13 +142,13 @@ export const logGlossaryTerms = [
 ];
 
 export const replicationGlossaryTerms = [
-  defineCommonTerm('Replica|replication', glossaryLinkTargets.replicas, 'One broker’s copy of a partition’s log.'),
+  defineEverydayTerm('Replica|replication', glossaryLinkTargets.replicas, 'One broker’s copy of a partition’s log.'),
   defineTerm(
     'Replication factor|RF',
     glossaryLinkTargets.topics,
     'The number of replicas of each partition, each on a different broker.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Leader',
     glossaryLinkTargets.cluster,
     'The one replica that accepts writes to a partition or, in the quorum, to the metadata log.',
@@ -302,7 +302,7 @@ export const kraftGlossaryTerms = [
     glossaryLinkTargets.metadataLog,
     'The replicated log of all changes to brokers, topics, leaders, ISRs and configs, from which every node builds its view of the cluster.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Metadata',
     glossaryLinkTargets.requests,
     'The description of the cluster’s brokers, topics and partition leaders, which clients cache and request again periodically and after errors.',

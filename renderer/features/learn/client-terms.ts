@@ -1,10 +1,10 @@
 // The glossary's terms for producers, consumers, connections, access control and schemas. The config defaults that they
 // mention are those of Apache Kafka 4.3.1.
 
-import { drillLink, defineCommonTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
+import { drillLink, defineEverydayTerm, glossaryLinkTargets, defineTerm } from './glossary-term.ts';
 
 export const producerGlossaryTerms = [
-  defineCommonTerm(
+  defineEverydayTerm(
     'Producer',
     glossaryLinkTargets.presets,
     'A client that writes records to the leaders of partitions.',
@@ -127,17 +127,17 @@ export const producerGlossaryTerms = [
 ];
 
 export const consumerGlossaryTerms = [
-  defineCommonTerm(
+  defineEverydayTerm(
     'Consumer',
     glossaryLinkTargets.groups,
     'A client that fetches records from partitions, starting at an offset that it controls.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Consumer group|group',
     glossaryLinkTargets.groups,
     'Consumers with the same group id, which divide the partitions so that each is read by one member at a time.',
   ),
-  defineCommonTerm('Member', glossaryLinkTargets.groups, 'One consumer in a group.'),
+  defineEverydayTerm('Member', glossaryLinkTargets.groups, 'One consumer in a group.'),
   defineTerm(
     'Share group',
     glossaryLinkTargets.groups,
@@ -236,12 +236,12 @@ export const accessGlossaryTerms = [
     glossaryLinkTargets.requests,
     'A name that a client sends with each request, used in logs, metrics and quotas but not for authentication.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Produce',
     glossaryLinkTargets.requests,
     'The request with which a producer sends batches to a leader.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Fetch',
     glossaryLinkTargets.requests,
     'The request with which consumers and followers read batches from an offset onwards.',
@@ -307,7 +307,7 @@ export const accessGlossaryTerms = [
     glossaryLinkTargets.schemas,
     'A service beside Kafka, not part of it, that stores the schemas of keys and values and gives each an id.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Schema|schema id',
     glossaryLinkTargets.schemas,
     'The definition of a key’s or value’s structure, to which a record usually refers by a registry id in its first bytes.',
@@ -317,7 +317,7 @@ export const accessGlossaryTerms = [
     glossaryLinkTargets.schemas,
     'The name under which a schema registry keeps the versions of a schema, by default the topic’s name plus -key or -value.',
   ),
-  defineCommonTerm(
+  defineEverydayTerm(
     'Compatibility',
     glossaryLinkTargets.schemas,
     'A registry’s rule for new schema versions: BACKWARD means that the new one can read old data, FORWARD the reverse, and FULL both.',

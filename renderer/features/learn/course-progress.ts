@@ -1,7 +1,7 @@
 // Helpers for navigating the steps of the course.
 
 import type { DrillSummary } from '../../../main/contract/drill-views.ts';
-import { type CourseStep, type Lesson, lessons, type PageAddress } from '../../../main/rehearsal/timeline/course.ts';
+import { type CourseStep, type Lesson, lessons, type ScreenRoute } from '../../../main/rehearsal/timeline/course.ts';
 import type { ClusterPageState } from '../../state/context.ts';
 import { drillPreviewText } from '../../text/drill-preview.ts';
 
@@ -27,7 +27,7 @@ export function nextUnfinishedStep(
   return [...courseSteps.slice(from), ...courseSteps.slice(0, from)].find(({ step }) => !isDone(step.id)) ?? null;
 }
 
-export function routeForCourseStep(step: CourseStep): PageAddress {
+export function routeForCourseStep(step: CourseStep): ScreenRoute {
   return step.kind === 'drill' ? { screen: 'drills', path: [step.id] } : step.place;
 }
 

@@ -32,7 +32,7 @@ export function defineTerm(spellings: string, place: GlossaryLinkTarget, explana
   return { name, aliases, explanation, place, isEveryday: false };
 }
 
-export function defineCommonTerm(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
+export function defineEverydayTerm(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
   return { ...defineTerm(spellings, place, explanation), isEveryday: true };
 }
 

@@ -6,12 +6,12 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import { formatBrokerLossImpact, buildBrokerMenu } from '../brokers/broker-menu.ts';
   import { findDefaultDiagramTopic, LiveDiagramBuilder } from '../stage/live-stage.ts';
-  import { type DiagramNetworkLink, drawnPartitionsMax } from '../stage/stage-state.ts';
+  import { type DiagramNetworkLink, diagramPartitionsMax } from '../stage/stage-state.ts';
   import { linkName } from '../stage/stage-text.ts';
   import Stage from '../stage/Stage.svelte';
   import StageFocus from '../stage/StageFocus.svelte';
   import ClusterButtons from './ClusterButtons.svelte';
-  import { buildLinkMenu } from './link-menu.ts';
+  import { buildNetworkLinkMenu } from './link-menu.ts';
   import MatrixEmpty from './MatrixEmpty.svelte';
   import ViewSwitch from './ViewSwitch.svelte';
 
@@ -35,7 +35,7 @@
   const partitionCount = $derived(model.current.partitions.get(topic)?.length ?? 0);
   const first = $derived.by(() => {
     const wanted = Number(router.query('partition'));
-    return wanted > 0 && wanted < partitionCount ? Math.floor(wanted / drawnPartitionsMax) * drawnPartitionsMax : 0;
+    return wanted > 0 && wanted < partitionCount ? Math.floor(wanted / diagramPartitionsMax) * diagramPartitionsMax : 0;
   });
 
   const live = new LiveDiagramBuilder();
@@ -49,7 +49,7 @@
   }
   const items = $derived.by((): readonly MenuItem[] => {
     const target = menu?.target;
-    if (typeof target === 'object') return buildLinkMenu(target, model.current.facts.faults, actions);
+    if (typeof target === 'object') return buildNetworkLinkMenu(target, model.current.facts.faults, actions);
     const broker = model.current.brokers.find(({ id }) => id === target);
     return broker === undefined ? [] : buildBrokerMenu(broker, actions, screen);
   });

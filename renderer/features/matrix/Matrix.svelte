@@ -16,9 +16,9 @@
   import { formatCount } from '../../text/format.ts';
   import { describeQuorum } from '../../text/quorum-words.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
-  import { overscanRows, scrollTopToRevealRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
+  import { overscanRows, computeScrollTopForRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import BrokerCard from '../brokers/BrokerCard.svelte';
-  import { buildBrokerMenu, formatBrokerLossImpact, labelWithBroker } from '../brokers/broker-menu.ts';
+  import { buildBrokerMenu, formatBrokerLossImpact, appendBrokerToLabel } from '../brokers/broker-menu.ts';
   import QuorumCell from '../quorum/QuorumCell.svelte';
   import MatrixEmpty from './MatrixEmpty.svelte';
   import PartitionRow from './PartitionRow.svelte';
@@ -109,7 +109,7 @@
     event.preventDefault();
     act();
     activeRow = Math.max(0, Math.min(rows.length - 1, activeRow));
-    const top = scrollTopToRevealRow(activeRow, scrollTop, viewHeight, rowHeight, headHeight);
+    const top = computeScrollTopForRow(activeRow, scrollTop, viewHeight, rowHeight, headHeight);
     if (top !== null) scroller?.scrollTo({ top });
   }
 
@@ -147,7 +147,7 @@
     const preferred = preferredLeader(partition);
     return [
       ...buildBrokerMenu(broker, actions, screen).map((item) =>
-        item.kind === 'action' ? { ...item, label: labelWithBroker(item.label, brokerId) } : item,
+        item.kind === 'action' ? { ...item, label: appendBrokerToLabel(item.label, brokerId) } : item,
       ),
       { kind: 'separator' },
       {

@@ -9,7 +9,7 @@
     replicaOnBroker,
   } from '../../state/matrix-rows.ts';
   import { formatCount, formatRate, isrText, formatList } from '../../text/format.ts';
-  import { createFlashOnChange } from '../../ui/flash.ts';
+  import { flashOnChange } from '../../ui/flash.ts';
   import EpochMark from '../quorum/EpochMark.svelte';
   import ReplicaCell from './ReplicaCell.svelte';
 
@@ -63,7 +63,7 @@
     class:active={activeColumn === 1}
     aria-label="Leader epoch {partition.leaderEpoch}"
     data-tip="Leader epoch {partition.leaderEpoch}: increases by one with each new leader (exact, from the metadata log)"
-    {@attach createFlashOnChange(() => `${partition.leaderEpoch}`, 'var(--accent)')}
+    {@attach flashOnChange(() => `${partition.leaderEpoch}`, 'var(--accent)')}
   >
     <EpochMark epoch={partition.leaderEpoch} />
   </div>
@@ -104,7 +104,7 @@
       : isUnderReplicated(partition)
         ? ': under-replicated'
         : ''} (exact, from the metadata log)"
-    {@attach createFlashOnChange(() => isr.join(), 'var(--degraded)')}
+    {@attach flashOnChange(() => isr.join(), 'var(--degraded)')}
   >
     {isr.join(' ')}<span class="of"
       >{isUnderReplicated(partition) ? `${partition.inSyncReplicas.length}/${replicaCount}` : ''}</span

@@ -15,7 +15,7 @@
     type StatusStyle,
     replicaStatusStyles,
   } from '../../state/status-styles.ts';
-  import { createFlashOnChange } from '../../ui/flash.ts';
+  import { flashOnChange } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = {
@@ -91,7 +91,7 @@
   class:active
   data-tip={tip}
   onclick={(event) => onopen(event.currentTarget)}
-  {@attach createFlashOnChange(() => statusStyle.word, 'var(--accent)')}
+  {@attach flashOnChange(() => statusStyle.word, 'var(--accent)')}
 >
   <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} />
   <span class="word"><span>{statusStyle.word}</span></span>

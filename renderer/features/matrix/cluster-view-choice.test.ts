@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { testTopic } from '../../state/fixtures.test-data.ts';
+import { buildTestTopicView } from '../../state/fixtures.test-data.ts';
 import { requestedView, defaultViewForClusterSize } from './cluster-view-choice.ts';
 
 test('a `filter`, `show` or `network` URL parameter selects the table view, unless `view` requests the diagram', () => {
@@ -12,7 +12,10 @@ test('a `filter`, `show` or `network` URL parameter selects the table view, unle
 
 test('a small cluster opens in the diagram view, regardless of the number of internal partitions', () => {
   expect(
-    defaultViewForClusterSize({ brokers: [], topics: [testTopic('orders', 6), testTopic('__offsets', 500, true)] }),
+    defaultViewForClusterSize({
+      brokers: [],
+      topics: [buildTestTopicView('orders', 6), buildTestTopicView('__offsets', 500, true)],
+    }),
   ).toBe('stage');
-  expect(defaultViewForClusterSize({ brokers: [], topics: [testTopic('orders', 500)] })).toBe('table');
+  expect(defaultViewForClusterSize({ brokers: [], topics: [buildTestTopicView('orders', 500)] })).toBe('table');
 });

@@ -8,15 +8,15 @@ import { describeFault } from '../../../main/core/fault-text.ts';
 import { affectsLink, isNetworkFault } from '../../../main/core/link-conditions.ts';
 import type { ClusterActions } from '../../state/actions.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
-import { toNetworkFaultPeer, type DiagramNetworkLink } from '../stage/stage-state.ts';
+import { peerToLinkEnd, type DiagramNetworkLink } from '../stage/stage-state.ts';
 
-export function buildLinkMenu(
+export function buildNetworkLinkMenu(
   link: DiagramNetworkLink,
   faults: readonly ActiveFault[],
   actions: ClusterActions,
 ): readonly MenuItem[] {
   const { brokerId } = link;
-  const peer = toNetworkFaultPeer(link);
+  const peer = peerToLinkEnd(link);
   const own = faults.filter(
     ({ fault }) => isNetworkFault(fault) && (affectsLink(fault, peer, brokerId) || affectsLink(fault, brokerId, peer)),
   );

@@ -3,7 +3,7 @@
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
-  import { displayHeaderName } from '../../../main/core/header-name.ts';
+  import { formatHeaderName } from '../../../main/core/header-name.ts';
   import { prettyPrintIfJson } from '../../../main/serde/decoders/decoders.ts';
   import { type KeyOrValue, decodeHeaderValue, decodedDisplayText, timestampText } from './message-parts.ts';
   import { diffLines, comparedLinesMax } from './line-diff.ts';
@@ -26,7 +26,7 @@
     [
       'Headers',
       message.headers
-        .map((header) => `${displayHeaderName(header.key)}=${decodeHeaderValue(header.value) ?? 'null'}`)
+        .map((header) => `${formatHeaderName(header.key)}=${decodeHeaderValue(header.value) ?? 'null'}`)
         .join(', ') || 'none',
     ],
     ['Value', formatBytes(message.valueBytes)],

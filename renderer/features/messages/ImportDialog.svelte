@@ -18,7 +18,7 @@
   import ImportMapping from './import/ImportMapping.svelte';
   import ImportQuestions from './import/ImportQuestions.svelte';
   import InternalTopicConsent from './InternalTopicConsent.svelte';
-  import { utcText } from './message-parts.ts';
+  import { formatUtcTimestamp } from './message-parts.ts';
   import RetentionWarning from './RetentionWarning.svelte';
   import SchemaConsent from './SchemaConsent.svelte';
 
@@ -108,7 +108,7 @@
   function timeOf({ timestamp, problem }: PreviewRecord): string {
     if (problem !== null) return '';
     if (timestamp === null) return 'now';
-    return utcText(timestamp)?.replace('T', ' ').slice(0, 19) ?? `${timestamp}`;
+    return formatUtcTimestamp(timestamp)?.replace('T', ' ').slice(0, 19) ?? `${timestamp}`;
   }
 </script>
 

@@ -10,7 +10,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import {
     type MessageFeedStartPosition,
-    type FeedQuery,
+    type MessageFeedQuery,
     MessageFeed,
     retainedMessagesMax,
   } from './message-feed.svelte.ts';
@@ -27,7 +27,7 @@
   import ImportDialog from './ImportDialog.svelte';
   import MessageDetails from './MessageDetails.svelte';
   import MessageFoot from './MessageFoot.svelte';
-  import { type KeyOrValue, messageToRecord } from './message-parts.ts';
+  import { type KeyOrValue, toRawRecord } from './message-parts.ts';
   import MessageTable, { keyOf } from './MessageTable.svelte';
   import NoMessages from './NoMessages.svelte';
   import ProduceDialog from './ProduceDialog.svelte';
@@ -94,7 +94,7 @@
   let queryBar = $state<{ clear(): void }>();
   let reloadCount = $state(0);
   const searching = $derived(text !== '' || expression !== '');
-  const feedQuery = $derived.by((): FeedQuery => {
+  const feedQuery = $derived.by((): MessageFeedQuery => {
     const from: MessageFeedStartPosition =
       begin === 'oldest' || begin === 'latest'
         ? { kind: begin }
@@ -237,7 +237,7 @@
     // bytes.
     const find = (part: KeyOrValue, reference: number | string) =>
       cluster.bridge.request('schemas.resolve', { subject: `${topic}-${part}`, reference }).catch(() => null);
-    draft = await decodeRecordToDraft(draftFromRecord(messageToRecord(read)), find, {
+    draft = await decodeRecordToDraft(draftFromRecord(toRawRecord(read)), find, {
       key: decoders.key.schema,
       value: decoders.value.schema,
     });

@@ -1,7 +1,7 @@
 <!-- The key or value cell of a message row. The value cell also shows badges for headers and transaction state. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-  import { displayHeaderName } from '../../../main/core/header-name.ts';
+  import { formatHeaderName } from '../../../main/core/header-name.ts';
   import { getPage } from '../../state/context.ts';
   import Badge from '../../ui/Badge.svelte';
   import ColoredText from '../../ui/ColoredText.svelte';
@@ -19,8 +19,7 @@
 {:else}
   {#if part === 'value'}
     {#if message.headers.length > 0}<Badge
-        tip={message.headers.map((header) => displayHeaderName(header.key)).join(', ')}
-        >{message.headers.length} H</Badge
+        tip={message.headers.map((header) => formatHeaderName(header.key)).join(', ')}>{message.headers.length} H</Badge
       >{/if}
     {#if message.transaction === 'aborted'}<Badge
         tone="lost"

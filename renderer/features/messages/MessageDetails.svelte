@@ -10,7 +10,7 @@
   import ColoredText from '../../ui/ColoredText.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import { decodeBase64, encodeHex } from '../../../main/core/bytes.ts';
-  import { displayHeaderName } from '../../../main/core/header-name.ts';
+  import { formatHeaderName } from '../../../main/core/header-name.ts';
   import HexView from '../../ui/HexView.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import KeyValueList, { type KeyValue } from '../../ui/KeyValueList.svelte';
@@ -19,7 +19,7 @@
   import { saveBlob } from '../../ui/save-file.ts';
   import Tabs from '../../ui/Tabs.svelte';
   import { indentJson, unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
-  import { decodeHeaderValue, decodedDisplayText, timestampText, utcText } from './message-parts.ts';
+  import { decodeHeaderValue, decodedDisplayText, timestampText, formatUtcTimestamp } from './message-parts.ts';
   import { loadFullMessage } from './full-messages.ts';
 
   type Props = {
@@ -87,7 +87,7 @@
     { key: 'Timestamp', value: timestampText(message.timestamp), tip: `In ${timeZoneLabel()}` },
     {
       key: 'In UTC',
-      value: utcText(message.timestamp) ?? (message.timestamp === -1 ? 'no timestamp' : 'not a date'),
+      value: formatUtcTimestamp(message.timestamp) ?? (message.timestamp === -1 ? 'no timestamp' : 'not a date'),
       mono: true,
     },
     { key: 'As a number', value: `${message.timestamp}`, mono: true, tip: 'Milliseconds since 1970' },
@@ -161,7 +161,7 @@
         {#if message.headers.length === 0}<p class="none">This message has no headers.</p>{/if}
         <KeyValueList
           entries={shown.headers.map((header, index) => ({
-            key: `${index + 1}. ${displayHeaderName(header.key)}`,
+            key: `${index + 1}. ${formatHeaderName(header.key)}`,
             value: decodeHeaderValue(header.value) ?? 'null',
             mono: true,
           }))}

@@ -8,7 +8,7 @@
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
   import { getPage } from '../../state/context.ts';
-  import { formatDateTimeInput } from '../../text/date-time.ts';
+  import { formatForDateTimeInput } from '../../text/date-time.ts';
   import { parseDateTimeInput, timeZoneLabel } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
   import Menu from '../../ui/Menu.svelte';
@@ -89,7 +89,7 @@
       type="datetime-local"
       step="1"
       aria-label="Start time, in {timeZoneLabel()}"
-      value={formatDateTimeInput(timeMs)}
+      value={formatForDateTimeInput(timeMs)}
       onchange={({ currentTarget: { value } }) =>
         router.setQuery({ time: value === '' ? null : new Date(parseDateTimeInput(value)).toISOString() })}
     />

@@ -9,9 +9,9 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
-  import { schemaTextMax } from '../../../main/contract/endpoints/messages.ts';
+  import { schemaTextLengthMax } from '../../../main/contract/endpoints/messages.ts';
   import {
-    checkSchema,
+    validateSchemaText,
     type SavedSchema,
     savedSchemaKindLabels,
   } from '../../../main/serde/decoders/schema-decoders.ts';
@@ -25,18 +25,18 @@
   let text = $state('');
   let message = $state<string | null>(null);
   const empty = $derived(text.trim() === '');
-  const tooLong = $derived(text.length > schemaTextMax);
-  const checked = $derived(empty || tooLong ? { problem: null, messages: [] } : checkSchema(kind, text));
+  const tooLong = $derived(text.length > schemaTextLengthMax);
+  const checked = $derived(empty || tooLong ? { problem: null, messages: [] } : validateSchemaText(kind, text));
   const nameProblem = $derived(
     name !== '' && !/^[\w.-]{1,80}$/.test(name) ? 'Letters, digits, dots, dashes and underscores; at most 80.' : null,
   );
-  const limit = `A saved schema can have at most ${schemaTextMax / 1024 / 1024} MB.`;
+  const limit = `A saved schema can have at most ${schemaTextLengthMax / 1024 / 1024} MB.`;
   /** The name of the chosen file if it was too large to read. */
   let refusedFile = $state<string | null>(null);
 
   async function load(file: File | undefined): Promise<void> {
     if (!file) return;
-    refusedFile = file.size > schemaTextMax ? file.name : null;
+    refusedFile = file.size > schemaTextLengthMax ? file.name : null;
     if (refusedFile !== null) return;
     text = await readFileAsText(file);
     kind = detectSchemaLanguage(file.name, text);

@@ -5,14 +5,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { OutputOf } from '../../../main/contract/contract.ts';
-  import type { MessageView, RecordProduceResult } from '../../../main/contract/endpoints/messages.ts';
+  import type { MessageView, PerRecordProduceResult } from '../../../main/contract/endpoints/messages.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { decodeBase64 } from '../../../main/core/bytes.ts';
   import { groupBy } from '../../../main/core/group-by.ts';
   import {
     findSchemaHeader,
     type RecordPart,
-    schemaReferenceOf,
+    findSchemaIdOrGuid,
   } from '../../../main/serde/decoders/schema-reference.ts';
   import type { MaskingSettings } from '../../../main/serde/masking/mask-rules.ts';
   import { linkForWorkspace } from '../../engine/scoped-link.ts';
@@ -67,7 +67,7 @@
   let keepTime = $state(true);
   let addsOriginHeaders = $state(true);
   let running = $state.raw<AbortController | null>(null);
-  let results = $state.raw<readonly RecordProduceResult[]>([]);
+  let results = $state.raw<readonly PerRecordProduceResult[]>([]);
   /** The target topic and cluster of the last send. */
   let sentTo = $state.raw<{ topic: string; workspace: WorkspaceView | null }>({ topic: '', workspace: null });
   const sentName = $derived(sentTo.workspace === null ? sentTo.topic : `${sentTo.topic} on ${sentTo.workspace.name}`);
@@ -75,7 +75,7 @@
     // Clear the previous results when the dialog opens, unless a send is still running.
     if (open && untrack(() => running) === null) results = [];
   });
-  const writtenOf = (some: readonly RecordProduceResult[]): number =>
+  const writtenOf = (some: readonly PerRecordProduceResult[]): number =>
     some.filter((result) => 'offset' in result).length;
   const written = $derived(writtenOf(results));
   const reasonsMax = 3;
@@ -97,7 +97,7 @@
     return sendable.some((message) => {
       const [bytes, header] = [message[part], findSchemaHeader(part, message.headers)];
       if (bytes === null) return false;
-      const reference = schemaReferenceOf(decodeBase64(bytes), header === null ? null : decodeBase64(header));
+      const reference = findSchemaIdOrGuid(decodeBase64(bytes), header === null ? null : decodeBase64(header));
       return (reference !== null) === isFramed;
     });
   }

@@ -3,10 +3,10 @@
 
 import { decodedKeyAndValueText } from '../../../main/contract/decoded-parts.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { type DecoderChoice, isBasicBuiltInDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
+import { type DecoderChoice, isRawContentDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
 import { csvHeader, formatRecordAsCsv, formatRecordAsJson } from '../../../main/serde/records/record-text.ts';
 import type { MessageSource } from './full-messages.ts';
-import { messageToRecord } from './message-parts.ts';
+import { toRawRecord } from './message-parts.ts';
 
 export type ExportFormat = 'json' | 'ndjson' | 'csv' | 'raw';
 
@@ -34,18 +34,18 @@ export type ExportEncoder = {
  */
 export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegistry: boolean): boolean {
   const decodes = (choice: DecoderChoice): boolean =>
-    !isBasicBuiltInDecoder(choice) || (hasRegistry && choice.id === 'auto');
+    !isRawContentDecoder(choice) || (hasRegistry && choice.id === 'auto');
   return topic.startsWith('__') || decodes(decoders.key) || decodes(decoders.value);
 }
 
 export function createExportEncoder(format: ExportFormat, isDecoded: boolean): ExportEncoder {
   const json = (message: MessageView): string =>
-    formatRecordAsJson(messageToRecord(message), decodedKeyAndValueText(message));
+    formatRecordAsJson(toRawRecord(message), decodedKeyAndValueText(message));
   switch (format) {
     case 'raw':
       return {
         ...bare,
-        part: (messages) => messages.flatMap((message) => [new Uint8Array(messageToRecord(message).value ?? []), '\n']),
+        part: (messages) => messages.flatMap((message) => [new Uint8Array(toRawRecord(message).value ?? []), '\n']),
       };
     case 'csv':
       return {
@@ -53,7 +53,7 @@ export function createExportEncoder(format: ExportFormat, isDecoded: boolean): E
         before: csvHeader(isDecoded),
         part: (messages) =>
           messages.map((message) =>
-            formatRecordAsCsv(messageToRecord(message), isDecoded ? decodedKeyAndValueText(message) : undefined),
+            formatRecordAsCsv(toRawRecord(message), isDecoded ? decodedKeyAndValueText(message) : undefined),
           ),
       };
     case 'json':

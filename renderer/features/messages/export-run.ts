@@ -3,24 +3,24 @@
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import {
   recordsPerReadMax,
-  unlimitedPreviewBytes,
+  previewBytesForWholeRecord,
   type MessageView,
   type PartitionOffset,
-  type MissedOffsetRange,
+  type RemovedOffsetRange,
 } from '../../../main/contract/endpoints/messages.ts';
 import {
   accumulateTopicReadWarnings,
   noReadWarnings,
   type TopicReadWarnings,
 } from '../../../main/contract/read-obstacles.ts';
-import { mergeUndecodedCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
-import type { FeedQuery } from './message-feed.svelte.ts';
+import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
+import type { MessageFeedQuery } from './message-feed.svelte.ts';
 import type { ExportEncoder } from './export-messages.ts';
 import { mergeMessagesInLogOrder } from './log-order.ts';
 import { loadFullMessages, type MessageSource } from './full-messages.ts';
 
 export type TopicRangeToExport = Pick<
-  FeedQuery,
+  MessageFeedQuery,
   'topic' | 'isolation' | 'text' | 'expression' | 'timeZone' | 'control' | 'decoders'
 > & {
   readonly positions: readonly PartitionOffset[];
@@ -52,7 +52,7 @@ type ExportBatch = {
   readonly undecoded: readonly DecodeFailureCount[];
   readonly failed: number;
   readonly failedReason?: string | undefined;
-  readonly gaps: readonly MissedOffsetRange[];
+  readonly gaps: readonly RemovedOffsetRange[];
   readonly throttledMs: number;
 };
 
@@ -124,7 +124,7 @@ async function exportAll(
       bytes: progress.bytes + bytes,
       failed: progress.failed + failed,
       failedReason: progress.failedReason ?? failedReason,
-      undecoded: mergeUndecodedCounts(progress.undecoded, undecoded),
+      undecoded: mergeDecodeFailureCounts(progress.undecoded, undecoded),
       guessed: progress.guessed + messages.filter(exportsGuess).length,
       obstacles: accumulateTopicReadWarnings(progress.obstacles, { gaps, throttledMs }),
     };
@@ -159,7 +159,7 @@ async function* readRangeInBatches(bridge: EngineTransport, range: TopicRangeToE
       limit: recordsPerReadMax,
       scanMax,
       waitMs: 0,
-      previewBytes: unlimitedPreviewBytes,
+      previewBytes: previewBytesForWholeRecord,
       omitVerbatim: true,
     });
     yield { ...response, messages: mergeMessagesInLogOrder(response.messages) };

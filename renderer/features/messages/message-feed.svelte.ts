@@ -15,7 +15,7 @@ import {
   noReadWarnings,
   type TopicReadWarnings,
 } from '../../../main/contract/read-obstacles.ts';
-import { mergeUndecodedCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
+import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
 import {
   compareByTimestamp,
@@ -38,7 +38,7 @@ export type MessageFeedStartPosition =
   /** The latest value of each key. */
   | { readonly kind: 'latest' };
 
-export type FeedQuery = {
+export type MessageFeedQuery = {
   readonly topic: string;
   readonly partitions: number[] | null;
   readonly from: MessageFeedStartPosition;
@@ -92,7 +92,7 @@ export class MessageFeed {
    * The progress of the "Per key" view's scan. `unfinished` counts the partitions that have not been read to their end.
    */
   latest = $state.raw(noLatestScan);
-  question = $state.raw<FeedQuery | null>(null);
+  question = $state.raw<MessageFeedQuery | null>(null);
   readonly #bridge: EngineTransport;
   readonly #responses: ResponseCache;
   #generation = 0;
@@ -108,7 +108,7 @@ export class MessageFeed {
   }
 
   /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
-  restoreFromCache(question: FeedQuery): void {
+  restoreFromCache(question: MessageFeedQuery): void {
     const begin = isCacheable(question)
       ? this.#responses.last('messages.positions', buildPositionsRequest(question))
       : null;
@@ -126,7 +126,7 @@ export class MessageFeed {
    * `wanted` lists positions to load if they are beyond the first page, for example the position of the selected
    * message.
    */
-  async ask(question: FeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
+  async ask(question: MessageFeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#generation;
     const known = this.question !== null && extendsSearch(this.question, question) ? this.#newestState : null;
     this.question = question;
@@ -178,7 +178,7 @@ export class MessageFeed {
     }
   }
 
-  async #scanLatest(number: number, { topic, text, expression, timeZone, decoders }: FeedQuery): Promise<void> {
+  async #scanLatest(number: number, { topic, text, expression, timeZone, decoders }: MessageFeedQuery): Promise<void> {
     const scan = new LatestPerKeyScan(this.bounds);
     const input = { topic, text, expression, timeZone, decoders, scanMax, previewBytes, keysMax: retainedMessagesMax };
     const publish = (): void => {
@@ -200,7 +200,7 @@ export class MessageFeed {
         this.failed += step.failed;
         this.obstacles = accumulateTopicReadWarnings(this.obstacles, step);
         this.failedReason ??= step.failedReason;
-        this.undecoded = mergeUndecodedCounts(this.undecoded, step.undecoded);
+        this.undecoded = mergeDecodeFailureCounts(this.undecoded, step.undecoded);
       }
     } catch (error) {
       if (number === this.#generation) this.refusal = toDisplayableError(error);
@@ -211,7 +211,7 @@ export class MessageFeed {
 
   async #readNewest(
     number: number,
-    question: FeedQuery,
+    question: MessageFeedQuery,
     from: MessageFeedStartPosition & { readonly kind: 'last' },
     known: NewestMessagesState | null = null,
   ): Promise<void> {
@@ -360,7 +360,7 @@ export class MessageFeed {
       this.failed += response.failed;
       this.failedReason ??= response.failedReason;
       this.obstacles = accumulateTopicReadWarnings(this.obstacles, response);
-      if (response.undecoded.length > 0) this.undecoded = mergeUndecodedCounts(this.undecoded, response.undecoded);
+      if (response.undecoded.length > 0) this.undecoded = mergeDecodeFailureCounts(this.undecoded, response.undecoded);
       this.atEnd = response.atEnd;
       this.refusal = null;
       if (this.#isFromCache) this.messages = [];
@@ -385,22 +385,27 @@ export class MessageFeed {
 }
 
 /** Whether `now` is the same search as `before`, extended further back. */
-function extendsSearch(before: FeedQuery, now: FeedQuery): boolean {
+function extendsSearch(before: MessageFeedQuery, now: MessageFeedQuery): boolean {
   if (before.from.kind !== 'last' || now.from.kind !== 'last') return false;
   const isFurther = (now.from.back ?? Infinity) > (before.from.back ?? Infinity);
   return isFurther && JSON.stringify({ ...before, from: now.from }) === JSON.stringify({ ...now, from: now.from });
 }
 
-const isCacheable = ({ live, from, text, expression }: FeedQuery): boolean =>
+const isCacheable = ({ live, from, text, expression }: MessageFeedQuery): boolean =>
   !live && from.kind !== 'latest' && text === '' && expression === '';
 
 /**
  * Returns the maximum number of records per request. A query for the newest messages (`last`) has to read its whole
  * offset range, so it requests more than one page at a time.
  */
-const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? recordsPerReadMax : pageSize);
+const limitOf = ({ from }: MessageFeedQuery): number => (from.kind === 'last' ? recordsPerReadMax : pageSize);
 
-function buildPositionsRequest({ topic, partitions, from, isolation }: FeedQuery): InputOf<'messages.positions'> {
+function buildPositionsRequest({
+  topic,
+  partitions,
+  from,
+  isolation,
+}: MessageFeedQuery): InputOf<'messages.positions'> {
   if (from.kind === 'latest') return { topic, partitions, from: { kind: 'oldest' }, isolation };
   return { topic, partitions, from: from.kind === 'last' ? { kind: 'last', count: from.count } : from, isolation };
 }
@@ -409,12 +414,12 @@ function buildPositionsRequest({ topic, partitions, from, isolation }: FeedQuery
  * Returns the offsets at which a query stops: the partitions' end offsets when the query started. A live query does not
  * stop, so its list is empty.
  */
-function endOf(question: FeedQuery, bounds: readonly PartitionBounds[]): readonly PartitionOffset[] {
+function endOf(question: MessageFeedQuery, bounds: readonly PartitionBounds[]): readonly PartitionOffset[] {
   return question.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 }
 
 function buildReadRequest(
-  { topic, isolation, text, expression, timeZone, control, decoders }: FeedQuery,
+  { topic, isolation, text, expression, timeZone, control, decoders }: MessageFeedQuery,
   positions: readonly PartitionOffset[],
   until: readonly PartitionOffset[],
 ): Omit<InputOf<'messages.read'>, 'limit' | 'waitMs'> {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { type FeedQuery, MessageFeed } from './message-feed.svelte.ts';
+import { type MessageFeedQuery, MessageFeed } from './message-feed.svelte.ts';
 import { ResponseCache } from '../../state/response-cache.ts';
 
-const newest: FeedQuery = {
+const newest: MessageFeedQuery = {
   topic: 'orders',
   partitions: null,
   from: { kind: 'last', count: 200 },
@@ -138,7 +138,7 @@ test('loads further pages until the selected message is in the list', async () =
   expect(feed.messages).toHaveLength(600);
 });
 
-test.each<FeedQuery['from']>([newest.from, { kind: 'oldest' }, { kind: 'latest' }])(
+test.each<MessageFeedQuery['from']>([newest.from, { kind: 'oldest' }, { kind: 'latest' }])(
   'reports offset gaps and quota throttling when the start position is $kind',
   async (from) => {
     const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];

@@ -1,4 +1,4 @@
-// Helpers that format a message for display, and `messageToRecord`, which returns its raw bytes. The display text is
+// Helpers that format a message for display, and `toRawRecord`, which returns its raw bytes. The display text is
 // lossy, so code that exports or produces a message must use the raw bytes.
 
 import type { DecodedKeyOrValue, MessageView } from '../../../main/contract/endpoints/messages.ts';
@@ -16,7 +16,7 @@ export type KeyOrValue = 'key' | 'value';
  * Converts a message from the list to a record with raw bytes. The bytes may be truncated unless `message.isWhole` is
  * true.
  */
-export function messageToRecord(message: MessageView): RecordWithPosition {
+export function toRawRecord(message: MessageView): RecordWithPosition {
   const bytes = (text: string | null) => (text === null ? null : decodeBase64(text));
   const { partition, offset, timestamp, timestampType } = message;
   return {
@@ -49,10 +49,10 @@ export function decodeHeaderValue(encoded: string | null): string | null {
 
 /** Formats a timestamp as a date, or as the raw number if it is not a valid date. Producers can set any timestamp. */
 export function timestampText(timestamp: Timestamp): string {
-  return utcText(timestamp) === null ? String(timestamp) : formatDateTime(Number(timestamp));
+  return formatUtcTimestamp(timestamp) === null ? String(timestamp) : formatDateTime(Number(timestamp));
 }
 
 /** Formats a timestamp in UTC. Returns null if it is negative or outside the range of dates. */
-export function utcText(timestamp: Timestamp): string | null {
+export function formatUtcTimestamp(timestamp: Timestamp): string | null {
   return typeof timestamp === 'string' || timestamp < 0 ? null : formatIsoTime(timestamp);
 }

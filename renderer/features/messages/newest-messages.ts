@@ -13,7 +13,7 @@ import {
   noReadWarnings,
   type TopicReadWarnings,
 } from '../../../main/contract/read-obstacles.ts';
-import { mergeUndecodedCounts } from '../../../main/contract/undecoded.ts';
+import { mergeDecodeFailureCounts } from '../../../main/contract/undecoded.ts';
 
 type Read = MessageEndpointOutputs['messages.read'];
 
@@ -101,7 +101,7 @@ export async function* readNewestMessages(
         scannedBytes: state.scannedBytes + response.scannedBytes,
         failed: state.failed + response.failed,
         failedReason: state.failedReason ?? response.failedReason,
-        undecoded: mergeUndecodedCounts(state.undecoded, response.undecoded),
+        undecoded: mergeDecodeFailureCounts(state.undecoded, response.undecoded),
         obstacles: accumulateTopicReadWarnings(state.obstacles, response),
       };
       const isStuck = !response.positions.some((one, index) => one.offset !== positions[index]?.offset);

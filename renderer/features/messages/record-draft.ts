@@ -88,7 +88,7 @@ function givenPart(given: GivenBytes, shown: { readonly text: string | null } & 
 }
 
 /** Converts a key or value to JSON with `schema`, or returns it unchanged if its bytes cannot be decoded. */
-export function decodeDraftWithSchema(
+export function decodeKeyOrValueWithSchema(
   part: KeyOrValueDraft,
   schema: SchemaCodec,
   header: Uint8Array | null = null,

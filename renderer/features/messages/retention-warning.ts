@@ -1,7 +1,7 @@
 // Warns about records whose timestamps are already past the retention of the topic that they are written to. Pure.
 
 import { formatPeriod } from '../../text/format.ts';
-import { getRetentionMsIfExpired } from '../../../main/contract/retention-configs.ts';
+import { findExceededRetentionMs } from '../../../main/contract/retention-configs.ts';
 
 type Config = { readonly name: string; readonly value: string | null };
 
@@ -11,7 +11,7 @@ export function retentionWarningText(
   oldestTimestamp: number,
   nowMs: number,
 ): string | null {
-  const retentionMs = getRetentionMsIfExpired(configs, oldestTimestamp, nowMs);
+  const retentionMs = findExceededRetentionMs(configs, oldestTimestamp, nowMs);
   if (retentionMs === null) return null;
   return (
     `Some timestamps are older than the topic’s retention of ${formatPeriod(retentionMs)}. ` +

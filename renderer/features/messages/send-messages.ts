@@ -1,17 +1,17 @@
 // Sends the messages selected on the Messages screen to a topic of the same or another cluster.
 
 import type { EngineTransport } from '../../../main/contract/contract.ts';
-import type { CopyReadResponse } from '../../../main/contract/endpoints/copy.ts';
+import type { RecordsReadForCopy } from '../../../main/contract/endpoints/copy.ts';
 import {
   copiedRecordsMax,
   type MessageView,
   type PartitionOffset,
-  type RecordProduceResult,
+  type PerRecordProduceResult,
 } from '../../../main/contract/endpoints/messages.ts';
 import { SchemaIdTranslator } from '../../../main/contract/schema-translator.ts';
 import { encodeBase64, decodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
 import type { MaskingSettings } from '../../../main/serde/masking/mask-rules.ts';
-import { RecordPacker, unpackRecords, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
+import { RecordPacker, unpackRecords, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { RequestRefused } from '../../engine/engine-link.ts';
 
 export type SendOptions = {
@@ -39,7 +39,7 @@ const batchBytesMax = 4 * 1024 * 1024;
 export async function* sendMessages(
   messages: readonly SizedMessagePosition[],
   options: SendOptions,
-): AsyncGenerator<readonly RecordProduceResult[]> {
+): AsyncGenerator<readonly PerRecordProduceResult[]> {
   const { source, topic, otherCluster, target, samePartition, sameTimestamp, origin, masking } = options;
   const batches = splitIntoBatches(messages);
   if (otherCluster === null && masking === null) {
@@ -99,11 +99,11 @@ async function requireMatchingPaths(
 }
 
 async function writeBatch(
-  { records, offsets, skipped }: CopyReadResponse,
+  { records, offsets, skipped }: RecordsReadForCopy,
   translator: SchemaIdTranslator | null,
   options: SendOptions,
-): Promise<readonly RecordProduceResult[]> {
-  const results = skipped.map(({ partition, reason }): RecordProduceResult => ({
+): Promise<readonly PerRecordProduceResult[]> {
+  const results = skipped.map(({ partition, reason }): PerRecordProduceResult => ({
     partition,
     code: 'SKIPPED',
     message: reason,
@@ -125,7 +125,7 @@ async function writeBatch(
   return [...results, ...told.map(({ result }) => result)];
 }
 
-function outgoing(record: PackedRecord, offset: number, options: SendOptions): PackedRecord {
+function outgoing(record: RecordToProduce, offset: number, options: SendOptions): RecordToProduce {
   const { partition, timestamp } = record;
   const facts = options.origin ? Object.entries({ topic: options.topic, partition, offset, timestamp }) : [];
   const origin = facts.map(([name, value]) => ({ key: `original-${name}`, value: encodeUtf8(String(value)) }));

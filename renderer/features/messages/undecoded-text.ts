@@ -1,6 +1,6 @@
 // Builds the warnings about records that could not be decoded, or on which the filter expression failed.
 
-import { type DecodeFailureCount, sumUndecodedCounts } from '../../../main/contract/undecoded.ts';
+import { type DecodeFailureCount, sumDecodeFailureCounts } from '../../../main/contract/undecoded.ts';
 import { formatCount, plural } from '../../text/format.ts';
 
 /** Describes how many records could not be decoded and why. Returns an empty string if there are none. */
@@ -9,7 +9,7 @@ export function describeUndecodedRecords(counts: readonly DecodeFailureCount[]):
   const reasons = counts.map(({ reason, count }) =>
     counts.length === 1 ? reason : `${reason} (${formatCount(count)})`,
   );
-  return `${plural(sumUndecodedCounts(counts), 'record')} could not be decoded. ${reasons.join('; ')}.`;
+  return `${plural(sumDecodeFailureCounts(counts), 'record')} could not be decoded. ${reasons.join('; ')}.`;
 }
 
 /** Returns a sentence about the records on which the filter threw an error. */

@@ -5,8 +5,8 @@
   import { getPage } from '../../state/context.ts';
   import type { PaletteCommand as PageCommand } from './command.ts';
   import { buildPaletteCommands, topicCommandsMax } from './commands.ts';
-  import { buildLearnCommands } from './learn-commands.ts';
-  import { filterModelByName } from './narrow-model.ts';
+  import { buildHelpAndLessonCommands } from './learn-commands.ts';
+  import { filterTopicsAndGroups } from './narrow-model.ts';
   import { rankCommands } from './rank-commands.ts';
   import { buildMessageSearchCommands } from './search-commands.ts';
 
@@ -15,14 +15,14 @@
   // could run the wrong command.
   const model = $derived(page.screen.paletteOpen ? untrack(() => page.cluster.model) : null);
   let typed = $state('');
-  const named = $derived(model === null ? null : filterModelByName(model, typed, topicCommandsMax));
+  const named = $derived(model === null ? null : filterTopicsAndGroups(model, typed, topicCommandsMax));
   const commands = $derived.by(() => {
     const [all, some] = [model, named];
     return page.screen.paletteOpen ? untrack(() => buildPaletteCommands(page, all, some)) : [];
   });
   const searches = $derived(model === null ? [] : buildMessageSearchCommands(page, model, typed));
   const groups = $derived(
-    rankCommands([...commands, ...buildLearnCommands(page, typed), ...searches], typed, computeCommandScore),
+    rankCommands([...commands, ...buildHelpAndLessonCommands(page, typed), ...searches], typed, computeCommandScore),
   );
   $effect(() => {
     if (!page.screen.paletteOpen) typed = '';

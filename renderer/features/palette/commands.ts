@@ -28,7 +28,7 @@ import { preferredLeader } from '../../state/matrix-rows.ts';
 import { drillPreviewText } from '../../text/drill-preview.ts';
 import { plural } from '../../text/format.ts';
 import { screenIcons, screens } from '../shell/screens.ts';
-import { buildBrokerMenu, labelWithBroker } from '../brokers/broker-menu.ts';
+import { buildBrokerMenu, appendBrokerToLabel } from '../brokers/broker-menu.ts';
 import type { PaletteCommand } from './command.ts';
 import { buildCommandsForScreenButtons } from './screen-buttons.ts';
 import { buildWorkspaceCommands } from './workspace-commands.ts';
@@ -158,7 +158,7 @@ function brokerCommands({ actions, screen }: ClusterPageState, model: ClusterMod
         {
           id: `${item.label}-${broker.id}`,
           group: 'Brokers',
-          label: labelWithBroker(item.label, broker.id),
+          label: appendBrokerToLabel(item.label, broker.id),
           hint: broker.id === model.facts.quorum.leaderId ? `${hint} · active controller` : hint,
           icon: item.icon ?? Server,
           run: () => item.run(),

@@ -14,7 +14,7 @@ const termsMax = 4;
  * Returns the help command, plus lessons and glossary terms that match the typed words. Lessons and terms are not
  * listed until the user types, because they would bury the other commands.
  */
-export function buildLearnCommands({ router, screen }: ClusterPageState, typed: string): PaletteCommand[] {
+export function buildHelpAndLessonCommands({ router, screen }: ClusterPageState, typed: string): PaletteCommand[] {
   const help: PaletteCommand = {
     id: 'explain-screen',
     group: 'Learn',

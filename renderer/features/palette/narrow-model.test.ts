@@ -1,33 +1,34 @@
 import { expect, test } from 'vitest';
 import { buildClusterModel } from '../../state/cluster-model.ts';
-import { testPartition, testTopic, buildTestClusterView } from '../../state/fixtures.test-data.ts';
-import { filterModelByName } from './narrow-model.ts';
+import { buildTestPartitionView, buildTestTopicView, buildTestClusterView } from '../../state/fixtures.test-data.ts';
+import { filterTopicsAndGroups } from './narrow-model.ts';
 
 const names = ['orders', 'payments', 'zebra', 'zebra-2'];
 const model = buildClusterModel(
   buildTestClusterView({
-    topics: names.map((name) => testTopic(name, 1)),
-    partitions: names.map((name) => testPartition(name, 0)),
+    topics: names.map((name) => buildTestTopicView(name, 1)),
+    partitions: names.map((name) => buildTestPartitionView(name, 0)),
   }),
 );
-const found = (typed: string): readonly string[] => filterModelByName(model, typed, 2).topics.map(({ topic }) => topic);
+const found = (typed: string): readonly string[] =>
+  filterTopicsAndGroups(model, typed, 2).topics.map(({ topic }) => topic);
 
 test('keeps only the topics that match the typed text when there are too many to list', () => {
   expect(found('open topic ZEB')).toEqual(['zebra', 'zebra-2']);
   expect(found('kill leader of payments-0')).toEqual(['payments']);
-  expect([...filterModelByName(model, 'zebra', 2).partitions.keys()]).toEqual(['zebra', 'zebra-2']);
+  expect([...filterTopicsAndGroups(model, 'zebra', 2).partitions.keys()]).toEqual(['zebra', 'zebra-2']);
 });
 
 test('filters nothing out if the typed text names no topic, or if all topics fit in the palette', () => {
   expect(found('open topic')).toEqual(names);
-  expect(filterModelByName(model, 'zebra', 10)).toBe(model);
+  expect(filterTopicsAndGroups(model, 'zebra', 10)).toBe(model);
 });
 
 test('finds a topic whose name contains a palette command word, such as "topic" or "messages"', () => {
   const many = [...Array.from({ length: 9 }, (_, index) => `topic-${index}`), 'messages'];
   const found = (typed: string): string | undefined =>
-    filterModelByName(
-      buildClusterModel(buildTestClusterView({ topics: many.map((name) => testTopic(name, 1)) })),
+    filterTopicsAndGroups(
+      buildClusterModel(buildTestClusterView({ topics: many.map((name) => buildTestTopicView(name, 1)) })),
       typed,
       2,
     ).topics[0]?.topic;

@@ -12,7 +12,7 @@ const labelWords = new Set(
  * only of command words, such as "open topic", filters nothing out. A model with at most `max` topics and at most `max`
  * groups is returned unchanged.
  */
-export function filterModelByName(model: ClusterModel, typed: string, max: number): ClusterModel {
+export function filterTopicsAndGroups(model: ClusterModel, typed: string, max: number): ClusterModel {
   if (model.topics.length <= max && model.groups.length <= max) return model;
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const names = words.filter((word) => !labelWords.has(word));

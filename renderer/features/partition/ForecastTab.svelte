@@ -22,8 +22,8 @@
     computeDirtyRatio,
     forecastDeletions,
     forecastSegmentRoll,
-    countSegmentOffsets,
-    type SegmentRetention,
+    countOffsetsInSegment,
+    type SegmentRetentionForecast,
     forecastRetention,
   } from './retention-forecast.ts';
   import { parseRetentionConfigs } from '../../../main/contract/retention-configs.ts';
@@ -185,7 +185,7 @@
     'no key': 'removed: it has no key',
     aborted: 'removed: aborted',
   };
-  const segmentColumns: readonly Column<SegmentRetention>[] = [
+  const segmentColumns: readonly Column<SegmentRetentionForecast>[] = [
     { id: 'base', label: 'Segment', width: 84, mono: true, text: ({ segment }) => `${segment.baseOffset}` },
     { id: 'bytes', label: 'Size', width: 78, align: 'end', text: ({ segment }) => formatBytes(segment.logBytes) },
     {
@@ -193,7 +193,7 @@
       label: 'Offsets',
       width: 78,
       align: 'end',
-      text: ({ segment }) => formatCount(countSegmentOffsets(segment, endOffset)),
+      text: ({ segment }) => formatCount(countOffsetsInSegment(segment, endOffset)),
     },
     {
       id: 'newest',
@@ -204,7 +204,7 @@
     },
     { id: 'fate', label: 'Retention', width: 124, grow: true, text: retentionOf },
   ];
-  function retentionOf({ segment, expiresAtMs, isOverSize }: SegmentRetention): string {
+  function retentionOf({ segment, expiresAtMs, isOverSize }: SegmentRetentionForecast): string {
     if (isOverSize) return `at the next check, ${segment.isActive ? 'closed first' : 'by size'}`;
     if (configured.value === null) return unknownValueText;
     if (expiresAtMs === null) return configs.deletes ? 'no limit' : 'only compaction';

@@ -7,10 +7,10 @@
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
   import {
-    buildOffsetIndexConnectors,
-    type IndexEntryConnector,
+    buildOffsetIndexDiagramLines,
+    type IndexDiagramLine,
     estimateRelativeFilePosition,
-    timeIndexPointers,
+    buildTimeIndexDiagramLines,
   } from './segment-map.ts';
   import { observeSize } from '../../ui/observe-size.ts';
 
@@ -41,9 +41,9 @@
   const x = (share: number): number => left + share * inner;
   const scale = $derived({ baseOffset: segment.baseOffset, endOffset, logBytes: segment.logBytes });
   const entries = $derived(indexes?.entries ?? []);
-  const below = $derived(buildOffsetIndexConnectors(entries, segment.logBytes));
-  const above = $derived(timeIndexPointers(indexes?.timeEntries ?? [], entries, scale));
-  let hovered = $state.raw<IndexEntryConnector | null>(null);
+  const below = $derived(buildOffsetIndexDiagramLines(entries, segment.logBytes));
+  const above = $derived(buildTimeIndexDiagramLines(indexes?.timeEntries ?? [], entries, scale));
+  let hovered = $state.raw<IndexDiagramLine | null>(null);
   /** The batches that are wide enough to draw as separate blocks. */
   const blocks = $derived(
     batches

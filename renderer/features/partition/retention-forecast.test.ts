@@ -4,7 +4,7 @@ import {
   computeDirtyRatio,
   forecastDeletions,
   forecastSegmentRoll,
-  countSegmentOffsets,
+  countOffsetsInSegment,
   forecastRetention,
 } from './retention-forecast.ts';
 import { parseRetentionConfigs } from '../../../main/contract/retention-configs.ts';
@@ -61,10 +61,10 @@ test('deletes whole segments as long as the remaining size is at least retention
 });
 
 test('countSegmentOffsets returns null for the active segment if the log end offset is stale', () => {
-  expect(segments.map((one) => countSegmentOffsets(one, 40))).toEqual([10, 20, 10]);
-  expect(segments.map((one) => countSegmentOffsets(one, 30))).toEqual([10, 20, null]);
-  expect(segments.map((one) => countSegmentOffsets(one, 20))).toEqual([10, 20, null]);
-  expect(countSegmentOffsets(segment(30, null, 0, 0), 30)).toBe(0);
+  expect(segments.map((one) => countOffsetsInSegment(one, 40))).toEqual([10, 20, 10]);
+  expect(segments.map((one) => countOffsetsInSegment(one, 30))).toEqual([10, 20, null]);
+  expect(segments.map((one) => countOffsetsInSegment(one, 20))).toEqual([10, 20, null]);
+  expect(countOffsetsInSegment(segment(30, null, 0, 0), 30)).toBe(0);
 });
 
 test('the active segment rolls by time or by size, whichever comes first', () => {

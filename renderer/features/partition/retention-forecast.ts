@@ -4,7 +4,7 @@
 import type { SegmentView } from '../../../main/contract/endpoints/segments.ts';
 import type { RetentionConfigs } from '../../../main/contract/retention-configs.ts';
 
-export type SegmentRetention = {
+export type SegmentRetentionForecast = {
   readonly segment: SegmentView;
   /**
    * The time at which the segment's newest record exceeds retention.ms. Null if the segment is empty or the topic has
@@ -23,12 +23,12 @@ function newestTimestampMs(segment: SegmentView): number {
 export function forecastRetention(
   segments: readonly SegmentView[],
   configs: RetentionConfigs,
-): readonly SegmentRetention[] {
+): readonly SegmentRetentionForecast[] {
   const total = segments.reduce((sum, segment) => sum + segment.logBytes, 0);
   // Retention deletes whole segments, oldest first, as long as the remaining log is at least retention.bytes. With
   // retention.bytes=0, the active segment is deleted too.
   let over = configs.deletes && configs.retentionBytes >= 0 ? total - configs.retentionBytes : 0;
-  return segments.map((segment): SegmentRetention => {
+  return segments.map((segment): SegmentRetentionForecast => {
     const isOverSize = over > 0 && over >= segment.logBytes && segment.logBytes > 0;
     over = isOverSize ? over - segment.logBytes : 0;
     const expires = configs.deletes && configs.retentionMs >= 0 && segment.logBytes > 0;
@@ -40,7 +40,7 @@ export function forecastRetention(
  * Returns the number of offsets in a segment. The active segment is counted up to `endOffset`, the last known log end
  * offset. Returns null if `endOffset` is so stale that it predates the segment's first record.
  */
-export function countSegmentOffsets(
+export function countOffsetsInSegment(
   { baseOffset, nextBaseOffset, logBytes }: SegmentView,
   endOffset: number,
 ): number | null {
@@ -54,7 +54,11 @@ export type DeletionTotals = { readonly segments: number; readonly bytes: number
  * Totals the segments that retention will delete by `atMs` if nothing more is written. Deletion stops at the first
  * segment that must be kept.
  */
-export function forecastDeletions(fates: readonly SegmentRetention[], atMs: number, endOffset: number): DeletionTotals {
+export function forecastDeletions(
+  fates: readonly SegmentRetentionForecast[],
+  atMs: number,
+  endOffset: number,
+): DeletionTotals {
   let totals: DeletionTotals = { segments: 0, bytes: 0, records: 0 };
   for (const { segment, expiresAtMs, isOverSize } of fates) {
     if (!isOverSize && (expiresAtMs === null || expiresAtMs >= atMs)) break;

@@ -6,7 +6,7 @@ import type { IndexEntryView, TimeIndexEntryView } from '../../../main/contract/
  * A line in the segment diagram, drawn from an index entry (`at`) to its position in the log (`to`). Both are fractions
  * of the diagram's width.
  */
-export type IndexEntryConnector = {
+export type IndexDiagramLine = {
   readonly at: number;
   readonly to: number;
   readonly offset: number;
@@ -21,10 +21,10 @@ export type IndexEntryConnector = {
 const pointersMax = 120;
 
 /** Builds the lines in the segment diagram that link each offset index entry to the file position that it stores. */
-export function buildOffsetIndexConnectors(
+export function buildOffsetIndexDiagramLines(
   entries: readonly IndexEntryView[],
   logBytes: number,
-): readonly IndexEntryConnector[] {
+): readonly IndexDiagramLine[] {
   return downsample(entries).map(({ item, share }) => ({
     at: share,
     to: logBytes === 0 ? 0 : Math.min(1, item.position / logBytes),
@@ -38,11 +38,11 @@ export function buildOffsetIndexConnectors(
  * Builds the lines in the segment diagram that link time index entries to the log. Such an entry has no file position,
  * so the position is interpolated from the offset index.
  */
-export function timeIndexPointers(
+export function buildTimeIndexDiagramLines(
   timeEntries: readonly TimeIndexEntryView[],
   entries: readonly IndexEntryView[],
   segment: { readonly baseOffset: number; readonly endOffset: number; readonly logBytes: number },
-): readonly IndexEntryConnector[] {
+): readonly IndexDiagramLine[] {
   return downsample(timeEntries).map(({ item, share }) => ({
     at: share,
     to: estimateRelativeFilePosition(item.offset, entries, segment),

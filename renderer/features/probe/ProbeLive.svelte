@@ -5,7 +5,7 @@
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import type { ProbeView } from '../../../main/contract/probe-views.ts';
-  import { describeTrialImpact, describeInjectedFault } from '../../../main/rehearsal/timeline/probe-words.ts';
+  import { describeFaultImpact, describeInjectedFault } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { plural } from '../../../main/rehearsal/timeline/format.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
@@ -48,7 +48,7 @@
     {#each probe.moments.toReversed() as result, index (probe.moments.length - index)}
       <li>
         <StateGlyph {...faultOutcomeGlyphs[result.outcome]} />
-        <span>{describeInjectedFault(result.moment)}</span><span class="cost">{describeTrialImpact(result)}</span>
+        <span>{describeInjectedFault(result.moment)}</span><span class="cost">{describeFaultImpact(result)}</span>
       </li>
     {/each}
   </ol>

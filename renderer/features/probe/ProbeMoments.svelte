@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { ApiUsageSummary, ProbeMomentResult } from '../../../main/contract/probe-views.ts';
   import {
-    describeTrialImpact,
+    describeFaultImpact,
     describeInjectedFault,
     describeRequestPurpose,
     formatInjectedFaultLabel,
@@ -37,11 +37,11 @@
   <a
     class="mark {look.tone}"
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}
-    data-tip="{describeInjectedFault(result.moment)}: {describeTrialImpact(result)}. Opens the replay."
+    data-tip="{describeInjectedFault(result.moment)}: {describeFaultImpact(result)}. Opens the replay."
     ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{formatInjectedFaultLabel(
       result.moment,
     )}{#if result.outcome === 'broken'}:
-      {describeTrialImpact({ ...result, slowestMs: null })}{:else if result.outcome === 'undecided'}: undecided{:else if result.note}:
+      {describeFaultImpact({ ...result, slowestMs: null })}{:else if result.outcome === 'undecided'}: undecided{:else if result.note}:
       {result.note}{/if}</a
   >
 {/snippet}

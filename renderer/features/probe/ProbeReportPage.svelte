@@ -8,13 +8,13 @@
   import {
     describeOutputRecordCount,
     probeOutcome,
-    probeVerdictText,
+    formatProbeVerdict,
     formatProbeReportTitle,
   } from '../../../main/rehearsal/timeline/probe-words.ts';
-  import { describeInputRecord, describeProbeTopics } from '../../../main/rehearsal/timeline/probe-topic-words.ts';
+  import { describeInputRecord, describeProgramTopics } from '../../../main/rehearsal/timeline/probe-topic-words.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -48,7 +48,7 @@
   ]}
 >
   {#snippet facts()}
-    {#if report}<span>{formatDateTimeSeconds(report.startedWallMs)}</span><span
+    {#if report}<span>{formatDateTimeWithoutMillis(report.startedWallMs)}</span><span
         >{(report.elapsedMs / 1000).toFixed(0)} s</span
       >{/if}
   {/snippet}
@@ -69,7 +69,7 @@
   {#if report}
     <p class="command">
       <code>{report.command.join(' ')}</code>
-      {describeProbeTopics(report)}
+      {describeProgramTopics(report)}
     </p>
     {#if report.failure !== null}<pre class="finding failure">{report.failure}</pre>{/if}
     {#each report.findings as finding (finding.cause)}
@@ -87,7 +87,7 @@
     {/each}
     {#if report.moments.length > 0}
       <p class="verdict">
-        <StateGlyph {...probeOutcomeGlyphs[probeOutcome(report)]} />{probeVerdictText(report)}
+        <StateGlyph {...probeOutcomeGlyphs[probeOutcome(report)]} />{formatProbeVerdict(report)}
       </p>
       <ProbeMoments {probeId} conversation={report.conversation} moments={report.moments} />
     {/if}

@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { ProbeSummary } from '../../../main/contract/probe-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { probeOutcomeGlyphs } from './probe-words.ts';
   import ProbeForm from './ProbeForm.svelte';
@@ -31,7 +31,7 @@
       <StateGlyph {...probeOutcomeGlyphs[probe.outcome]} />
       <code class="truncate">{probe.command.join(' ')}</code>
       <span class="truncate">{probe.summary}</span>
-      <time>{formatDateTimeSeconds(probe.startedWallMs)}</time>
+      <time>{formatDateTimeWithoutMillis(probe.startedWallMs)}</time>
     </a>
   </li>
 {/snippet}

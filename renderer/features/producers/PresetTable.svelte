@@ -7,17 +7,17 @@
   import type {
     ProducerBenchmarkView,
     ProducerPresetView,
-    PresetBenchmarkResult,
+    ProducerPresetBenchmarkResult,
   } from '../../../main/contract/producer-views.ts';
   import { plural, unknownValueText } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import {
     findBestPresets,
-    compressionSizeText,
+    formatUncompressedAndCompressedSize,
     failoverMetricRows,
     performanceMetricRows,
     type MetricRow,
-    rangeAcrossRounds,
+    metricRangeAcrossRounds,
     listPresetSettingNames,
     findPresetSetting,
     formatProducerSetting,
@@ -33,7 +33,7 @@
   const { presets, measurement, chosen, ontoggle }: Props = $props();
 
   const results = $derived(measurement?.results ?? []);
-  const resultOf = (preset: string): PresetBenchmarkResult | undefined =>
+  const resultOf = (preset: string): ProducerPresetBenchmarkResult | undefined =>
     results.find((result) => result.preset === preset);
   const settings = $derived(listPresetSettingNames(presets));
   const topicText = $derived.by(() => {
@@ -65,12 +65,12 @@
     {#each presets as preset (preset.name)}
       {@const result = resultOf(preset.name)}
       {@const value = result ? row.value(result) : null}
-      {@const range = result ? rangeAcrossRounds(row, result) : null}
+      {@const range = result ? metricRangeAcrossRounds(row, result) : null}
       <td
         class:best={best.has(preset.name)}
         class:harm={row.isHarm && value !== null && value > 0}
         class:none={value === null}
-        data-tip={row.id === 'bytes' && result ? compressionSizeText(result) : undefined}
+        data-tip={row.id === 'bytes' && result ? formatUncompressedAndCompressedSize(result) : undefined}
       >
         {#if value === null}{unknownValueText}{:else}
           <span class="figure"

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { PresetBenchmarkResult } from '../../../main/contract/producer-views.ts';
+import type { ProducerPresetBenchmarkResult } from '../../../main/contract/producer-views.ts';
 import {
   findBestPresets,
   noisyMachineWarning,
@@ -9,7 +9,7 @@ import {
   describeLeaderKillOutcome,
 } from './comparison.ts';
 
-const result = (preset: string, recordsPerSecond: number, lost = 0): PresetBenchmarkResult => ({
+const result = (preset: string, recordsPerSecond: number, lost = 0): ProducerPresetBenchmarkResult => ({
   preset,
   recordBytes: 200,
   topic: { partitions: 6, replicationFactor: 3, minInSyncReplicas: 2 },
@@ -50,7 +50,7 @@ it('findBestPresets picks no winner for a tie, and does not rank presets by lost
 
 it('warns and picks no winner when throughput varies widely between benchmark rounds', () => {
   const [rate] = performanceMetricRows;
-  const measured = (preset: string, ...rates: number[]): PresetBenchmarkResult => ({
+  const measured = (preset: string, ...rates: number[]): ProducerPresetBenchmarkResult => ({
     ...result(preset, rates[1] ?? 0),
     rounds: rates.map((recordsPerSecond) => {
       return { recordsPerSecond, latencyP50Ms: null, latencyP95Ms: null, latencyP99Ms: null };

@@ -2,7 +2,7 @@
 
 import type {
   ProducerPresetView,
-  PresetBenchmarkResult,
+  ProducerPresetBenchmarkResult,
   ProducerBenchmarkRound,
 } from '../../../main/contract/producer-views.ts';
 import {
@@ -20,7 +20,7 @@ export type MetricRow = {
   readonly label: string;
   /** Tooltip that explains how the value was measured. */
   readonly tip: string;
-  readonly value: (result: PresetBenchmarkResult) => number | null;
+  readonly value: (result: ProducerPresetBenchmarkResult) => number | null;
   readonly text: (value: number) => string;
   /**
    * Returns the metric's value in one round (repetition) of the benchmark. Only metrics that are measured per round
@@ -148,7 +148,10 @@ export type MetricRange = { readonly least: number; readonly most: number };
  * Returns the minimum and maximum of a metric across the repeated rounds of one benchmark, or null if fewer than two
  * rounds have a value.
  */
-export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: PresetBenchmarkResult): MetricRange | null {
+export function metricRangeAcrossRounds(
+  { ofRound }: MetricRow,
+  { rounds }: ProducerPresetBenchmarkResult,
+): MetricRange | null {
   const values = rounds.flatMap((round) => ofRound?.(round) ?? []);
   return values.length < 2 ? null : { least: Math.min(...values), most: Math.max(...values) };
 }
@@ -164,10 +167,10 @@ const spreadMax = 0.35;
 const winningMarginMin = 0.1;
 
 /** Returns a warning if the machine was too busy for a reliable comparison, otherwise null. */
-export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): string | null {
+export function noisyMachineWarning(results: readonly ProducerPresetBenchmarkResult[]): string | null {
   const [row] = performanceMetricRows;
   const spreads = results.map((result) => {
-    const range = row === undefined ? null : rangeAcrossRounds(row, result);
+    const range = row === undefined ? null : metricRangeAcrossRounds(row, result);
     return range === null ? 0 : (range.most - range.least) / Math.max(1, result.recordsPerSecond);
   });
   const most = Math.max(0, ...spreads);
@@ -180,13 +183,16 @@ export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): 
  * there is no clear winner. A winner is clear if even its worst benchmark round leads every losing preset by more than
  * `winningMarginMin`.
  */
-export function findBestPresets(row: MetricRow, results: readonly PresetBenchmarkResult[]): ReadonlySet<string> {
+export function findBestPresets(
+  row: MetricRow,
+  results: readonly ProducerPresetBenchmarkResult[],
+): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
   const sign = row.better === 'more' ? 1 : -1;
   const values = results.flatMap((result) => {
     const value = row.value(result);
     if (value === null) return [];
-    const { least, most } = rangeAcrossRounds(row, result) ?? { least: value, most: value };
+    const { least, most } = metricRangeAcrossRounds(row, result) ?? { least: value, most: value };
     const [low, high] = sign > 0 ? [least, most] : [-most, -least];
     return [{ preset: result.preset, value: sign * value, low, high }];
   });
@@ -235,7 +241,7 @@ export function formatProducerSetting(name: string, value: string): string {
  * the summary says that this was by chance.
  */
 export function describeLeaderKillOutcome(
-  result: PresetBenchmarkResult,
+  result: ProducerPresetBenchmarkResult,
   isSafe: boolean,
 ): { readonly tone: 'ok' | 'degraded' | 'lost'; readonly text: string } | null {
   const { kill } = result;
@@ -251,6 +257,6 @@ export function describeLeaderKillOutcome(
   return isSafe ? { tone: 'ok', text } : { tone: 'degraded', text: `${text} this time, by chance` };
 }
 
-export function compressionSizeText(result: PresetBenchmarkResult): string {
+export function formatUncompressedAndCompressedSize(result: ProducerPresetBenchmarkResult): string {
   return `${formatBytes(result.uncompressedBytes)} → ${formatBytes(result.compressedBytes)}`;
 }

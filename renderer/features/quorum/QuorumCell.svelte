@@ -6,7 +6,7 @@
   import type { QuorumView } from '../../../main/contract/views.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import { quorumRoleStyle } from '../../state/status-styles.ts';
-  import { createFlashOnChange } from '../../ui/flash.ts';
+  import { flashOnChange } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
   import { observeSize } from '../../ui/observe-size.ts';
@@ -52,7 +52,7 @@
   class="node"
   {@attach observeSize((view) => (width = view.width))}
   data-tip={tip}
-  {@attach createFlashOnChange(() => `${node.role}${node.epoch}`, 'var(--accent)')}
+  {@attach flashOnChange(() => `${node.role}${node.epoch}`, 'var(--accent)')}
 >
   <StateGlyph shape={roleStyle.shape} tone={roleStyle.tone} size={10} />
   <span class="role truncate">{roleStyle.word}</span>

@@ -5,10 +5,10 @@
 <script lang="ts">
   import type { OutageRehearsalResult } from '../../../main/contract/rehearsal-result.ts';
   import {
-    buildComparisonRows,
-    describeCloneResultLimits,
+    buildOutageComparisonRows,
+    describeRehearsalCaveats,
     describeCloneDifferences,
-    describeRehearsalScope,
+    describeRehearsalCoverage,
   } from '../../../main/rehearsal/timeline/rehearsal-words.ts';
 
   const { result }: { result: OutageRehearsalResult } = $props();
@@ -21,7 +21,7 @@
       <tr><td></td><th scope="col">Predicted</th><th scope="col">Observed on the clone</th></tr>
     </thead>
     <tbody>
-      {#each buildComparisonRows(result) as row (row.label)}
+      {#each buildOutageComparisonRows(result) as row (row.label)}
         <tr>
           <th scope="row">{row.label}</th>
           <td>{row.predicted}</td>
@@ -34,7 +34,7 @@
       {/each}
     </tbody>
   </table>
-  <p class="soft">{describeRehearsalScope(result)} {describeCloneResultLimits(result)}</p>
+  <p class="soft">{describeRehearsalCoverage(result)} {describeRehearsalCaveats(result)}</p>
   {#each result.appliedFixes as fix (fix)}<p><strong>Applied to the clone:</strong> {fix}</p>{/each}
   {#if notes.length > 0}
     <details open={result.differences.length > 0 || result.isIncomplete === true}>

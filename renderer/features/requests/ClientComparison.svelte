@@ -10,7 +10,12 @@
   import { formatTimeOfDayWithMillis, formatCount, formatDuration, unknownValueText } from '../../text/format.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { type ClientBehavior, analyzeClient, recoveryStepsMax, findOutage } from './client-behavior.ts';
+  import {
+    type ClientRequestAnalysis,
+    analyzeClientRequests,
+    outageStepsShownMax,
+    findOutage,
+  } from './client-behavior.ts';
 
   type Props = {
     clients: readonly ClientView[];
@@ -71,7 +76,7 @@
     const tookMs = since === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + trailingFraction);
     return { fromMs, toMs: Math.max(fromMs + spanMsMin, Math.min(nowMs, fromMs + tookMs)) };
   });
-  const behaviors = $derived(own.map((each, index) => analyzeClient(each, span, outages[index] ?? null)));
+  const behaviors = $derived(own.map((each, index) => analyzeClientRequests(each, span, outages[index] ?? null)));
 
   const nameOf = (key: string): string => {
     const client = clients.find((each) => each.key === key);
@@ -79,7 +84,11 @@
       ? key
       : `${client.clientId ?? unknownValueText}${client.software ? ` (${client.software})` : ''}`;
   };
-  type Figure = { readonly label: string; readonly tip: string; readonly text: (behavior: ClientBehavior) => string };
+  type Figure = {
+    readonly label: string;
+    readonly tip: string;
+    readonly text: (behavior: ClientRequestAnalysis) => string;
+  };
   const figures: readonly Figure[] = [
     {
       label: 'Longest without success',
@@ -190,7 +199,7 @@
         <div>
           <h2 class="truncate">Activity of {nameOf(chosen[index] ?? '')}</h2>
           <ol aria-label="Steps of {nameOf(chosen[index] ?? '')}">
-            {#each behavior.steps.slice(0, recoveryStepsMax) as step (step)}
+            {#each behavior.steps.slice(0, outageStepsShownMax) as step (step)}
               <li>
                 <span class="at">+{formatDuration(Math.max(0, step.atMs - span.fromMs))}</span>
                 <span>{step.api} to broker {step.brokerId}{step.count > 1 ? ` ×${formatCount(step.count)}` : ''}</span>
@@ -204,8 +213,8 @@
               <li class="caption calm">No errors.</li>
             {/each}
           </ol>
-          {#if behavior.steps.length > recoveryStepsMax}<p class="caption">
-              The first {recoveryStepsMax} of {formatCount(behavior.steps.length)} steps.
+          {#if behavior.steps.length > outageStepsShownMax}<p class="caption">
+              The first {outageStepsShownMax} of {formatCount(behavior.steps.length)} steps.
             </p>{/if}
         </div>
       {/each}

@@ -11,7 +11,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { senderGaveUpText, describeHeldMessageConsequence } from './held-words.ts';
+  import { describeHoldAfterSenderDisconnect, describeEffectOfHoldingMessage } from './held-words.ts';
   import Button from '../../ui/Button.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -192,7 +192,7 @@
 {/if}
 
 {#snippet meanwhile(hold: Caught)}
-  {@const { says, limit } = describeHeldMessageConsequence(hold.fault, hold.held)}
+  {@const { says, limit } = describeEffectOfHoldingMessage(hold.fault, hold.held)}
   {@const limitMs = limit === null ? undefined : limits.value?.get(limit)}
   <h2>Current effect</h2>
   {#if hold.held.givenUpAfterMs === null}
@@ -206,7 +206,7 @@
     {/if}
   {:else}
     <p class="over">Its sender gave up after {formatDuration(hold.held.givenUpAfterMs)} and closed the connection.</p>
-    <p>{senderGaveUpText(hold.fault)}</p>
+    <p>{describeHoldAfterSenderDisconnect(hold.fault)}</p>
   {/if}
 {/snippet}
 

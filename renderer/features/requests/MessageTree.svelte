@@ -6,7 +6,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { MessageField } from '../../../main/contract/request-views.ts';
   import { withItemToggled } from '../../state/toggled.ts';
-  import { scrollTopToRevealRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
+  import { computeScrollTopForRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import { buildFieldRows, type FieldRow } from './message-rows.ts';
   import { observeSize } from '../../ui/observe-size.ts';
 
@@ -36,7 +36,7 @@
   function goTo(index: number): void {
     active = Math.max(0, Math.min(rows.length - 1, index));
     onpoint(rows[active]?.field ?? null);
-    const top = scrollTopToRevealRow(active, scrollTop, viewHeight, rowHeight, 0);
+    const top = computeScrollTopForRow(active, scrollTop, viewHeight, rowHeight, 0);
     if (top !== null) scroller?.scrollTo({ top });
   }
 

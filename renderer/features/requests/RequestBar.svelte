@@ -1,7 +1,7 @@
 <!-- One request's bar in the waterfall column. Each phase has its own color, and some are also outlined or hatched. -->
 <script lang="ts">
   import type { RequestView } from '../../../main/contract/request-views.ts';
-  import { requestPhases, phaseDurationsText, requestDurationMs } from './request-words.ts';
+  import { listRequestPhases, phaseDurationsText, requestDurationMs } from './request-words.ts';
 
   type Props = { request: RequestView; fromMs: number; toMs: number };
   const { request, fromMs, toMs }: Props = $props();
@@ -18,7 +18,7 @@
     style:left="min({percent(Math.max(0, request.wallMs - fromMs))}, 100% - 2px)"
     style:width={isOpen ? undefined : percent(requestDurationMs(request))}
   >
-    {#each requestPhases(request) as { name, ms } (name)}<i class={name} style:flex-grow={ms}></i>{/each}
+    {#each listRequestPhases(request) as { name, ms } (name)}<i class={name} style:flex-grow={ms}></i>{/each}
   </span>
 </span>
 

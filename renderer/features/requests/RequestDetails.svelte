@@ -7,7 +7,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { errorAdvice } from './error-advice.ts';
   import { formatBytes, formatTimeOfDayWithMillis, formatDuration } from '../../text/format.ts';
-  import { describeRequestOutcome, phaseNames, requestPhases, requestDurationMs } from './request-words.ts';
+  import { describeRequestOutcome, phaseNames, listRequestPhases, requestDurationMs } from './request-words.ts';
   import Button from '../../ui/Button.svelte';
   import HexView from '../../ui/HexView.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -130,7 +130,8 @@
     {/if}
     <p class="times">
       <strong>{isOver ? formatDuration(requestDurationMs(request)) : 'In flight'}</strong>
-      {#each requestPhases(request) as { name, ms } (name)}<span>{formatDuration(ms)} {phaseNames[name]}</span>{/each}
+      {#each listRequestPhases(request) as { name, ms } (name)}<span>{formatDuration(ms)} {phaseNames[name]}</span
+        >{/each}
     </p>
   </div>
   <div class="sides">

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { analyzeClient, type TimeRange, summarizeRequests, findOutage } from './client-behavior.ts';
+import { analyzeClientRequests, type TimeRange, summarizeRequests, findOutage } from './client-behavior.ts';
 import { notLeaderError, testRequest as answered } from './request.test-kit.ts';
 
 const request = (id: number, wallMs: number, change: Partial<RequestView> = {}): RequestView =>
@@ -19,7 +19,7 @@ const throughElection = [
 ];
 const span = { fromMs: 1000, toMs: 1500 };
 const behaviorOf = (requests: readonly RequestView[], { fromMs, toMs }: TimeRange) =>
-  analyzeClient(requests, { fromMs, toMs }, findOutage(requests, fromMs, toMs));
+  analyzeClientRequests(requests, { fromMs, toMs }, findOutage(requests, fromMs, toMs));
 
 test("measures a client's attempts, back-off, stale metadata time and outage during an election", () => {
   expect(behaviorOf(throughElection, span)).toMatchObject({

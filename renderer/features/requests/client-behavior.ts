@@ -29,7 +29,7 @@ export type RequestSummaryLine = {
 export type TimelineBar = { readonly from: number; readonly to: number; readonly state: 'ok' | 'failed' | 'open' };
 export type ClientTimelineRow = { readonly name: string; readonly marks: readonly TimelineBar[] };
 
-export type ClientBehavior = {
+export type ClientRequestAnalysis = {
   readonly requests: number;
   readonly failed: number;
   /** Error counts by outcome, most frequent first. */
@@ -57,7 +57,7 @@ export type ClientBehavior = {
 
 /** A client's main API is the first of these that it uses. */
 const mainApiCandidates = ['Produce', 'Fetch', 'ShareFetch'];
-export const recoveryStepsMax = 60;
+export const outageStepsShownMax = 60;
 /** The number of time slots across one timeline row. Narrower slots could not be distinguished on screen. */
 const timelineSlots = 400;
 /**
@@ -71,11 +71,11 @@ const endOf = (request: RequestView): number => request.wallMs + requestDuration
 const isDone = (request: RequestView): boolean => !isFailed(request) && request.state !== 'under way';
 
 /** Analyzes the requests of one client, which must be sorted by time. */
-export function analyzeClient(
+export function analyzeClientRequests(
   requests: readonly RequestView[],
   span: TimeRange,
   outage: ClientOutage | null,
-): ClientBehavior {
+): ClientRequestAnalysis {
   const within = requests.filter((each) => endOf(each) >= span.fromMs && each.wallMs <= span.toMs);
   const failed = within.filter(isFailed);
   const work = mainApiOf(within);

@@ -3,7 +3,7 @@
 
 import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
-export type HeldMessageConsequence = {
+export type EffectOfHoldingMessage = {
   readonly says: string;
   /**
    * The name of the broker timeout config to count down while the request or response is delayed, or null if none
@@ -74,10 +74,10 @@ const defaultEffect = ['It waits for its request timeout, then closes the connec
 export const interceptableBrokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
 export const interceptableClientApis = Object.keys(clients).sort();
 
-export function describeHeldMessageConsequence(
+export function describeEffectOfHoldingMessage(
   { api, message }: MessageHold,
   { from, clientId }: HeldMessage,
-): HeldMessageConsequence {
+): EffectOfHoldingMessage {
   const effects = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
   const [says, limit = null] = effects[api] ?? defaultEffect;
   return {
@@ -86,7 +86,7 @@ export function describeHeldMessageConsequence(
   };
 }
 
-export function senderGaveUpText({ message }: MessageHold): string {
+export function describeHoldAfterSenderDisconnect({ message }: MessageHold): string {
   return message === 'request'
     ? 'The sender has given up. If released, the request is still carried out: too late, or a second time.'
     : 'The sender has given up and will not receive the response.';

@@ -16,7 +16,7 @@ export const phaseNames: Readonly<Record<RequestPhase['name'], string>> = {
 const phaseMsMin = 0.05;
 
 /** Returns a request's phases in order, omitting negligible ones. */
-export function requestPhases(request: RequestView): readonly RequestPhase[] {
+export function listRequestPhases(request: RequestView): readonly RequestPhase[] {
   const phases: readonly RequestPhase[] = [
     { name: 'queued', ms: request.queuedMs },
     { name: 'handled', ms: request.handledMs },
@@ -31,7 +31,7 @@ export function requestDurationMs({ queuedMs, handledMs, waitedMs, heldMs }: Req
 }
 
 export function phaseDurationsText(request: RequestView): string {
-  return requestPhases(request)
+  return listRequestPhases(request)
     .map(({ name, ms }) => `${formatDuration(ms)} ${phaseNames[name]}`)
     .join('\n');
 }

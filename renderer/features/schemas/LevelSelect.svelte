@@ -5,7 +5,7 @@
   import { getPage } from '../../state/context.ts';
   import {
     describeCompatibility,
-    compatibilityOverrideRemovedText,
+    describeCompatibilityLevelRemoval,
     compatibilityLevelText,
   } from '../../text/schema-words.ts';
 
@@ -28,7 +28,7 @@
 
   async function describeRemovedOverride(named: string): Promise<string> {
     const rows = await cluster.bridge.request('schemas.rows', { subjects: [named] }).catch(() => []);
-    return compatibilityOverrideRemovedText(named, rows[0] ?? null);
+    return describeCompatibilityLevelRemoval(named, rows[0] ?? null);
   }
 
   /**

@@ -5,7 +5,7 @@
   import type { SchemaVersionView, SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
   import { schemaKindLabels } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -83,7 +83,7 @@
             <span class="caption"
               >id {version.id}{version.registeredMs === null
                 ? ''
-                : ` · ${formatDateTimeSeconds(version.registeredMs)}`}</span
+                : ` · ${formatDateTimeWithoutMillis(version.registeredMs)}`}</span
             >
           {/if}
         </a>

@@ -3,7 +3,7 @@
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { formatDateTimeWithoutMillis } from '../../text/date-time.ts';
   import { formatCount, plural, unknownValueText } from '../../text/format.ts';
   import { schemaKindLabels, compatibilityLevelText } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -106,7 +106,8 @@
       label: 'Registered',
       width: 160,
       hideable: true,
-      text: ({ latest }) => (latest?.registeredMs ? formatDateTimeSeconds(latest.registeredMs) : unknownValueText),
+      text: ({ latest }) =>
+        latest?.registeredMs ? formatDateTimeWithoutMillis(latest.registeredMs) : unknownValueText,
       sortBy: ({ latest }) => latest?.registeredMs ?? null,
     },
   ] satisfies Column<SubjectView>[]}

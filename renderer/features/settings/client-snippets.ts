@@ -11,8 +11,8 @@ import {
 import { kafkajsSaslOptions, describeLoginPrerequisites } from '../../../main/contract/client-logins.ts';
 import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
 import {
-  goRegistrySnippet,
-  nodeRegistrySnippet,
+  franzGoRegistrySnippet,
+  kafkajsRegistrySnippet,
   pythonRegistrySnippet,
   javaRegistrySettings,
   type RegistrySnippetOptions,
@@ -81,7 +81,7 @@ function codecNote(preset: ProducerPresetView, comment: '#' | '//'): readonly st
 }
 
 /** Returns a comment line with the prerequisites of the SASL mechanism, such as an extra library, if it has any. */
-export function saslPrerequisiteComments(
+export function buildSaslPrerequisiteComments(
   { security }: Connection,
   library: 'java' | 'librdkafka',
   comment: '#' | '//',
@@ -94,7 +94,7 @@ function properties(subject: SnippetOptions): string {
   const { bootstrap, preset, security, registry } = subject;
   return [
     `# ${preset.title}: ${preset.summary}`,
-    ...saslPrerequisiteComments(subject, 'java', '#'),
+    ...buildSaslPrerequisiteComments(subject, 'java', '#'),
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
     `bootstrap.servers=${bootstrap}`,
@@ -113,7 +113,7 @@ function java(subject: SnippetOptions): string {
     '',
     ...topicNote(preset, '//'),
     ...codecNote(preset, '//'),
-    ...saslPrerequisiteComments(subject, 'java', '//'),
+    ...buildSaslPrerequisiteComments(subject, 'java', '//'),
     'Properties settings = new Properties();',
     `settings.put("bootstrap.servers", "${bootstrap}");`,
     ...(security === null ? [] : javaSecuritySettings(security)).map(
@@ -194,7 +194,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
       ? "console.log('Sent. With acks=0, the broker does not respond.');"
       : "for (const { topicName, partition, baseOffset } of written) console.log(topicName + '-' + partition + '@' + baseOffset);",
     'await producer.disconnect();',
-    ...buildSchemaRegistryCode(registry, nodeRegistrySnippet),
+    ...buildRegistrySnippetSection(registry, kafkajsRegistrySnippet),
   ].join('\n');
 }
 
@@ -224,7 +224,7 @@ function python(subject: SnippetOptions): string {
     '',
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
-    ...saslPrerequisiteComments(subject, 'librdkafka', '#'),
+    ...buildSaslPrerequisiteComments(subject, 'librdkafka', '#'),
     partitionerNote,
     'producer = Producer({',
     `    "bootstrap.servers": "${bootstrap}",`,
@@ -236,12 +236,12 @@ function python(subject: SnippetOptions): string {
     '',
     `producer.produce("${topic}", key="key", value="value", on_delivery=on_delivery)`,
     'producer.flush()',
-    ...buildSchemaRegistryCode(registry, pythonRegistrySnippet),
+    ...buildRegistrySnippetSection(registry, pythonRegistrySnippet),
   ].join('\n');
 }
 
 /** Returns franz-go's options for the address and the security settings. */
-export function goClientOptions({ bootstrap, security }: Connection): readonly string[] {
+export function buildFranzGoOptionLines({ bootstrap, security }: Connection): readonly string[] {
   const options = security === null ? [] : franzGoSecuritySettings(security).options;
   return [
     `\tkgo.SeedBrokers(${bootstrap
@@ -269,7 +269,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     ...topicNote(preset, '//'),
     ...codecNote(preset, '//'),
     'client, err := kgo.NewClient(',
-    ...goClientOptions({ bootstrap, security }),
+    ...buildFranzGoOptionLines({ bootstrap, security }),
     `\tkgo.RequiredAcks(${acks === 'all' ? 'kgo.AllISRAcks()' : acks === '1' ? 'kgo.LeaderAck()' : 'kgo.NoAck()'}),`,
     ...(idempotent
       ? []
@@ -288,7 +288,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     'if err := client.ProduceSync(context.Background(), record).FirstErr(); err != nil {',
     '\tpanic(err)',
     '}',
-    ...buildSchemaRegistryCode(registry, goRegistrySnippet),
+    ...buildRegistrySnippetSection(registry, franzGoRegistrySnippet),
   ].join('\n');
 }
 
@@ -296,7 +296,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
  * Returns the lines of sample client code that connect to the schema registry, preceded by a blank line. Returns no
  * lines if there is no registry.
  */
-export function buildSchemaRegistryCode(
+export function buildRegistrySnippetSection(
   registry: RegistrySnippetOptions | null,
   linesOf: (registry: RegistrySnippetOptions) => readonly string[],
 ): readonly string[] {
@@ -310,7 +310,7 @@ function kcat(subject: SnippetOptions): string {
   return [
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
-    ...saslPrerequisiteComments(subject, 'librdkafka', '#'),
+    ...buildSaslPrerequisiteComments(subject, 'librdkafka', '#'),
     partitionerNote,
     '# Produce: one record per line, key and value separated by a colon',
     `kcat -b ${bootstrap} -t ${topic} -P -K : \\`,

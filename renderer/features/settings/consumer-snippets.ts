@@ -7,18 +7,18 @@ import {
   librdkafkaSecuritySettings,
 } from '../../../main/contract/client-security.ts';
 import {
-  goClientOptions,
+  buildFranzGoOptionLines,
   buildKafkajsClientCode,
-  saslPrerequisiteComments,
-  buildSchemaRegistryCode,
+  buildSaslPrerequisiteComments,
+  buildRegistrySnippetSection,
   type SnippetLanguage,
   type SnippetOptions,
 } from './client-snippets.ts';
 import {
-  goRegistrySnippet,
+  franzGoRegistrySnippet,
   javaRegistrySettings,
   kcatRegistrySnippet,
-  nodeRegistrySnippet,
+  kafkajsRegistrySnippet,
   pythonRegistrySnippet,
 } from './registry-snippets.ts';
 
@@ -59,7 +59,7 @@ function javaSettings({ bootstrap, security, registry }: Options, language: Snip
 
 function properties(options: Options): readonly string[] {
   return [
-    ...saslPrerequisiteComments(options, 'java', '#'),
+    ...buildSaslPrerequisiteComments(options, 'java', '#'),
     ...javaSettings(options, 'properties').map(([name, value]) => `${name}=${value}`),
   ];
 }
@@ -72,7 +72,7 @@ function java(options: Options): readonly string[] {
     'import org.apache.kafka.clients.consumer.*;',
     'import org.apache.kafka.common.serialization.StringDeserializer;',
     '',
-    ...saslPrerequisiteComments(options, 'java', '//'),
+    ...buildSaslPrerequisiteComments(options, 'java', '//'),
     'Properties settings = new Properties();',
     ...javaSettings(options, 'java').map(([name, value]) => `settings.put("${name}", ${JSON.stringify(value)});`),
     '',
@@ -103,7 +103,7 @@ function node(options: Options): readonly string[] {
     "    console.log(partition + '@' + message.offset, String(message.key), String(message.value));",
     '  },',
     '});',
-    ...buildSchemaRegistryCode(options.registry, nodeRegistrySnippet),
+    ...buildRegistrySnippetSection(options.registry, kafkajsRegistrySnippet),
   ];
 }
 
@@ -112,9 +112,9 @@ function python(options: Options): readonly string[] {
   const settings = [...(security === null ? [] : librdkafkaSecuritySettings(security)), ...groupSettings('python')];
   return [
     'from confluent_kafka import Consumer',
-    ...buildSchemaRegistryCode(registry, pythonRegistrySnippet),
+    ...buildRegistrySnippetSection(registry, pythonRegistrySnippet),
     '',
-    ...saslPrerequisiteComments(options, 'librdkafka', '#'),
+    ...buildSaslPrerequisiteComments(options, 'librdkafka', '#'),
     'consumer = Consumer({',
     `    "bootstrap.servers": "${bootstrap}",`,
     ...settings.map(([name, value]) => `    "${name}": ${JSON.stringify(value)},`),
@@ -135,7 +135,7 @@ function go(options: Options): readonly string[] {
   return [
     ...(security === null ? [] : franzGoSecuritySettings(security).before),
     'client, err := kgo.NewClient(',
-    ...goClientOptions(options),
+    ...buildFranzGoOptionLines(options),
     `\tkgo.ConsumerGroup("${groupId('go')}"),`,
     `\tkgo.ConsumeTopics("${topic}"),`,
     ')',
@@ -143,7 +143,7 @@ function go(options: Options): readonly string[] {
     '\tpanic(err)',
     '}',
     'defer client.Close()',
-    ...buildSchemaRegistryCode(registry, goRegistrySnippet),
+    ...buildRegistrySnippetSection(registry, franzGoRegistrySnippet),
     'for {',
     '\tfetches := client.PollFetches(context.Background())',
     '\tif err := fetches.Err(); err != nil {',
@@ -159,7 +159,7 @@ function go(options: Options): readonly string[] {
 function kcat(options: Options): readonly string[] {
   const { bootstrap, topic, security, registry } = options;
   return [
-    ...saslPrerequisiteComments(options, 'librdkafka', '#'),
+    ...buildSaslPrerequisiteComments(options, 'librdkafka', '#'),
     ...(registry === null ? [] : kcatRegistrySnippet(registry)),
     `kcat -b ${bootstrap} -f '%p@%o %k: %s\\n' \\`,
     ...(security === null ? [] : librdkafkaSecuritySettings(security)).map(

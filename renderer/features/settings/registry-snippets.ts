@@ -131,7 +131,7 @@ const tokenNote = ({ login, user, token }: RegistrySnippetOptions): readonly str
  * Returns the code for `@kafkajs/confluent-schema-registry`, which accepts only one URL. The returned lines must follow
  * the kafkajs client snippet, which imports `readFileSync` for them.
  */
-export function nodeRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
+export function kafkajsRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const read = (name: string, file: string | null): string[] =>
     file === null ? [] : [`${name}: readFileSync(${JSON.stringify(file)})`];
@@ -169,7 +169,7 @@ export function kcatRegistrySnippet({ urls, login, user, authorityFile }: Regist
 /**
  * Returns the code for `github.com/twmb/franz-go/pkg/sr`. It reuses the `tlsConfig` of the preceding Kafka client code.
  */
-export function goRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
+export function franzGoRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const [token, ...ids] = headersOf(registry);
   return [

@@ -1,7 +1,7 @@
 <!-- Asks the user to type the cluster's name before a destructive action on a production cluster. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
-  import { describeChange } from './change-words.ts';
+  import { describeRequestEffect } from './change-words.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -20,7 +20,7 @@
   <Dialog
     bind:open={() => true, () => question.answer(false)}
     title="{question.cluster} is a production cluster"
-    description="This {describeChange(question.endpoint, question.input)}."
+    description="This {describeRequestEffect(question.endpoint, question.input)}."
     width={440}
   >
     <DialogForm

@@ -6,7 +6,7 @@
   import { isBrokerUp } from '../../../main/contract/broker-status.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { brokerStatus, summarizePartitions } from '../../state/matrix-rows.ts';
-  import { combineRateSums, sumKnownRates, formatRateSum } from '../../state/rate-sum.ts';
+  import { sumTotalRecordRates, sumKnownRates, formatRateSum } from '../../state/rate-sum.ts';
   import { formatTime } from '../../text/date-time.ts';
   import { formatAge, formatBytes, formatCount, formatDuration } from '../../text/format.ts';
   import { describeQuorum } from '../../text/quorum-words.ts';
@@ -21,7 +21,7 @@
   const allMessages = $derived(sumKnownRates(brokers.map(({ messagesInPerSecond }) => messagesInPerSecond)));
   /** The cluster's write rate. It excludes internal topics, to match the Topics screen. */
   const messages = $derived(
-    combineRateSums(
+    sumTotalRecordRates(
       model.current.topics
         .filter(({ internal }) => !internal)
         .map(({ topic }) => summarizePartitions(model.current.partitions.get(topic) ?? []).messagesIn),

@@ -12,7 +12,7 @@ type Change = {
 };
 
 /** Returns a verb phrase such as "deletes records of orders", which the dialog appends to the word "This". */
-export function describeChange(endpoint: string, input: unknown): string {
+export function describeRequestEffect(endpoint: string, input: unknown): string {
   const {
     topics = [],
     topic = '',

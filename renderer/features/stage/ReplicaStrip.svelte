@@ -7,7 +7,7 @@
   import type { Box, ReplicaLogDisplaySize } from './stage-layout.ts';
   import type { DiagramPartition, DiagramReplica } from './stage-state.ts';
   import { describeReplica, replicaLogStatusLabel, roleLabels } from './stage-text.ts';
-  import { type CellRange, mapOffsetsToDiagramCells } from './strip-cells.ts';
+  import { type ReplicaLogCellRange, mapOffsetsToDiagramCells } from './strip-cells.ts';
 
   type Props = {
     topic: string;
@@ -29,7 +29,7 @@
   const hasGhost = $derived(cells.truncated.to > cells.truncated.from && replica.divergesAt === null);
 
   /** Returns one SVG path for all cells of a range, which keeps the number of elements small. */
-  function draw({ from, to }: CellRange, shape: (x: number) => string): string {
+  function draw({ from, to }: ReplicaLogCellRange, shape: (x: number) => string): string {
     return Array.from({ length: Math.max(0, to - from) }, (_, index) => shape((from + index) * pitch)).join('');
   }
   const cellWidth = $derived(pitch - (size === 'large' ? 2 : 1));

@@ -7,7 +7,7 @@
   import Snowflake from '@lucide/svelte/icons/snowflake';
   import { formatCount } from '../../text/format.ts';
   import ReplicaStrip from './ReplicaStrip.svelte';
-  import { type Box, compactBrokerHeadingWidth, type DiagramLayout } from './stage-layout.ts';
+  import { type Box, denseLayoutBrokerHeadingWidth, type DiagramLayout } from './stage-layout.ts';
   import { isDown, type DiagramBroker, type ClusterDiagramState } from './stage-state.ts';
   import { brokerLabels, formatSessionTimeLeft } from './stage-text.ts';
 
@@ -43,7 +43,7 @@
   style:height="{box.height}px"
   onclick={() => button && onopen?.(broker.id, button)}
 >
-  <div class="heading" aria-hidden="true" style:width={layout.isDense ? `${compactBrokerHeadingWidth}px` : null}>
+  <div class="heading" aria-hidden="true" style:width={layout.isDense ? `${denseLayoutBrokerHeadingWidth}px` : null}>
     <span class="name">
       {#if isDown(broker)}<ServerOff size={14} />{:else if broker.process === 'paused'}<Snowflake
           size={14}
@@ -85,7 +85,9 @@
       {/if}
     {/each}
     {#if !hasStrips && broker.replicas === 0 && stage.partitionCount > 0}
-      <p class="none" style:left="{layout.isDense ? compactBrokerHeadingWidth : 0}px">No replica of {stage.topic}</p>
+      <p class="none" style:left="{layout.isDense ? denseLayoutBrokerHeadingWidth : 0}px">
+        No replica of {stage.topic}
+      </p>
     {/if}
   </div>
   {#if onopen}
@@ -95,7 +97,8 @@
       aria-haspopup="menu"
       aria-label="Actions for broker {broker.id}"
       bind:this={button}
-      style:left="{layout.isDense ? compactBrokerHeadingWidth - 26 : box.width - 30}px"><Ellipsis size={16} /></button
+      style:left="{layout.isDense ? denseLayoutBrokerHeadingWidth - 26 : box.width - 30}px"
+      ><Ellipsis size={16} /></button
     >
   {/if}
 </div>

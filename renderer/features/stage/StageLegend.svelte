@@ -1,13 +1,13 @@
 <!-- The legend for the replica logs in the cluster diagram, and a switch between the diagram and its text version. -->
 <script lang="ts">
-  import { externalClusterLimitsText } from './stage-text.ts';
+  import { externalClusterLimitationsText } from './stage-text.ts';
 
   let { isExternal, isText = $bindable() }: { isExternal: boolean; isText: boolean } = $props();
 </script>
 
 <div class="legend">
   {#if isExternal}
-    <p>{externalClusterLimitsText}</p>
+    <p>{externalClusterLimitationsText}</p>
   {:else}
     <span><i class="committed"></i><i class="committed follower"></i>committed</span>
     <span><i class="watermark"></i>high watermark</span>

@@ -12,7 +12,7 @@ import {
   type DiagramNetworkLink,
   type DiagramProducer,
   type ClusterDiagramState,
-  drawnPartitionsMax,
+  diagramPartitionsMax,
 } from './stage-state.ts';
 
 export function buildClusterDiagramState(input: ClusterDiagramInput): ClusterDiagramState {
@@ -44,7 +44,7 @@ export function buildClusterDiagramState(input: ClusterDiagramInput): ClusterDia
     ...scene,
     producers: producers.map((producer) => withRate(producer, 'produce')),
     groups: groups.map((group) => withRate(group, 'fetch')),
-    partitions: partitions.slice(first, first + drawnPartitionsMax),
+    partitions: partitions.slice(first, first + diagramPartitionsMax),
     links,
     caption: buildDiagramCaption(input, scene),
   };

@@ -5,7 +5,7 @@ import { describeFault } from '../../../main/core/fault-text.ts';
 import { DrillCommentaryGenerator } from '../../../main/rehearsal/timeline/run-narrator.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
 import { deriveClusterStateFromEvents, sourceBrokerOf } from './journal-facts.ts';
-import { findNotableEventGroups, type NotableEventGroup } from './moments.ts';
+import { findClusterDiagramMoments, type ClusterDiagramMoment } from './moments.ts';
 import { activeController } from './stage-brokers.ts';
 import {
   isDown,
@@ -37,7 +37,7 @@ export function buildDiagramCaption(input: ClusterDiagramInput, scene: Scene): D
   // `hasWorkload` lets the caption report that the built-in load generator's writes have resumed. That would be
   // misleading while any producer is still blocked.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
-  const moment = findNotableEventGroups(
+  const moment = findClusterDiagramMoments(
     { ...input, groupIds, hasWorkload },
     input.nowMs - momentShownMs,
     input.nowMs,
@@ -70,7 +70,7 @@ function entriesOf<Kind extends JournalEntry['kind']>(events: readonly JournalEv
     .filter((entry): entry is JournalEntry & { kind: Kind } => entry.kind === kind);
 }
 
-function describeMoment(moment: NotableEventGroup, input: ClusterDiagramInput, scene: Scene): DiagramCaption | null {
+function describeMoment(moment: ClusterDiagramMoment, input: ClusterDiagramInput, scene: Scene): DiagramCaption | null {
   if (moment.kind === 'mark') {
     const { client, kind, partition } = moment.mark;
     const leader = scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;

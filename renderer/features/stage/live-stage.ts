@@ -9,7 +9,7 @@ import {
   consumptionRateWindowMs,
   findClusterClients,
   findDrillClients,
-  toDiagramClientEvents,
+  addMonotonicTimesToClientEvents,
 } from './stage-clients.ts';
 import type { ClusterDiagramInput, ClusterDiagramState } from './stage-state.ts';
 
@@ -42,7 +42,7 @@ export class LiveDiagramBuilder {
     const clients = drill
       ? findDrillClients({ cluster, topic, samples: drill.samples, marks: drill.marks, atMs: nowMs - drill.originMs })
       : findClusterClients(cluster, earlier(consumptionRateWindowMs), topic);
-    const marks = drill ? toDiagramClientEvents(drill.marks, drill.originMs) : [];
+    const marks = drill ? addMonotonicTimesToClientEvents(drill.marks, drill.originMs) : [];
     return buildClusterDiagramState({
       ...clients,
       cluster,

@@ -14,7 +14,7 @@ const effectMs = 400;
 
 type EventMomentKind = 'process' | 'fault' | 'failover' | 'vote' | 'controller' | 'truncation' | 'rejoin' | 'client';
 
-export type NotableEventGroup =
+export type ClusterDiagramMoment =
   | { readonly kind: EventMomentKind | 'step'; atMs: number; readonly events: JournalEvent[] }
   | { readonly kind: 'mark'; readonly atMs: number; readonly mark: DiagramClientEvent };
 
@@ -56,9 +56,9 @@ type MomentsInput = Pick<ClusterDiagramInput, 'events' | 'marks' | 'topic'> & {
  * Returns the notable events from `fromMs` to `toMs` in time order. Related events, such as those of one failover, form
  * one group, which has the time of its last event.
  */
-export function findNotableEventGroups(input: MomentsInput, fromMs: number, toMs: number): NotableEventGroup[] {
+export function findClusterDiagramMoments(input: MomentsInput, fromMs: number, toMs: number): ClusterDiagramMoment[] {
   const { events, marks, topic, groupIds, hasWorkload = false } = input;
-  const moments: NotableEventGroup[] = [];
+  const moments: ClusterDiagramMoment[] = [];
   /**
    * The brokers that have been fenced so far. Unfencing is reported only for these, because every broker is also
    * unfenced once at startup.

@@ -21,7 +21,7 @@ export const consumptionRateWindowMs = 10_000;
 /** The client id of the built-in workload. */
 const workloadClientId = 'highwater-demo';
 
-export function toDiagramClientEvents(
+export function addMonotonicTimesToClientEvents(
   marks: readonly ClientTimelineEvent[],
   originMs: number,
 ): readonly DiagramClientEvent[] {

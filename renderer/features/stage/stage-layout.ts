@@ -41,7 +41,7 @@ export type DiagramLayout = {
 const margin = 12;
 const top = 26;
 const headingHeight = 30;
-export const compactBrokerHeadingWidth = 118;
+export const denseLayoutBrokerHeadingWidth = 118;
 const stripHeightMax = 60;
 const stripHeightMin = 28;
 const denseHeightMin = 32;
@@ -130,9 +130,9 @@ function layOutCard(width: number, room: number, partitions: number) {
   const grid = best ?? {
     columns: count,
     rows: 1,
-    x: compactBrokerHeadingWidth,
+    x: denseLayoutBrokerHeadingWidth,
     y: 3,
-    width: Math.floor((width - compactBrokerHeadingWidth) / count),
+    width: Math.floor((width - denseLayoutBrokerHeadingWidth) / count),
     height: clamp(Math.floor(room), denseHeightMin, 48) - 4,
   };
   const stripSize: ReplicaLogDisplaySize =

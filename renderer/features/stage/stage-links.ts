@@ -1,12 +1,12 @@
 // Computes the network links of the cluster diagram and their traffic. A link carries records only if both ends respond
 // and it is not cut.
 
-import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
+import { formatNetworkFaultLabel } from '../../../main/core/fault-text.ts';
 import { computeLinkCondition, type LinkEnd, linkConditionToFaults } from '../../../main/core/link-conditions.ts';
 import type { ClusterStateFromEvents } from './journal-facts.ts';
 import { recentElection } from './stage-brokers.ts';
 import {
-  toNetworkFaultPeer,
+  peerToLinkEnd,
   isServing,
   type ClusterDiagramInput,
   type DiagramNetworkLink,
@@ -104,7 +104,7 @@ export function buildDiagramLinks(
 
 function finishLink(key: string, link: Traffic, facts: ClusterStateFromEvents, isVote: boolean): DiagramNetworkLink {
   const { kind, peer, brokerId } = link;
-  const fault = faultOn(facts, toNetworkFaultPeer(link), brokerId);
+  const fault = faultOn(facts, peerToLinkEnd(link), brokerId);
   const isAlive = responds(facts, brokerId) && (typeof peer === 'string' || responds(facts, peer));
   const flows = isAlive && fault?.state !== 'cut';
   const isBlocked = !isAlive || (link.isStalled && link.toBroker === 0);
@@ -134,7 +134,7 @@ function faultOn(
   const back = computeLinkCondition(faults, other, one);
   if (there.isCut || back.isCut) return { state: 'cut', label: there.isCut && back.isCut ? 'cut' : 'cut one way' };
   const [fault] = [...linkConditionToFaults(there), ...linkConditionToFaults(back)];
-  return fault === undefined ? null : { state: 'slow', label: networkMatrixLabel(fault) };
+  return fault === undefined ? null : { state: 'slow', label: formatNetworkFaultLabel(fault) };
 }
 
 /** Returns each partition's share of the topic's traffic. A partition whose leader does not respond has none. */

@@ -4,8 +4,8 @@ import type { DrillReplayData } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
 import { buildClusterDiagramState } from './build-stage.ts';
-import { findNotableEventGroups } from './moments.ts';
-import { findDrillClients, toDiagramClientEvents } from './stage-clients.ts';
+import { findClusterDiagramMoments } from './moments.ts';
+import { findDrillClients, addMonotonicTimesToClientEvents } from './stage-clients.ts';
 import type { DiagramClientEvent, ClusterDiagramState } from './stage-state.ts';
 
 export class ReplayDiagramBuilder {
@@ -25,7 +25,7 @@ export class ReplayDiagramBuilder {
     this.#events = run.events
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
-    this.#marks = toDiagramClientEvents(run.marks, 0);
+    this.#marks = addMonotonicTimesToClientEvents(run.marks, 0);
     let cluster = buildClusterModel({ ...run.snapshot, events: [] });
     const initial = cluster;
     let latestMs = 0;
@@ -72,7 +72,7 @@ export class ReplayDiagramBuilder {
   /** Returns the times at which "Next event" and "Previous event" stop, in ascending order. */
   stops(topic: string): readonly number[] {
     const groupIds = this.#clusterAt(Infinity).groups.map(({ groupId }) => groupId);
-    const moments = findNotableEventGroups(
+    const moments = findClusterDiagramMoments(
       { events: this.#events, marks: this.#marks, topic, groupIds },
       0,
       this.#run.elapsedMs,

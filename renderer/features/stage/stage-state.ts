@@ -176,12 +176,12 @@ export function isDown({ process }: Pick<DiagramBroker, 'process'>): boolean {
 }
 
 /** Returns the link's peer in the form that network faults use: a broker id, or `clients`. */
-export function toNetworkFaultPeer({ peer }: Pick<DiagramNetworkLink, 'peer'>): LinkEnd {
+export function peerToLinkEnd({ peer }: Pick<DiagramNetworkLink, 'peer'>): LinkEnd {
   return typeof peer === 'number' ? peer : 'clients';
 }
 
 /** The maximum number of partitions whose replica logs are drawn at the same time. */
-export const drawnPartitionsMax = 6;
+export const diagramPartitionsMax = 6;
 
 /** Returns the diagram's height in pixels on a scrolling page, where it cannot simply fill the window. */
 export function preferredDiagramHeight(brokerCount: number, partitionCount: number): number {

@@ -31,7 +31,7 @@ export const roleLabels: Readonly<Record<DiagramReplica['role'], string>> = {
   'out-of-sync': 'Out of ISR',
 };
 
-export const externalClusterLimitsText =
+export const externalClusterLimitationsText =
   'A client sees leaders, ISRs and high watermarks. Followers’ logs, uncommitted records, sessions and votes are not visible from outside.';
 
 /** Returns the broker's status labels, the most important first. */

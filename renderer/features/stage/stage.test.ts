@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest';
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
-import { buildTestClusterView, testEvent, testPartition, testTopic } from '../../state/fixtures.test-data.ts';
+import {
+  buildTestClusterView,
+  buildTestJournalEvent,
+  buildTestPartitionView,
+  buildTestTopicView,
+} from '../../state/fixtures.test-data.ts';
 import { LiveDiagramBuilder } from './live-stage.ts';
 import { type Box, computeDiagramLayout } from './stage-layout.ts';
 import { ReplayDiagramBuilder } from './stage-replay.ts';
-import { type ClusterDiagramState, drawnPartitionsMax } from './stage-state.ts';
+import { type ClusterDiagramState, diagramPartitionsMax } from './stage-state.ts';
 import { describeDiagramAsText } from './stage-text.ts';
 import { mapOffsetsToDiagramCells } from './strip-cells.ts';
 
@@ -34,7 +39,8 @@ const brokers = (count: number, racks = 0): BrokerView[] =>
     problem: null,
   }));
 
-const partitions = (count: number) => Array.from({ length: count }, (_, index) => testPartition('orders', index));
+const partitions = (count: number) =>
+  Array.from({ length: count }, (_, index) => buildTestPartitionView('orders', index));
 
 function stageOf(changes: Partial<ClusterView>, live = new LiveDiagramBuilder(), first = 0): ClusterDiagramState {
   const cluster = buildClusterModel(
@@ -46,7 +52,7 @@ function stageOf(changes: Partial<ClusterView>, live = new LiveDiagramBuilder(),
 test("a replication link's rate equals the growth rate of the follower's log, and is zero on an idle cluster", () => {
   const live = new LiveDiagramBuilder();
   expect(stageOf({}, live).links.filter((link) => link.toBroker + link.fromBroker > 0)).toEqual([]);
-  const grown = testPartition('orders', 0, { messagesInPerSecond: 50 });
+  const grown = buildTestPartitionView('orders', 0, { messagesInPerSecond: 50 });
   const replicas = grown.replicas.map((each) => ({ ...each, logEndOffset: each.brokerId === 3 ? 100 : 150 }));
   const { links } = stageOf({ monotonicMs: 1000, partitions: [{ ...grown, replicas }] }, live);
   expect(Object.fromEntries(links.map(({ key, toBroker }) => [key, toBroker]))).toEqual({
@@ -59,7 +65,7 @@ test("a replication link's rate equals the growth rate of the follower's log, an
 
 test('an ISR shrink event overrides the ISR in the cluster snapshot only while the event is recent', () => {
   const shrunk = { topic: 'orders', partition: 0, changed: [3], inSyncReplicas: [1, 2], leaderEpoch: 0 };
-  const events = [testEvent(1, 1000, { kind: 'partition.isrShrunk', ...shrunk })];
+  const events = [buildTestJournalEvent(1, 1000, { kind: 'partition.isrShrunk', ...shrunk })];
   expect(stageOf({ events, monotonicMs: 1000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2]);
   expect(stageOf({ events, monotonicMs: 9000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2, 3]);
 });
@@ -71,7 +77,7 @@ test('only six of thousands of partitions are drawn, but the broker totals count
 });
 
 test('the replica log diagram shows a single uncommitted record next to a million committed ones', () => {
-  const base = testPartition('orders', 0, { highWatermark: 1_000_000 });
+  const base = buildTestPartitionView('orders', 0, { highWatermark: 1_000_000 });
   const replicas = base.replicas.map((each) => ({
     ...each,
     logEndOffset: each.brokerId === 1 ? 1_000_001 : 1_000_000,
@@ -91,7 +97,7 @@ test('the cards of 1 to 12 brokers fit a small window without overlapping, with 
   for (let count = 1; count <= 12; count++) {
     for (const racks of [0, 3]) {
       const layout = computeDiagramLayout(
-        stageOf({ brokers: brokers(count, racks), partitions: partitions(drawnPartitionsMax) }),
+        stageOf({ brokers: brokers(count, racks), partitions: partitions(diagramPartitionsMax) }),
         828,
         490,
       );
@@ -105,7 +111,7 @@ test('the cards of 1 to 12 brokers fit a small window without overlapping, with 
 });
 
 test('a replay hides a topic left over from an earlier run until the topic is recreated', () => {
-  const left = { ...testTopic('orders', 1), topicId: 'of the run before' };
+  const left = { ...buildTestTopicView('orders', 1), topicId: 'of the run before' };
   const replay = new ReplayDiagramBuilder({
     topics: ['orders'],
     originMs: 0,
@@ -117,7 +123,7 @@ test('a replay hides a topic left over from an earlier run until the topic is re
     snapshot: buildTestClusterView({ brokers: brokers(3), topics: [left], partitions: partitions(1) }),
     deltas: [
       { atMs: 100, delta: { number: 1, removedTopics: ['orders'] } },
-      { atMs: 200, delta: { number: 2, topics: [testTopic('orders', 1)], partitions: partitions(1) } },
+      { atMs: 200, delta: { number: 2, topics: [buildTestTopicView('orders', 1)], partitions: partitions(1) } },
     ],
   });
   expect(replay.at(0, 'orders').partitions).toEqual([]);
@@ -125,7 +131,7 @@ test('a replay hides a topic left over from an earlier run until the topic is re
 });
 
 test('an outdated report from the leader does not lower the high watermark reported by the followers', () => {
-  const base = testPartition('orders', 0, { highWatermark: 0 });
+  const base = buildTestPartitionView('orders', 0, { highWatermark: 0 });
   const replicas = base.replicas.map((each) =>
     each.brokerId === 1 ? { ...each, logEndOffset: 9, highWatermark: 0 } : each,
   );

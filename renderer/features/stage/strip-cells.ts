@@ -19,14 +19,14 @@ const sharedWeight = 1.3;
  */
 const fullWeight = 2.1;
 
-export type CellRange = { readonly from: number; readonly to: number };
+export type ReplicaLogCellRange = { readonly from: number; readonly to: number };
 
-export type DiagramCellRanges = {
-  readonly committed: CellRange;
-  readonly uncommitted: CellRange;
-  readonly diverged: CellRange;
+export type ReplicaLogCellRanges = {
+  readonly committed: ReplicaLogCellRange;
+  readonly uncommitted: ReplicaLogCellRange;
+  readonly diverged: ReplicaLogCellRange;
   /** The position of the truncated records in the row of cells that depicts the replica's log. */
-  readonly truncated: CellRange;
+  readonly truncated: ReplicaLogCellRange;
   /**
    * The cell index at which the high watermark is drawn, or null if the replica's log does not reach the high
    * watermark.
@@ -75,12 +75,12 @@ export function mapOffsetsToDiagramCells(
   partition: DiagramPartition,
   replica: DiagramReplica,
   cells: number,
-): DiagramCellRanges {
+): ReplicaLogCellRanges {
   const cellOf = createCellScale(partition, cells);
   const end = replica.logEndOffset ?? 0;
   const valid = replica.divergesAt ?? end;
   const committed = Math.min(valid, partition.highWatermark ?? 0);
-  const range = (from: number, to: number): CellRange => ({ from: cellOf(from), to: cellOf(to) });
+  const range = (from: number, to: number): ReplicaLogCellRange => ({ from: cellOf(from), to: cellOf(to) });
   return {
     committed: { from: 0, to: cellOf(committed) },
     uncommitted: range(committed, valid),

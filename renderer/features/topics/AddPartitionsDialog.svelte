@@ -5,7 +5,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
-  import { movedKeyShare } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import { repartitionedKeyFraction } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
   import { sendDebouncedRequest } from '../../state/debounced-request.ts';
   import { formatPercent, plural } from '../../text/format.ts';
@@ -62,8 +62,8 @@
     />
     <ul class="consequences">
       <li>
-        About {formatPercent(movedKeyShare(count, Math.max(count, wanted || 0)))} of all keys will map to a different partition.
-        Consumers can read new records of such a key before its old ones.
+        About {formatPercent(repartitionedKeyFraction(count, Math.max(count, wanted || 0)))} of all keys will map to a different
+        partition. Consumers can read new records of such a key before its old ones.
       </li>
       <li>Existing records stay in their partitions. Partitions can't be removed again.</li>
     </ul>

@@ -8,7 +8,7 @@
   import { RequestRefused } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { formatDateTimeInput } from '../../text/date-time.ts';
+  import { formatForDateTimeInput } from '../../text/date-time.ts';
   import { parseDateTimeInput, timeZoneLabel } from '../../text/time-zone.ts';
   import { formatList, plural, formatEstimatedCount } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
@@ -19,7 +19,7 @@
   import {
     type DeletionOffset,
     computeDeletionOffsets,
-    deletionOffsetsAtTime,
+    timestampLookupToDeletionOffsets,
     countRecordsToDelete,
   } from './delete-cuts.ts';
 
@@ -37,7 +37,7 @@
   $effect(() => {
     if (!open) return;
     partition = only;
-    time = formatDateTimeInput(Date.now() - 3_600_000).slice(0, 'YYYY-MM-DDThh:mm'.length);
+    time = formatForDateTimeInput(Date.now() - 3_600_000).slice(0, 'YYYY-MM-DDThh:mm'.length);
     found.refusal = null;
   });
   const chosen = $derived(partitions.filter((one) => partition === null || one.partition === partition));
@@ -47,7 +47,7 @@
     const requested = untrack(() => partitions);
     const offsets = cluster.bridge.request('topic.offsetsAt', { topic, wallMs });
     void found.load(
-      offsets.then((response) => deletionOffsetsAtTime(requested, response.offsets)),
+      offsets.then((response) => timestampLookupToDeletionOffsets(requested, response.offsets)),
       { forget: true },
     );
   });

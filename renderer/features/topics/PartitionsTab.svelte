@@ -18,7 +18,7 @@
   import EpochMark from '../quorum/EpochMark.svelte';
   import PartitionStrip from './PartitionStrip.svelte';
   import { sizeLabelAndTooltip } from './size-label.ts';
-  import { leaderBytesOf } from './topic-rows.ts';
+  import { leaderLogSizeBytes } from './topic-rows.ts';
 
   type Props = { topic: string; partitions: readonly PartitionView[]; groups: readonly GroupView[] };
   const { topic, partitions, groups }: Props = $props();
@@ -101,10 +101,10 @@
       align: 'end',
       quiet: true,
       text: (row) => {
-        const bytes = leaderBytesOf(row);
+        const bytes = leaderLogSizeBytes(row);
         return bytes === null ? unknownValueText : formatBytes(bytes);
       },
-      sortBy: leaderBytesOf,
+      sortBy: leaderLogSizeBytes,
     },
     {
       id: 'rate',

@@ -10,7 +10,7 @@
   import { formatRateSum } from '../../state/rate-sum.ts';
   import { type TopicRow, TopicRowCache } from './topic-rows.ts';
   import { formatCount, formatPercent, formatCompactNumber, plural } from '../../text/format.ts';
-  import { formatTopicTotal } from './topic-sums.ts';
+  import { formatTopicRecordsOrSize } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
@@ -111,7 +111,7 @@
       label: 'Records',
       width: 110,
       align: 'end',
-      text: (row) => formatTopicTotal(row, 'records'),
+      text: (row) => formatTopicRecordsOrSize(row, 'records'),
       sortBy: (row) => row.records,
       tip: 'Log end − log start of all partitions. An estimate: compaction and transaction markers leave gaps.',
     },
@@ -120,7 +120,7 @@
       ...sizeLabelAndTooltip(model.current.facts, 'Size of the leader replicas only (sampled)'),
       width: 96,
       align: 'end',
-      text: (row) => formatTopicTotal(row, 'leaderBytes'),
+      text: (row) => formatTopicRecordsOrSize(row, 'leaderBytes'),
       sortBy: (row) => row.leaderBytes,
     },
     {
@@ -129,7 +129,7 @@
       width: 92,
       align: 'end',
       quiet: true,
-      text: (row) => formatTopicTotal(row, 'bytes'),
+      text: (row) => formatTopicRecordsOrSize(row, 'bytes'),
       sortBy: (row) => row.bytes,
       tip: 'Size of all replicas (sampled)',
     },

@@ -7,7 +7,7 @@
   import { buildTopicRow } from './topic-rows.ts';
   import { missingTopicText } from '../../text/external-words.ts';
   import { formatCount, formatPercent, plural } from '../../text/format.ts';
-  import { formatTopicTotal } from './topic-sums.ts';
+  import { formatTopicRecordsOrSize } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -46,13 +46,13 @@
     return [
       {
         label: 'Records',
-        value: formatTopicTotal(row, 'records'),
+        value: formatTopicRecordsOrSize(row, 'records'),
         tip: 'Log end − log start of all partitions: an estimate, since compaction and transaction markers leave gaps',
       },
       {
         ...sizeLabelAndTooltip(model.current.facts, 'Size of the leader replicas, and of all replicas (sampled)'),
-        value: formatTopicTotal(row, 'leaderBytes'),
-        note: row.bytes === null ? undefined : `${formatTopicTotal(row, 'bytes')} in total`,
+        value: formatTopicRecordsOrSize(row, 'leaderBytes'),
+        note: row.bytes === null ? undefined : `${formatTopicRecordsOrSize(row, 'bytes')} in total`,
       },
       {
         label: 'In',

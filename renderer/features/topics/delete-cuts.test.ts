@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { testPartition } from '../../state/fixtures.test-data.ts';
-import { computeDeletionOffsets, deletionOffsetsAtTime, countRecordsToDelete } from './delete-cuts.ts';
+import { buildTestPartitionView } from '../../state/fixtures.test-data.ts';
+import { computeDeletionOffsets, timestampLookupToDeletionOffsets, countRecordsToDelete } from './delete-cuts.ts';
 
 const partitions = [
-  testPartition('orders', 0, { logStartOffset: 10, highWatermark: 100 }),
-  testPartition('orders', 1, { logStartOffset: 0, highWatermark: 50 }),
+  buildTestPartitionView('orders', 0, { logStartOffset: 10, highWatermark: 100 }),
+  buildTestPartitionView('orders', 1, { logStartOffset: 0, highWatermark: 50 }),
 ];
 
 test("clamps the offset to each partition's log start offset and high watermark", () => {
@@ -16,7 +16,7 @@ test("clamps the offset to each partition's log start offset and high watermark"
 });
 
 test('deleting up to a time keeps records that were written after the offsets were looked up', () => {
-  const cuts = deletionOffsetsAtTime(partitions, [
+  const cuts = timestampLookupToDeletionOffsets(partitions, [
     { partition: 0, offset: 40 },
     { partition: 1, offset: -1 },
   ]);
@@ -26,5 +26,7 @@ test('deleting up to a time keeps records that were written after the offsets we
 });
 
 test('deleting up to a time skips a partition whose offset was not found', () => {
-  expect(deletionOffsetsAtTime(partitions, [{ partition: 0, offset: 40 }])).toEqual([{ partition: 0, offset: 40 }]);
+  expect(timestampLookupToDeletionOffsets(partitions, [{ partition: 0, offset: 40 }])).toEqual([
+    { partition: 0, offset: 40 },
+  ]);
 });

@@ -23,7 +23,7 @@ export function computeDeletionOffsets(
  * An offset of −1 in `found` means that all records are older, and is replaced with the high watermark from
  * `partitions`. That high watermark must date from the lookup, or records written since then would be deleted too.
  */
-export function deletionOffsetsAtTime(
+export function timestampLookupToDeletionOffsets(
   partitions: readonly PartitionView[],
   found: readonly DeletionOffset[],
 ): readonly DeletionOffset[] {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { BrokerView } from '../../../main/contract/views.ts';
-import { testPartition } from '../../state/fixtures.test-data.ts';
+import { buildTestPartitionView } from '../../state/fixtures.test-data.ts';
 import {
   type ReassignmentPlan,
   planReassignments,
@@ -17,7 +17,10 @@ const sized = (brokerId: number, sizeBytes: number) => ({
   highWatermark: 1,
   sizeBytes,
 });
-const partition = testPartition('orders', 0, { replicas: [sized(1, 100), sized(2, 100)], inSyncReplicas: [1, 2] });
+const partition = buildTestPartitionView('orders', 0, {
+  replicas: [sized(1, 100), sized(2, 100)],
+  inSyncReplicas: [1, 2],
+});
 const none: ReassignmentPlan = new Map();
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, rack: null, process, registration: 'active' }) as BrokerView;
@@ -43,8 +46,8 @@ test('counts only added replicas as bytes to copy', () => {
 });
 
 test('a plan to move all replicas off a broker covers all topics and lists the partitions that cannot move', () => {
-  const other = testPartition('payments', 3, { replicas: [sized(2, 7)], leader: 2, inSyncReplicas: [2] });
-  const whole = testPartition('audit', 0, { replicas: [sized(1, 1), sized(2, 1), sized(3, 1)] });
+  const other = buildTestPartitionView('payments', 3, { replicas: [sized(2, 7)], leader: 2, inSyncReplicas: [2] });
+  const whole = buildTestPartitionView('audit', 0, { replicas: [sized(1, 1), sized(2, 1), sized(3, 1)] });
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'unreachable')];
   const { plan, stuck } = planReassignments({ kind: 'empty', brokerId: 2 }, [partition, other, whole], brokers);
   expect(plan.get('orders-0')).toEqual([1, 3]);

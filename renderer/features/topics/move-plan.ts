@@ -5,7 +5,7 @@ import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import { partitionName } from '../../../main/core/ids.ts';
 import { planBalancedReplicas, planReplicationFactorChange } from '../../../main/core/replica-balance.ts';
 import { type PartitionPlacement, planBrokerRemoval, type BrokerWithRack } from '../../../main/core/replica-spread.ts';
-import { leaderBytesOf } from './topic-rows.ts';
+import { leaderLogSizeBytes } from './topic-rows.ts';
 
 /** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
 export type ReassignmentPlan = ReadonlyMap<string, readonly number[]>;
@@ -105,7 +105,7 @@ export function estimateReassignmentCost(
   for (const partition of partitions) {
     const wanted = plan.get(topicPartitionNameOf(partition));
     if (wanted === undefined) continue;
-    const size = leaderBytesOf(partition);
+    const size = leaderLogSizeBytes(partition);
     const now = replicaBrokerIds(partition);
     for (const id of wanted) {
       if (now.includes(id)) continue;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
-import { formatTopicTotal } from './topic-sums.ts';
+import { formatTopicRecordsOrSize } from './topic-sums.ts';
 import { buildTopicRow, TopicRowCache } from './topic-rows.ts';
 
 const topic: TopicView = { topic: 'orders', topicId: 'x', internal: false, partitionCount: 2, replicationFactor: 2 };
@@ -29,12 +29,12 @@ test("sums a topic's records and bytes over its partitions, and marks incomplete
   const [row] = rows.of([topic], partitions);
   expect(row).toMatchObject({ records: 6, leaderBytes: 100, bytes: 380, underReplicated: 1, offline: 1, misplaced: 1 });
   const text = row && [
-    formatTopicTotal(row, 'records'),
-    formatTopicTotal(row, 'leaderBytes'),
-    formatTopicTotal(row, 'bytes'),
+    formatTopicRecordsOrSize(row, 'records'),
+    formatTopicRecordsOrSize(row, 'leaderBytes'),
+    formatTopicRecordsOrSize(row, 'bytes'),
   ];
   expect(text).toEqual(['≥ 6', '≥ 100 B', '380 B']);
-  expect(formatTopicTotal(buildTopicRow(topic, [partition(0, {})]), 'records')).toBe('≈ 6');
+  expect(formatTopicRecordsOrSize(buildTopicRow(topic, [partition(0, {})]), 'records')).toBe('≈ 6');
   expect(rows.of([topic], partitions)[0]).toBe(row);
   expect(rows.of([topic], new Map())[0]).toMatchObject({ records: null, bytes: null });
 });

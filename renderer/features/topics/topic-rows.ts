@@ -6,7 +6,7 @@ import { type ReassignmentProgress, computeReassignmentProgress } from './partit
 import { sumKnownRates, type TotalRecordRate } from '../../state/rate-sum.ts';
 import { isLeaderless, isUnderReplicated, preferredLeader, replicaOnBroker } from '../../state/matrix-rows.ts';
 
-export type TopicRowTotalField = 'records' | 'leaderBytes' | 'bytes';
+export type TopicRecordsOrSizeField = 'records' | 'leaderBytes' | 'bytes';
 
 export type TopicRow = {
   readonly topic: string;
@@ -22,7 +22,7 @@ export type TopicRow = {
   readonly leaderBytes: number | null;
   readonly bytes: number | null;
   /** The names of the totals that are incomplete, because a partition or replica has an unknown value. */
-  readonly partial: ReadonlySet<TopicRowTotalField>;
+  readonly partial: ReadonlySet<TopicRecordsOrSizeField>;
   readonly messagesIn: TotalRecordRate;
   readonly underReplicated: number;
   readonly offline: number;
@@ -51,10 +51,10 @@ export class TopicRowCache {
 }
 
 export function buildTopicRow(topic: TopicView, partitions: readonly PartitionView[]): TopicRow {
-  const partial = new Set<TopicRowTotalField>();
+  const partial = new Set<TopicRecordsOrSizeField>();
   for (const partition of partitions) {
     if (estimatedRecordCount(partition) === null) partial.add('records');
-    if (leaderBytesOf(partition) === null) partial.add('leaderBytes');
+    if (leaderLogSizeBytes(partition) === null) partial.add('leaderBytes');
     if (partition.replicas.some(({ sizeBytes }) => sizeBytes === null)) partial.add('bytes');
   }
   return {
@@ -64,7 +64,7 @@ export function buildTopicRow(topic: TopicView, partitions: readonly PartitionVi
     partitionCount: topic.partitionCount,
     replicationFactor: topic.replicationFactor,
     records: total(partitions, estimatedRecordCount),
-    leaderBytes: total(partitions, leaderBytesOf),
+    leaderBytes: total(partitions, leaderLogSizeBytes),
     bytes: total(partitions, (partition) => total(partition.replicas, (replica) => replica.sizeBytes)),
     messagesIn: sumKnownRates(partitions.map(({ messagesInPerSecond }) => messagesInPerSecond)),
     underReplicated: partitions.filter(isUnderReplicated).length,
@@ -74,7 +74,7 @@ export function buildTopicRow(topic: TopicView, partitions: readonly PartitionVi
   };
 }
 
-export function leaderBytesOf(partition: PartitionView): number | null {
+export function leaderLogSizeBytes(partition: PartitionView): number | null {
   return replicaOnBroker(partition, partition.leader)?.sizeBytes ?? null;
 }
 

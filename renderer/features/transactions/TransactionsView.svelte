@@ -4,7 +4,7 @@
 <script lang="ts">
   import { isOpenTransactionState, type TransactionView } from '../../../main/contract/endpoints/transactions.ts';
   import type { TimelineLane } from '../../../main/rehearsal/timeline/lane-types.ts';
-  import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
+  import { formatPartitionsByTopic } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import {
     buildTransactionLanes,
     addOpenTransactionSpans,
@@ -191,7 +191,7 @@
           width: 180,
           grow: true,
           quiet: true,
-          text: (row) => (row.partitions.length === 0 ? unknownValueText : partitionsText(row.partitions)),
+          text: (row) => (row.partitions.length === 0 ? unknownValueText : formatPartitionsByTopic(row.partitions)),
         },
         {
           id: 'producer',

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { testEvent, buildTestClusterView } from '../../state/fixtures.test-data.ts';
+import { buildTestJournalEvent, buildTestClusterView } from '../../state/fixtures.test-data.ts';
 import { findWriteOutagesSince, chartMarkersSince } from './workload-gaps.ts';
 
 const { workload } = buildTestClusterView();
 const recovered = (sequence: number, atMs: number, unavailableMs: number) =>
-  testEvent(sequence, atMs, { kind: 'client.recovered', client: 'producer', unavailableMs }, 'workload');
+  buildTestJournalEvent(sequence, atMs, { kind: 'client.recovered', client: 'producer', unavailableMs }, 'workload');
 
 test('reads the end and duration of a finished write outage from the journal', () => {
   expect(findWriteOutagesSince([recovered(0, 1_000, 10), recovered(1, 5_000, 1_200)], workload, 6_000, 2_000)).toEqual([
@@ -20,10 +20,10 @@ test('reports an ongoing write outage with no end time while `unavailableForMs` 
 
 test('chartMarkersSince gives a fault its own marker and merges nearly simultaneous elections into one', () => {
   const elected = (sequence: number, atMs: number) =>
-    testEvent(sequence, atMs, { kind: 'controller.active', epoch: sequence });
+    buildTestJournalEvent(sequence, atMs, { kind: 'controller.active', epoch: sequence });
   const marks = chartMarkersSince(
     [
-      testEvent(0, 100, { kind: 'process.killed', brokerId: 1, pid: 1 }),
+      buildTestJournalEvent(0, 100, { kind: 'process.killed', brokerId: 1, pid: 1 }),
       elected(1, 700),
       elected(2, 760),
       elected(3, 2_000),

@@ -3,7 +3,7 @@
 // generator's `unavailableForMs`.
 
 import type { JournalEvent, WorkloadView } from '../../../main/contract/views.ts';
-import { LatestFaultTracker, eventTimeMs } from '../../state/bursts.ts';
+import { BrokerFaultTracker, eventTimeMs } from '../../state/bursts.ts';
 
 /** A period without acknowledged writes. `untilMs` is null while it is ongoing. */
 export type WriteOutage = { readonly fromMs: number; readonly untilMs: number | null };
@@ -31,7 +31,7 @@ const electionGapMs = 200;
 
 /** Faults and elections to mark on the chart. */
 export function chartMarkersSince(events: readonly JournalEvent[], sinceMs: number): readonly ChartMarker[] {
-  const finder = new LatestFaultTracker();
+  const finder = new BrokerFaultTracker();
   const marks: ChartMarker[] = [];
   for (const event of events) {
     const fault = finder.isFault(event.entry);

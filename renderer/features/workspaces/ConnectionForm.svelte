@@ -25,7 +25,7 @@
   import ConnectionTest from './ConnectionTest.svelte';
   import LoginFields from './LoginFields.svelte';
   import PemField from './PemField.svelte';
-  import { listSharedRegistries } from './registry-draft.svelte.ts';
+  import { listSharedSchemaRegistries } from './registry-draft.svelte.ts';
   import RegistryFields from './RegistryFields.svelte';
 
   /** The connection to edit, or null to create one. */
@@ -217,7 +217,11 @@
         />
       {/if}
     {/if}
-    <RegistryFields {draft} {refusal} shared={listSharedRegistries(workspaces.list?.workspaces ?? [], workspace?.id)} />
+    <RegistryFields
+      {draft}
+      {refusal}
+      shared={listSharedSchemaRegistries(workspaces.list?.workspaces ?? [], workspace?.id)}
+    />
     <div class="wide">
       <Switch
         label="Read-only: refuse all changes"

@@ -17,17 +17,20 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { ConnectionDraft } from './connection-draft.svelte.ts';
-  import { RegistryDraft } from './registry-draft.svelte.ts';
+  import { RegistryConnectionDraft } from './registry-draft.svelte.ts';
   import ServiceLoginFields from './ServiceLoginFields.svelte';
 
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { workspaceActions } = getPage();
   const { id, name, connect, figures } = untrack(() => workspace);
 
-  // Kafka Connect has the same login settings as a schema registry, so this form reuses `RegistryDraft`. This table
+  // Kafka Connect has the same login settings as a schema registry, so this form reuses `RegistryConnectionDraft`. This table
   // maps Connect's secret names to the registry's.
   const secretNames = { password: 'registryPassword', privateKey: 'registryKey' } as const;
-  const service = new RegistryDraft(connect?.settings, connect?.secrets.map((secret) => secretNames[secret]) ?? []);
+  const service = new RegistryConnectionDraft(
+    connect?.settings,
+    connect?.secrets.map((secret) => secretNames[secret]) ?? [],
+  );
   const keyStores = new ConnectionDraft(null, (endpoint, input) => workspaceActions.request(endpoint, input));
   const settings = $derived(service.settings ?? null);
   const secrets = $derived({ password: service.secrets.registryPassword, privateKey: service.secrets.registryKey });

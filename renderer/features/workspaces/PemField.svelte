@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { toDisplayableError } from '../../engine/engine-link.ts';
-  import { type ConnectionDraft, fileBytesMax } from './connection-draft.svelte.ts';
+  import { type ConnectionDraft, importedFileBytesMax } from './connection-draft.svelte.ts';
   import { decodeTextFile } from '../../../main/serde/file-text.ts';
   import { fileToPem, normalizePemText } from '../../../main/serde/client-config/pem.ts';
   import Button from '../../ui/Button.svelte';
@@ -25,7 +25,7 @@
   async function take(files: FileList | null): Promise<void> {
     const file = files?.[0];
     if (!file) return;
-    const bytes = new Uint8Array(await file.slice(0, fileBytesMax).arrayBuffer());
+    const bytes = new Uint8Array(await file.slice(0, importedFileBytesMax).arrayBuffer());
     refusal = null;
     store = null;
     if (isKeyStore(bytes)) {

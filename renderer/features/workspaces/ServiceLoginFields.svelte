@@ -6,10 +6,10 @@
   import Field from '../../ui/Field.svelte';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
   import PemField from './PemField.svelte';
-  import type { RegistryDraft } from './registry-draft.svelte.ts';
+  import type { RegistryConnectionDraft } from './registry-draft.svelte.ts';
 
   type Props = {
-    service: RegistryDraft;
+    service: RegistryConnectionDraft;
     /** The name of the service, which most field labels start with. */
     noun: string;
     /**

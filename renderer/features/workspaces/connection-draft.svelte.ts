@@ -21,10 +21,10 @@ import { toDisplayableError } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
 import { formatList } from '../../text/format.ts';
 import { parseSaslExtensions, formatSaslExtensions } from './extension-text.ts';
-import { RegistryDraft } from './registry-draft.svelte.ts';
+import { RegistryConnectionDraft } from './registry-draft.svelte.ts';
 
 /** The maximum number of bytes read from a chosen configuration, certificate or key store file. */
-export const fileBytesMax = 1024 * 1024;
+export const importedFileBytesMax = 1024 * 1024;
 
 /** The result of importing a client configuration: a summary of what was filled in, and the steps left to the user. */
 export type ConfigImportResult = {
@@ -45,7 +45,7 @@ const nothingImported: ConfigImportResult = { filled: '', left: [], unused: [], 
 export class ConnectionDraft {
   readonly before: ExternalSettings | null;
   readonly saved: WorkspaceView['secrets'];
-  readonly registry: RegistryDraft;
+  readonly registry: RegistryConnectionDraft;
   readonly #isNew: boolean;
   readonly #request: WorkspaceActions['request'];
   #configSource: ConfigSource | null = null;
@@ -153,7 +153,7 @@ export class ConnectionDraft {
     this.#isNew = workspace === null;
     this.before = workspace?.settings.kind === 'external' ? workspace.settings : null;
     this.saved = workspace?.secrets ?? [];
-    this.registry = new RegistryDraft(this.before?.registry, this.saved);
+    this.registry = new RegistryConnectionDraft(this.before?.registry, this.saved);
     this.name = workspace?.name ?? '';
     if (this.before === null) return;
     const { loginFrom, token, authority, certificate, ...plain } = this.before;
@@ -204,7 +204,7 @@ export class ConnectionDraft {
   async importFiles(files: readonly File[]): Promise<void> {
     const read = new Map<string, Uint8Array>();
     for (const file of files) {
-      read.set(file.name, new Uint8Array(await file.slice(0, fileBytesMax).arrayBuffer()));
+      read.set(file.name, new Uint8Array(await file.slice(0, importedFileBytesMax).arrayBuffer()));
     }
     for (const [name, bytes] of read) {
       const others = new Map([...read].filter(([other]) => other !== name));

@@ -16,7 +16,7 @@ export type SharedRegistry = { readonly settings: RegistrySettings; readonly use
  * Returns the schema registries that were given a name for sharing, each with the cluster connections that use it.
  * Ignores the connection whose id is `except`.
  */
-export function listSharedRegistries(
+export function listSharedSchemaRegistries(
   all: readonly WorkspaceView[],
   except: string | undefined,
 ): readonly SharedRegistry[] {
@@ -30,7 +30,7 @@ export function listSharedRegistries(
   return [...found.values()];
 }
 
-export class RegistryDraft {
+export class RegistryConnectionDraft {
   readonly #before: RegistrySettings | undefined;
   readonly #saved: readonly (keyof ConnectionSecrets)[];
 

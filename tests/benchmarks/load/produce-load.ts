@@ -6,7 +6,7 @@ import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import type { NodeAddress } from '../clusters/cluster.ts';
 import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
-import { recordBytes, type PreparedBatch } from './values.ts';
+import { recordValueSizeBytes, type PreparedBatch } from './values.ts';
 
 export type ProduceLoadOptions = {
   readonly topic: string;
@@ -88,7 +88,7 @@ class BrokerSender {
   #takeBatch(): Buffer {
     const batch = this.#load.batches[this.#nextBatch++ % this.#load.batches.length];
     if (batch === undefined) throw new Error('no batches');
-    this.#bytesSent += batch.recordCount * recordBytes;
+    this.#bytesSent += batch.recordCount * recordValueSizeBytes;
     return batch.bytes;
   }
 }

@@ -3,7 +3,7 @@
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
 
-export const recordBytes = 1024;
+export const recordValueSizeBytes = 1024;
 export const batchBytesMax = 64 * 1024;
 /** An upper bound on the encoding overhead of a 1 KB record: its lengths, attributes, deltas and header count. */
 const recordOverheadBytes = 16;
@@ -23,7 +23,7 @@ function createRandom(seed: number): () => number {
 export function createRecordValue(seed: number): Buffer {
   const random = createRandom(seed);
   let text = '{';
-  while (text.length < recordBytes) {
+  while (text.length < recordValueSizeBytes) {
     const name = names[Math.floor(random() * names.length)] ?? '';
     const isNumber = random() < 0.4;
     const value = isNumber
@@ -31,14 +31,14 @@ export function createRecordValue(seed: number): Buffer {
       : `"${choices[Math.floor(random() * choices.length)]}"`;
     text += `"${name}":${value},`;
   }
-  return Buffer.from(text.slice(0, recordBytes), 'latin1');
+  return Buffer.from(text.slice(0, recordValueSizeBytes), 'latin1');
 }
 
 export type PreparedBatch = { readonly bytes: Buffer; readonly recordCount: number };
 
 /** Builds `count` batches, each with up to 64 KB of records before compression. Call it before timing starts. */
 export function prepareBatches(count: number, compression: CompressionType): PreparedBatch[] {
-  const recordCount = Math.floor(batchBytesMax / (recordBytes + recordOverheadBytes));
+  const recordCount = Math.floor(batchBytesMax / (recordValueSizeBytes + recordOverheadBytes));
   return Array.from({ length: count }, (_, batch) => {
     const timestamp = Date.now();
     const records = Array.from({ length: recordCount }, (_, index) => ({

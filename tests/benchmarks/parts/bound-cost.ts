@@ -3,7 +3,7 @@
 
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { ResponseMemoryLimiter } from '../../../main/wire/net/response-memory.ts';
-import { route } from '../../../main/wire/net/route.ts';
+import { defineRoute } from '../../../main/wire/net/route.ts';
 import { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RpcServer } from '../../../main/wire/net/server.ts';
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
@@ -52,7 +52,7 @@ async function costOf(answers: ResponseMemoryLimiter): Promise<number> {
     onProblem: ({ message }) => {
       throw new Error(message);
     },
-    routes: [route(fetchApi, {}, () => body)],
+    routes: [defineRoute(fetchApi, {}, () => body)],
   });
   await server.listen();
   const where = { host: '127.0.0.1', port: server.port, clientId: 'bounds' };

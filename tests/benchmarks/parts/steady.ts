@@ -6,7 +6,7 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { fetchPartitions, forEachCompleteBatch } from '../load/consume-load.ts';
 import { runSteadyLoad, type SteadyLoadOptions } from '../load/steady-load.ts';
-import { createRecordValue, recordBytes } from '../load/values.ts';
+import { createRecordValue, recordValueSizeBytes } from '../load/values.ts';
 import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
 import { readCpuSeconds } from '../processes.ts';
 import { pretouchMemoryPages } from '../warm-memory.ts';
@@ -43,7 +43,7 @@ export const steadyLoadBenchmark: Benchmark = {
     // Report the total CPU time for a fixed number of records. CPU per second would favor a cluster that falls behind
     // and takes longer.
     input.note(single, await measure(input, 'singles', 1, singlesPerSecond, false));
-    const perSecond = tailBytesPerSecond / (recordsPerBatch * recordBytes);
+    const perSecond = tailBytesPerSecond / (recordsPerBatch * recordValueSizeBytes);
     const all = await measure(input, 'tail', recordsPerBatch, perSecond, true);
     input.note(tail, all / ((tailBytesPerSecond * seconds) / 1e9));
   },

@@ -5,7 +5,7 @@
 import { pollUntil } from '../clusters/cluster.ts';
 import { consumeAllPartitions } from '../load/consume-load.ts';
 import { runProduceLoad } from '../load/produce-load.ts';
-import { prepareBatches, recordBytes, type PreparedBatch } from '../load/values.ts';
+import { prepareBatches, recordValueSizeBytes, type PreparedBatch } from '../load/values.ts';
 import type { ClusterObserver, ObservedTopicMetadata } from '../observer.ts';
 import { readCpuSeconds } from '../processes.ts';
 import { pretouchMemoryPages } from '../warm-memory.ts';
@@ -98,14 +98,14 @@ async function measure(input: BenchmarkContext, what: Case, batches: readonly Pr
   await pretouchMemoryPages(bytes * pageCacheShare);
   const beforeProduce = cpu();
   const produced = await runProduceLoad({ topic, view, nodes, batches, acks: what.acks, bytes });
-  const ends = await untilReplicated(observer, topic, produced.bytes / recordBytes);
+  const ends = await untilReplicated(observer, topic, produced.bytes / recordValueSizeBytes);
   const produceCpu = cpu() - beforeProduce;
   note(what.produced, produced.bytes / megabyte / produced.seconds);
   note(what.produceCpu, produceCpu / (produced.bytes / gigabyte));
 
   const beforeConsume = cpu();
   const consumed = await consumeAllPartitions(await leadersNow(observer, topic), nodes, ends);
-  const consumedBytes = consumed.records * recordBytes;
+  const consumedBytes = consumed.records * recordValueSizeBytes;
   note(what.consumed, consumedBytes / megabyte / consumed.seconds);
   note(what.consumeCpu, (cpu() - beforeConsume) / (consumedBytes / gigabyte));
   say(

@@ -12,7 +12,7 @@ import { findKnownDifferenceReason } from './reasons.ts';
 import { readRecording, resolveRecordingPath, writeRecording, type RecordedStepsByScenario } from './recording.ts';
 import { scenarios } from './scenarios/index.ts';
 import { generateRandomRequestScenario } from './scenarios/generated.ts';
-import { randomSequences } from './sequences/index.ts';
+import { seededScenarioFactories } from './sequences/index.ts';
 import { buildClusterOptions, clusterSetups, type ClusterSetup } from './settings.ts';
 import { ScenarioClient, type RecordedStep, type RequestScenario } from './side.ts';
 
@@ -65,7 +65,7 @@ async function main(): Promise<number> {
 type ScenarioSelection = { readonly seeds?: string; readonly count: string; readonly sequences?: string };
 
 function scenariosOf({ seeds, count, sequences: wanted }: ScenarioSelection): readonly RequestScenario[] {
-  if (wanted !== undefined) return seedsIn(wanted).flatMap((seed) => randomSequences.map((each) => each(seed)));
+  if (wanted !== undefined) return seedsIn(wanted).flatMap((seed) => seededScenarioFactories.map((each) => each(seed)));
   return seeds === undefined
     ? scenarios
     : seedsIn(seeds).map((seed) => generateRandomRequestScenario(seed, Number(count)));

@@ -9,13 +9,13 @@ import { addRaftVoterApi } from '../../../main/wire/protocol/messages/add-raft-v
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { removeRaftVoterApi } from '../../../main/wire/protocol/messages/remove-raft-voter.ts';
 import { updateFeaturesApi } from '../../../main/wire/protocol/messages/update-features.ts';
-import { createTopic, fillCluster, consumerGroupId, produceBatch } from './contents.ts';
+import { createTopic, writeClusterTestData, consumerGroupId, produceBatch } from './contents.ts';
 import { listDifferences, readClusterState } from './facts.ts';
 import {
   KafkaNode,
   nodeIds,
   HighwaterCluster,
-  buildFreePortCliArguments,
+  findFreePortArguments,
   untilClusterInSync,
   type BrokerProperties,
 } from './nodes.ts';
@@ -33,14 +33,14 @@ type Quorum = {
 };
 
 export async function runDynamicVotersStage({ jars, directory, say }: InteroperabilityTestContext): Promise<string[]> {
-  const ours = await HighwaterCluster.up(`${directory}/cluster`, await buildFreePortCliArguments());
+  const ours = await HighwaterCluster.up(`${directory}/cluster`, await findFreePortArguments());
   const { wire } = ours;
   const quorum = new Voters(wire, (id) => controllerOf(ours, id));
   const running: { kafka: KafkaNode | null } = { kafka: null };
   const begin = (more: BrokerProperties): KafkaNode =>
     (running.kafka = KafkaNode.start(jars, directory, propertiesOf(ours, more)));
   try {
-    const producer = await fillCluster(wire);
+    const producer = await writeClusterTestData(wire);
     await untilClusterInSync(wire);
     await quorum.raise();
     const before = await readClusterState(wire, read);

@@ -1,16 +1,20 @@
 // A cluster that mixes Highwater and Kafka nodes. Each node can be switched between the two implementations, killed and
 // restarted.
 
-import { KafkaNode, HighwaterCluster, buildFreePortCliArguments, untilClusterInSync } from './nodes.ts';
+import { KafkaNode, HighwaterCluster, findFreePortArguments, untilClusterInSync } from './nodes.ts';
 import type { RetryingClient } from './wire.ts';
 
 export type BrokerImplementation = 'ours' | 'kafka';
 
-export class MixedCluster {
+export class MixedHighwaterKafkaCluster {
   /** Starts a cluster of Highwater nodes. `options` are extra arguments for `highwater up`. */
-  static async up(jars: string, directory: string, options: readonly string[] = []): Promise<MixedCluster> {
-    const args = [...(await buildFreePortCliArguments()), ...options];
-    return new MixedCluster(jars, directory, await HighwaterCluster.up(`${directory}/cluster`, args));
+  static async up(
+    jars: string,
+    directory: string,
+    options: readonly string[] = [],
+  ): Promise<MixedHighwaterKafkaCluster> {
+    const args = [...(await findFreePortArguments()), ...options];
+    return new MixedHighwaterKafkaCluster(jars, directory, await HighwaterCluster.up(`${directory}/cluster`, args));
   }
 
   readonly #jars: string;

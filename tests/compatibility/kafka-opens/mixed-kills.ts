@@ -12,13 +12,13 @@ import { sizeOfCompleteBatch } from '../../../main/wire/records/record-batch.ts'
 import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import {
   createTopic,
-  fillCluster,
+  writeClusterTestData,
   initIdempotentProducer,
   produceBatch,
   recordsPerBatch,
   type IdempotentProducerState,
 } from './contents.ts';
-import { MixedCluster } from './mixed-cluster.ts';
+import { MixedHighwaterKafkaCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import { readBatches } from './reading.ts';
 import type { InteroperabilityTestContext } from './stage.ts';
@@ -35,11 +35,11 @@ export async function runMixedClusterFailoverStage({
   say,
 }: InteroperabilityTestContext): Promise<string[]> {
   const problems: string[] = [];
-  const cluster = await MixedCluster.up(jars, directory);
+  const cluster = await MixedHighwaterKafkaCluster.up(jars, directory);
   const { wire } = cluster;
   let kills = 0;
   try {
-    await fillCluster(wire);
+    await writeClusterTestData(wire);
     await createTopic(wire, topic, partitions.length, { 'min.insync.replicas': '2' });
     await cluster.untilInSync();
     const writers = await Promise.all(
@@ -156,7 +156,7 @@ async function controllerOf(wire: RetryingClient): Promise<number> {
 }
 
 /** Hashes the batches in each replica's segment files, and reports a problem if the replicas differ. */
-function compareReplicas(cluster: MixedCluster, partition: number): string[] {
+function compareReplicas(cluster: MixedHighwaterKafkaCluster, partition: number): string[] {
   const sums = nodeIds.map((id) => batchesSum(join(cluster.logDirectory(id), `${topic}-${partition}`)));
   return new Set(sums).size === 1 ? [] : [`${topic}-${partition}: replicas differ: ${sums.join(', ')}`];
 }

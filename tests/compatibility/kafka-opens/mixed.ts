@@ -3,9 +3,9 @@
 
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { electLeadersApi } from '../../../main/wire/protocol/messages/elect-leaders.ts';
-import { fillCluster, consumerGroupId, produceBatch, type IdempotentProducerState } from './contents.ts';
+import { writeClusterTestData, consumerGroupId, produceBatch, type IdempotentProducerState } from './contents.ts';
 import { listDifferences, readClusterState, type ClusterState } from './facts.ts';
-import { MixedCluster } from './mixed-cluster.ts';
+import { MixedHighwaterKafkaCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import type { InteroperabilityTestContext } from './stage.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';
@@ -30,10 +30,10 @@ async function runNodeSwaps(
   options: readonly string[],
 ): Promise<string[]> {
   const problems: string[] = [];
-  const cluster = await MixedCluster.up(jars, directory, options);
+  const cluster = await MixedHighwaterKafkaCluster.up(jars, directory, options);
   const { wire } = cluster;
   try {
-    const producer = await fillCluster(wire);
+    const producer = await writeClusterTestData(wire);
     await cluster.untilInSync();
     const before = withoutPlainTopic(await readClusterState(wire, read));
     const written = new Map<string, number>();

@@ -203,7 +203,7 @@ async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
  * Returns the `--port` arguments for a three-node cluster whose ports are all free. Each node needs a broker port, and
  * a controller port that is 100 higher.
  */
-export async function buildFreePortCliArguments(): Promise<string[]> {
+export async function findFreePortArguments(): Promise<string[]> {
   const first = await pollUntil('six ports in a row and a hundred above', 10_000, async () => {
     const [port = 0] = await findFreePorts(1);
     const wanted = nodeIds.flatMap((id) => [port + id - 1, port + id + 99]);

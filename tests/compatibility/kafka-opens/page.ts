@@ -1,8 +1,8 @@
 // Generates docs/reports/kafka-opens.md from the outcomes of a run.
 
-import { formatProvenanceLine } from '../../support/reports.ts';
+import { formatMeasurementDetails } from '../../support/reports.ts';
 import { formatRecordCountTable, type RecordCountComparison } from './counts.ts';
-import { interoperabilityStages } from './stages.ts';
+import { interoperabilityTests } from './stages.ts';
 
 export type InteroperabilityStageOutcome = {
   readonly name: string;
@@ -13,7 +13,7 @@ export type InteroperabilityStageOutcome = {
 /** Renders the report. If a test stage was run more than once, its last outcome is used. */
 export function renderReport(outcomes: readonly InteroperabilityStageOutcome[]): string {
   const last = new Map(outcomes.map((each) => [each.name, each]));
-  const known = interoperabilityStages.flatMap(({ name, title }) => {
+  const known = interoperabilityTests.flatMap(({ name, title }) => {
     const outcome = last.get(name);
     return outcome === undefined ? [] : [{ ...outcome, title }];
   });
@@ -28,7 +28,7 @@ export function renderReport(outcomes: readonly InteroperabilityStageOutcome[]):
   return `${[
     '# Directories and clusters shared with Apache Kafka 4.3.1',
     '',
-    `${formatProvenanceLine('npm run kafka-opens -- --kafka-libs DIR --write-docs')} It needs Java 17 and the jars of Apache Kafka 4.3.1.`,
+    `${formatMeasurementDetails('npm run kafka-opens -- --kafka-libs DIR --write-docs')} It needs Java 17 and the jars of Apache Kafka 4.3.1.`,
     'Three nodes are swapped one at a time or all at once, keeping their node ids, ports and directories.',
     '',
     '| stage | result |',

@@ -10,13 +10,13 @@ import { parseArgs } from 'node:util';
 import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
 import { compareRecordCounts, type RecordCountComparison } from './counts.ts';
 import type { InteroperabilityTestContext } from './stage.ts';
-import { interoperabilityStages } from './stages.ts';
+import { interoperabilityTests } from './stages.ts';
 import { renderReport, type InteroperabilityStageOutcome } from './page.ts';
 import { resolveCliPath } from './nodes.ts';
 
 const usage = `usage: npm run kafka-opens -- --kafka-libs DIR [options]
   --kafka-libs DIR   jars of Apache Kafka 4.3.1 (requires Java 17 or later)
-  --only NAME,…      run only these stages: ${interoperabilityStages.map(({ name }) => name).join(', ')}
+  --only NAME,…      run only these stages: ${interoperabilityTests.map(({ name }) => name).join(', ')}
   --keep DIR         create the data directories in DIR and keep them
   --json FILE        save the outcomes as JSON
   --with FILE,…      include the outcomes of earlier runs in the report
@@ -40,7 +40,7 @@ async function main(): Promise<number> {
   if (spawnSync('java', ['-version']).status !== 0) return say('skipped: no Java here', 0);
   if (!existsSync(resolveCliPath())) return say('dist/cli/main.js is missing: run `npm run build` first', 1);
   const only = values.only?.split(',');
-  const chosen = interoperabilityStages.filter(({ name }) => only?.includes(name) ?? true);
+  const chosen = interoperabilityTests.filter(({ name }) => only?.includes(name) ?? true);
   const directory = values.keep ?? mkdtempSync(join(tmpdir(), 'kafka-opens-'));
   mkdirSync(directory, { recursive: true });
   const outcomes: InteroperabilityStageOutcome[] = [];

@@ -8,7 +8,7 @@ import {
   checkProducerState,
   createTopic,
   logStartOffsetAfterDeletion,
-  fillCluster,
+  writeClusterTestData,
   consumerGroupId,
   initIdempotentProducer,
   produceBatch,
@@ -24,7 +24,7 @@ import {
   HighwaterCluster,
   startKafka,
   untilLogStartCheckpointed,
-  buildFreePortCliArguments,
+  findFreePortArguments,
   untilClusterInSync,
   writeProperties,
   type KafkaNode,
@@ -36,7 +36,7 @@ import { runMixedClusterFailoverStage } from './mixed-kills.ts';
 import type { InteroperabilityTestContext, InteroperabilityTest } from './stage.ts';
 import { RetryingClient } from './wire.ts';
 
-export const interoperabilityStages: readonly InteroperabilityTest[] = [
+export const interoperabilityTests: readonly InteroperabilityTest[] = [
   {
     name: 'stopped',
     title: 'Kafka opens Highwater’s data after a clean stop, and Highwater reopens it',
@@ -97,9 +97,9 @@ async function runHandoverStage(
   const { directory, say } = setting;
   const problems: string[] = [];
   const original = join(directory, 'ours');
-  const ours = await HighwaterCluster.up(original, await buildFreePortCliArguments());
+  const ours = await HighwaterCluster.up(original, await findFreePortArguments());
   const wire = ours.wire;
-  const producer = await fillCluster(wire);
+  const producer = await writeClusterTestData(wire);
   await untilClusterInSync(wire);
   const before = await readClusterState(wire, read);
   await untilLogStartCheckpointed(original, 'plain', 2, logStartOffsetAfterDeletion);
@@ -227,7 +227,7 @@ async function runKafkaCreatedStage({
   );
   let nodes: KafkaNode[] = startKafka(jars, directory, properties);
   await untilClusterInSync(wire, nodes);
-  const producer = await fillCluster(wire);
+  const producer = await writeClusterTestData(wire);
   await untilClusterInSync(wire, nodes);
   let facts = await readClusterState(wire, read);
   await untilLogStartCheckpointed(directory, 'plain', 2, logStartOffsetAfterDeletion);
@@ -237,7 +237,7 @@ async function runKafkaCreatedStage({
     const copy = join(directory, isKilled ? 'killed' : 'stopped');
     mkdirSync(copy);
     for (const id of nodeIds) cpSync(join(directory, `node-${id}`), join(copy, `node-${id}`), { recursive: true });
-    const ours = await HighwaterCluster.up(copy, await buildFreePortCliArguments());
+    const ours = await HighwaterCluster.up(copy, await findFreePortArguments());
     try {
       await untilClusterInSync(ours.wire);
       const label = `ours after Kafka ${isKilled ? 'killed' : 'stopped'}`;

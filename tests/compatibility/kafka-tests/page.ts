@@ -1,7 +1,7 @@
 // Generates docs/reports/kafka-tests.md, which reports the results of running Apache Kafka's own tests against
 // Highwater.
 
-import { formatProvenanceLine } from '../../support/reports.ts';
+import { formatMeasurementDetails } from '../../support/reports.ts';
 import { testClassGroups } from './classes.ts';
 import { countOutcomes, simpleClassName, type KafkaTestOutcome } from './outcomes.ts';
 
@@ -35,7 +35,7 @@ export function renderReport(found: readonly KafkaTestOutcome[]): string {
   return `${[
     '# Apache Kafka’s own tests',
     '',
-    formatProvenanceLine('npm run kafka-tests -- --write-docs'),
+    formatMeasurementDetails('npm run kafka-tests -- --write-docs'),
     '',
     'Apache Kafka 4.3.1 ships its integration tests as jars. Here they run against real Highwater clusters, with Kafka’s own clients and',
     'assertions. See `tests/compatibility/kafka-tests/README.md`.',

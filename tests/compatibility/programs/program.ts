@@ -25,33 +25,33 @@ export type ThirdPartyProgram = {
    * Installs the program into the cache directory. Throws MissingPrerequisiteError if the machine lacks a required
    * tool, such as Java.
    */
-  prepare(setting: InstallOptions): Promise<PreparedProgram>;
+  prepare(setting: InstallOptions): Promise<InstalledThirdPartyProgram>;
 };
 
-export type PreparedProgram = {
+export type InstalledThirdPartyProgram = {
   readonly version: string;
   cases(around: ProgramTestContext): readonly ProgramTestCase[];
 };
 
-export type ProgramCaseResult = { readonly name: string; readonly ms: number } & (
+export type ProgramTestCaseResult = { readonly name: string; readonly ms: number } & (
   { readonly is: 'ok'; readonly answer: string } | { readonly is: 'failed'; readonly why: string }
 );
 
 export type ProgramResult = { readonly name: string } & (
-  | { readonly version: string; readonly cases: readonly ProgramCaseResult[] }
+  | { readonly version: string; readonly cases: readonly ProgramTestCaseResult[] }
   | { readonly version: null; readonly missing: string }
 );
 
 /** Runs all cases in order. It continues after a failure, since most cases are independent. */
 export async function runCases(
   cases: readonly ProgramTestCase[],
-  onResult: (result: ProgramCaseResult) => void,
-): Promise<readonly ProgramCaseResult[]> {
-  const results: ProgramCaseResult[] = [];
+  onResult: (result: ProgramTestCaseResult) => void,
+): Promise<readonly ProgramTestCaseResult[]> {
+  const results: ProgramTestCaseResult[] = [];
   for (const each of cases) {
     const startedMs = performance.now();
     const ms = (): number => Math.round(performance.now() - startedMs);
-    let result: ProgramCaseResult;
+    let result: ProgramTestCaseResult;
     try {
       const answer = await each.run();
       result = { name: each.name, is: 'ok', answer, ms: ms() };

@@ -6,27 +6,27 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BenchmarkCluster } from '../../benchmarks/clusters/cluster.ts';
 import { MissingPrerequisiteError, type InstallOptions } from '../clients.ts';
-import { compactionProgram } from './compaction/program.ts';
-import { connectProgram } from './connect/program.ts';
+import { compactionTestProgram } from './compaction/program.ts';
+import { kafkaConnectProgram } from './connect/program.ts';
 import { createClassDataSharingArchive, ensureKafkaJars } from './jvm.ts';
-import { runCases, type ProgramCaseResult, type ThirdPartyProgram, type ProgramResult } from './program.ts';
-import { javaClientsProgram } from './java/program.ts';
-import { serializersProgram } from './serializers/program.ts';
-import { kafkaCliToolsProgram } from './tools/program.ts';
+import { runCases, type ProgramTestCaseResult, type ThirdPartyProgram, type ProgramResult } from './program.ts';
+import { javaClientTestProgram } from './java/program.ts';
+import { serializerTestProgram } from './serializers/program.ts';
+import { kafkaCliTestProgram } from './tools/program.ts';
 
 export const thirdPartyPrograms: readonly ThirdPartyProgram[] = [
-  kafkaCliToolsProgram,
-  javaClientsProgram,
-  connectProgram,
-  compactionProgram,
-  serializersProgram,
+  kafkaCliTestProgram,
+  javaClientTestProgram,
+  kafkaConnectProgram,
+  compactionTestProgram,
+  serializerTestProgram,
 ];
 
 /**
  * Broker configs for the tests that run third-party programs, such as Kafka's command-line tools. They are used for
  * both Highwater and Kafka, and include an authorizer and short group timeouts.
  */
-export const thirdPartyTestBrokerConfigs: Readonly<Record<string, string>> = {
+export const brokerConfigsForProgramTests: Readonly<Record<string, string>> = {
   'num.partitions': '4',
   'log.cleaner.backoff.ms': '1000',
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
@@ -65,8 +65,8 @@ export async function runProgram(
     await createClassDataSharingArchive(await ensureKafkaJars(setting), cluster.bootstrap);
     const around = { cluster, bootstrap: cluster.bootstrap, directory };
     const all = prepared.cases(around).filter((each) => options.cases.test(each.name));
-    const cases: ProgramCaseResult[] = [];
-    const onResult = (result: ProgramCaseResult): void => {
+    const cases: ProgramTestCaseResult[] = [];
+    const onResult = (result: ProgramTestCaseResult): void => {
       cases.push(result);
       options.log(`${name}, ${lineOf(result)}`);
       options.keep({ name, version: prepared.version, cases });
@@ -82,7 +82,7 @@ export async function runProgram(
   }
 }
 
-function lineOf(result: ProgramCaseResult): string {
+function lineOf(result: ProgramTestCaseResult): string {
   const seconds = (result.ms / 1000).toFixed(1);
   return `${result.name}: ${result.is === 'ok' ? 'ok' : `FAILED: ${result.why}`} (${seconds} s)`;
 }

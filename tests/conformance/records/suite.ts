@@ -3,7 +3,7 @@
 
 import { ErrorCode, type ErrorName } from '../../../main/wire/protocol/errors.ts';
 import { BatchBuilder, buildEmptyBatch, type BatchOptions } from '../../../main/wire/records/batch-builder.ts';
-import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../../main/wire/records/compression/compression.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
 import {
   buildControlBatch,
@@ -32,7 +32,7 @@ import {
 } from '../suite.ts';
 import { describeBatch } from './describe-batch.ts';
 
-await prepareCompression('zstd');
+await loadCompressionCodec('zstd');
 
 function bytesOf(line: JsonObject, name: string): Buffer {
   return Buffer.from(line[name] as string, 'hex');

@@ -6,7 +6,7 @@ import { RawTextResponse } from '../../../main/registry/server/http/route.ts';
 import { dispatchRequest } from '../../../main/registry/server/http/routes.ts';
 import { parseRegistryRecord } from '../../../main/registry/server/state/records.ts';
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
-import { recordedRestCases, type RecordedRegistryRequest } from './golden-cases.ts';
+import { recordedRegistryRequests, type RecordedRegistryRequest } from './golden-cases.ts';
 
 /**
  * The cases in which Highwater deliberately differs from Confluent's registry, by case number. Their requests are sent,
@@ -59,7 +59,7 @@ function withoutMessages(response: unknown): unknown {
 }
 
 // The cases run in order, because each depends on the state left by earlier ones.
-test.each(recordedRestCases.filter(({ about }) => !httpLayerCases.has(about)))(
+test.each(recordedRegistryRequests.filter(({ about }) => !httpLayerCases.has(about)))(
   'responds like Confluent’s registry in case $n ($group: $about)',
   async (restCase) => {
     const before = log.length;
@@ -100,7 +100,7 @@ test('GET /schemas lists only the default context unless subjectPrefix selects o
 
 test('loading the _schemas records written by Confluent’s registry gives the same state as replaying the requests', () => {
   const takenOver = new RegistryState();
-  for (const [key, value] of recordedRestCases.flatMap(({ writes }) => writes ?? [])) {
+  for (const [key, value] of recordedRegistryRequests.flatMap(({ writes }) => writes ?? [])) {
     const record = parseRegistryRecord({
       key: JSON.stringify(key),
       value: value === null ? null : JSON.stringify(value),

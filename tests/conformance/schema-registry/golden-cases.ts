@@ -68,6 +68,6 @@ const cases = gunzipSync(readFileSync(file))
   .split('\n')
   .map((line) => JSON.parse(line) as Case);
 
-export const recordedRestCases = cases.filter((each) => each.kind === 'rest');
+export const recordedRegistryRequests = cases.filter((each) => each.kind === 'rest');
 export const compatibilityCases = cases.filter((each) => each.kind === 'change');
 export const serializationCases = cases.filter((each) => each.kind === 'bytes');

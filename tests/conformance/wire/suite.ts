@@ -20,7 +20,7 @@ import * as storageRecords from '../../../main/wire/protocol/messages/storage-re
 import { transactionCoordinatorRecords } from '../../../main/wire/protocol/messages/transaction-coordinator-records.ts';
 import { decodeMetadataRecord, encodeMetadataRecord } from '../../../main/wire/protocol/metadata-record-frame.ts';
 import type { WritableMetadataRecord } from '../../../main/wire/protocol/metadata-record-frame.ts';
-import { Message } from '../../../main/wire/protocol/schema.ts';
+import { MessageSchema } from '../../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { WireWriter } from '../../../main/wire/protocol/wire-writer.ts';
 import {
@@ -38,8 +38,8 @@ type Values = Readonly<Record<string, unknown>>;
 
 const coordinatorFamilies = [groupCoordinatorRecords, transactionCoordinatorRecords, shareCoordinatorRecords];
 
-function allMessages(): ReadonlyMap<string, Message<unknown>> {
-  const messages = new Map<string, Message<unknown>>();
+function allMessages(): ReadonlyMap<string, MessageSchema<unknown>> {
+  const messages = new Map<string, MessageSchema<unknown>>();
   for (const api of apis) {
     messages.set(`request ${api.name}`, api.request);
     messages.set(`response ${api.name}`, api.response);
@@ -47,7 +47,7 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
   const records: unknown[] = [...metadataRecords, requestHeaderMessage, responseHeaderMessage];
   for (const family of coordinatorFamilies) records.push(...family.types.flatMap((type) => [type.key, type.value]));
   for (const module of [controlRecords, embedded, storageRecords]) records.push(...Object.values(module));
-  for (const record of records) if (record instanceof Message) messages.set(record.name, record);
+  for (const record of records) if (record instanceof MessageSchema) messages.set(record.name, record);
   return messages;
 }
 
@@ -62,7 +62,7 @@ function holdsEngineDefault(line: JsonObject): boolean {
   );
 }
 
-function checkBody(line: JsonObject, message: Message<unknown>): string | null {
+function checkBody(line: JsonObject, message: MessageSchema<unknown>): string | null {
   const version = line['version'] as number;
   const bytes = Buffer.from(line['hex'] as string, 'hex');
   const isNarrow = line['big'] !== true && !holdsEngineDefault(line);
@@ -102,7 +102,7 @@ function checkUnknownTags(line: JsonObject, values: Values): string | null {
  * Checks the stored form of a record, including its version prefix. A metadata or coordinator record must decode and
  * re-encode to the same bytes. For any other record, the stored bytes must be a 16-bit version followed by the body.
  */
-function checkFrame(line: JsonObject, message: Message<unknown>): string | null {
+function checkFrame(line: JsonObject, message: MessageSchema<unknown>): string | null {
   const expected = line['frame'] as string;
   const version = line['version'] as number;
   const stored = Buffer.from(expected, 'hex');

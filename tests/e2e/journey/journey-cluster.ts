@@ -33,7 +33,7 @@ function framed(schemaId: number, strings: string[]): Buffer {
   return Buffer.concat([Buffer.of(0, 0, 0, 0, schemaId), ...fields]);
 }
 
-export class SharedJourneyCluster {
+export class SharedEndToEndCluster {
   readonly cluster: TestCluster;
   /** A kafkajs client that logs in with SCRAM. */
   readonly kafka: Kafka;
@@ -48,10 +48,10 @@ export class SharedJourneyCluster {
     this.admin = this.kafka.admin();
   }
 
-  static async start(): Promise<SharedJourneyCluster> {
+  static async start(): Promise<SharedEndToEndCluster> {
     const app = ['app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0'];
     const features = ['--schema-registry', '--user', `${login.username}:${login.password}`];
-    return new SharedJourneyCluster(await TestCluster.start(...app, ...features), await FakeConnectWorker.start());
+    return new SharedEndToEndCluster(await TestCluster.start(...app, ...features), await FakeConnectWorker.start());
   }
 
   get url(): string {

@@ -10,13 +10,13 @@ import { holdRequests } from '../../support/hold-requests.ts';
 import { recordedConnectorPassword } from '../../support/connect/recorded-worker.ts';
 import { ConnectorsPage } from '../pages/connectors-page.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
-import { customerRecords, SharedJourneyCluster } from './journey-cluster.ts';
+import { customerRecords, SharedEndToEndCluster } from './journey-cluster.ts';
 import { PageErrorWatcher } from './page-watch.ts';
 
-const test = base.extend<{ watch: PageErrorWatcher }, { journey: SharedJourneyCluster }>({
+const test = base.extend<{ watch: PageErrorWatcher }, { journey: SharedEndToEndCluster }>({
   journey: [
     async ({ browser }, use) => {
-      const journey = await SharedJourneyCluster.start();
+      const journey = await SharedEndToEndCluster.start();
       try {
         await journey.seed();
         const page = await browser.newPage();
@@ -73,7 +73,7 @@ for (const [kind, prefix] of [
   ['external', '#/@remote/'],
 ] as const) {
   test.describe(`the whole app on the ${kind} cluster`, () => {
-    const open = async (page: Page, journey: SharedJourneyCluster, address: string) => {
+    const open = async (page: Page, journey: SharedEndToEndCluster, address: string) => {
       await page.goto(`${journey.url}${prefix}${address}`);
       await expectLoaded(page);
     };

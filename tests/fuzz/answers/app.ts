@@ -15,12 +15,12 @@ import { metadataApi } from '../../../main/wire/protocol/messages/metadata.ts';
 import type { Api } from '../../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../../main/wire/records/compression/compression.ts';
 import type { Connection, Random } from '../../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import { readProcessCpuMs, FuzzFinding, isProgrammingError, pickRandom, type FuzzTarget } from '../fuzz-target.ts';
 import { mutateBytes } from '../mutate.ts';
-import { generateRandomStruct, type KnownFieldValues } from '../schema-values.ts';
+import { generateRandomStruct, type RealisticFieldValues } from '../schema-values.ts';
 
 const clientNode = 1;
 const serverNode = 2;
@@ -122,7 +122,7 @@ const engineCalls: readonly EngineCall[] = [
   ],
 ];
 
-const words: KnownFieldValues = {
+const words: RealisticFieldValues = {
   texts: ['orders', 'group', 'consumer', 'range', 'Stable', `node-${serverNode}`],
   uuids: [topicId],
   blobs: [
@@ -243,7 +243,7 @@ function correctResponse(api: Api, version: number): object | null {
 async function run(random: Random): Promise<number> {
   // Load the compression codecs first. Loading takes real time, and the simulation's virtual clock would not wait for
   // it.
-  await prepareCompression();
+  await loadCompressionCodec();
   const cluster = new CorruptingCluster(random);
   const troubles: string[] = [];
   const trouble = (what: string, error: unknown): void => {

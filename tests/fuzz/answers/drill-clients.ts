@@ -12,7 +12,7 @@ import type { CopierPlan, ConsumerGroupPlan, ProducerPlan } from '../../../main/
 import { type PresetName, findProducerPreset } from '../../../main/rehearsal/clients/producer-presets.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
-import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../../main/wire/records/compression/compression.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
 import { isProgrammingError, pickRandom, type FuzzTarget } from '../fuzz-target.ts';
 import { singleBrokerSettings } from './single-broker.ts';
@@ -28,7 +28,7 @@ const presets: readonly PresetName[] = ['durable', 'kafka-defaults', 'fire-and-f
 async function run(random: Random): Promise<number> {
   // Load the compression codecs first. Loading takes real time, and the simulation's virtual clock would not wait for
   // it.
-  await prepareCompression();
+  await loadCompressionCodec();
   const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
   const cluster = new SimulatedCluster(random.below(1e9), 1, singleBrokerSettings);

@@ -13,7 +13,7 @@ const texts = ['', 'x', 'x'.repeat(30_000), '\u0000', '\u001b[2J', '__proto__', 
  * Picks a random field or array element of `message`, and changes its value in place. A struct or null is left
  * unchanged. The new value may be out of range for its field, in which case encoding the message throws.
  */
-export function replaceRandomValue(message: unknown, random: Random): unknown {
+export function mutateRandomField(message: unknown, random: Random): unknown {
   const places: FieldLocation[] = [];
   collect(message, places);
   if (places.length === 0) throw new Error('there is nothing to exchange');

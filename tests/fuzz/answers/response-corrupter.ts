@@ -8,7 +8,7 @@ import type { Api } from '../../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { pickRandom } from '../fuzz-target.ts';
 import { mutateBytes } from '../mutate.ts';
-import { replaceRandomValue } from './replace-value.ts';
+import { mutateRandomField } from './replace-value.ts';
 
 export type SentRequest = { readonly api: Api; readonly version: number };
 
@@ -77,7 +77,7 @@ function withOtherValue({ api, version }: SentRequest, response: Buffer, random:
   const headerBytes = responseHeaderVersion(api, version) === 0 ? correlationIdBytes : correlationIdBytes + 1;
   try {
     const value = api.response.decode(new WireReader(Buffer.from(response.subarray(headerBytes))), version);
-    const other = replaceRandomValue(value, random);
+    const other = mutateRandomField(value, random);
     return Buffer.concat([response.subarray(0, headerBytes), api.response.encodeToBuffer(version, other as never)]);
   } catch {
     return null;

@@ -15,7 +15,7 @@ import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetc
 import { produceApi, type ProduceRequest } from '../../../main/wire/protocol/messages/produce.ts';
 import type { Api, Encodable } from '../../../main/wire/protocol/schema.ts';
 import {
-  formatRecordName,
+  formatRecordIdPrefix,
   type StoredRecord,
   type TransactionOutputRecord,
 } from '../../../main/rehearsal/delivery-checks/history.ts';
@@ -234,7 +234,7 @@ export class TransactionalCopier {
     for (const [partition, copies] of byPartition) {
       for (const { number } of copies) this.#history.sent(this.#client.name, number, output, partition);
       open.records.push(...copies);
-      const values = copies.map((copy) => Buffer.from(formatRecordName(copy)));
+      const values = copies.map((copy) => Buffer.from(formatRecordIdPrefix(copy)));
       await this.#producer.produce(output, partition, values, this.#client.clock.wallMs());
       await this.#maybePauseWithin();
     }

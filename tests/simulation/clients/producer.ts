@@ -11,7 +11,7 @@ import { initProducerIdApi } from '../../../main/wire/protocol/messages/init-pro
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
-import { formatRecordName } from '../../../main/rehearsal/delivery-checks/history.ts';
+import { formatRecordIdPrefix } from '../../../main/rehearsal/delivery-checks/history.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
 import { lastVersionWithTopicNames, type SimulatedClient } from './simulated-client.ts';
 
@@ -292,7 +292,9 @@ export class SimulatedProducer {
   #encode(batch: Batch): Buffer {
     const timestamp = this.#client.clock.wallMs();
     const rows = batch.numbers.map((number) => {
-      const value = Buffer.from(formatRecordName({ producer: this.#client.name, number }) + '.'.repeat(number % 40));
+      const value = Buffer.from(
+        formatRecordIdPrefix({ producer: this.#client.name, number }) + '.'.repeat(number % 40),
+      );
       const key = this.#keyOf(number);
       if (key === undefined) return { key: null, value, timestamp };
       const isTombstone = number % tombstoneOneIn === 1;

@@ -8,7 +8,7 @@ import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
-import { formatRecordName } from '../../../main/rehearsal/delivery-checks/history.ts';
+import { formatRecordIdPrefix } from '../../../main/rehearsal/delivery-checks/history.ts';
 import { extractDataRecords, type HistoryRecorder } from '../history-recorder.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
@@ -89,7 +89,7 @@ export class TopicRecreator {
     for (let attempt = 0; attempt < attemptsMax && written < count && !this.#client.isStopped; attempt++) {
       const leader = await this.#leaderOf(topicId);
       if (leader !== null) {
-        const value = Buffer.from(formatRecordName({ producer: writer, number: written }));
+        const value = Buffer.from(formatRecordIdPrefix({ producer: writer, number: written }));
         const records = buildBatch({}, [{ key: null, value, timestamp: this.#client.clock.wallMs() }]);
         const topicData = [{ topicId, partitionData: [{ index: 0, records }] }];
         const response = await this.#client.request(

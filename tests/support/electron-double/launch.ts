@@ -54,7 +54,9 @@ export const electronArguments = (process.env['ELECTRON_ARGS'] ?? '').split(' ')
  * Returns the launcher for a Playwright project: real Electron for the project `electron`, and otherwise the test
  * double.
  */
-export function selectLauncherForProject(project: string): (options: LaunchOptions) => Promise<RunningDesktopApp> {
+export function selectLauncherForPlaywrightProject(
+  project: string,
+): (options: LaunchOptions) => Promise<RunningDesktopApp> {
   return project === 'electron' ? launchElectron : launchOnElectronDouble;
 }
 

@@ -27,7 +27,12 @@ import { updateFeaturesApi } from '../../../wire/protocol/messages/update-featur
 import { updateRaftVoterApi } from '../../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../../wire/protocol/messages/vote.ts';
 import { AclOperation } from '../acl.ts';
-import { createClusterPermissionGuard, defineGuard, authorizationErrors, type ApiGuardEntry } from './guard.ts';
+import {
+  createClusterPermissionGuard,
+  defineGuard,
+  authorizationErrors,
+  type ApiWithAuthorizationGuard,
+} from './guard.ts';
 
 const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 
@@ -35,7 +40,7 @@ type Code = { readonly errorCode: number };
 const codeOnly = (_request: unknown, { errorCode }: Code): Code => ({ errorCode });
 
 /** ACL checks for the requests that only brokers and controllers send. */
-const nodeGuards: readonly ApiGuardEntry[] = [
+const nodeGuards: readonly ApiWithAuthorizationGuard[] = [
   createClusterPermissionGuard(fetchApi, CLUSTER_ACTION, codeOnly),
   createClusterPermissionGuard(fetchSnapshotApi, CLUSTER_ACTION, codeOnly),
   createClusterPermissionGuard(voteApi, CLUSTER_ACTION, codeOnly),
@@ -51,7 +56,7 @@ const nodeGuards: readonly ApiGuardEntry[] = [
   createClusterPermissionGuard(updateRaftVoterApi, CLUSTER_ACTION, codeOnly),
 ];
 
-export const controllerGuards: readonly ApiGuardEntry[] = [
+export const controllerGuards: readonly ApiWithAuthorizationGuard[] = [
   ...nodeGuards,
   defineGuard(electLeadersApi, (access, context, request, serve) => {
     if (access.cluster(context, ALTER)) return serve(request);

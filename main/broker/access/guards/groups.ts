@@ -22,8 +22,8 @@ import {
   defineGuard,
   authorizationErrors,
   splitByAuthorization,
-  type GuardContext,
-  type ApiGuardEntry,
+  type AuthorizationContext,
+  type ApiWithAuthorizationGuard,
   type AuthorizationError,
 } from './guard.ts';
 
@@ -34,18 +34,22 @@ const severalKeysFrom = 4;
 const shareKeysFrom = 6;
 const noCoordinator = { nodeId: -1, host: '', port: -1 } as const;
 
-export function mayReadGroup(access: AccessControl, context: GuardContext, groupId: string): boolean {
+export function mayReadGroup(access: AccessControl, context: AuthorizationContext, groupId: string): boolean {
   return access.group(context, AclOperation.READ, groupId);
 }
 
-export function mayDescribeTopics(access: AccessControl, context: GuardContext, topics: Iterable<string>): boolean {
+export function mayDescribeTopics(
+  access: AccessControl,
+  context: AuthorizationContext,
+  topics: Iterable<string>,
+): boolean {
   for (const topic of topics) if (!access.topic(context, AclOperation.DESCRIBE, topic)) return false;
   return true;
 }
 
 function coordinatorAuthorizationError(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   keyType: number,
   key: string,
 ): AuthorizationError | null {
@@ -82,7 +86,7 @@ const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, r
   return appendToResponse(serve({ ...request, coordinatorKeys: allowed }), 'coordinators', failed);
 });
 
-const classicGuards: readonly ApiGuardEntry[] = [
+const classicGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(joinGroupApi, (access, context, request, serve) => {
     if (mayReadGroup(access, context, request.groupId)) return serve(request);
     // In a JoinGroup error response, the protocol name is null from version 7 on, and empty in earlier versions.
@@ -140,17 +144,17 @@ function consumerTopics({ members }: DescribedConsumerGroup): string[] {
   );
 }
 
-export const unauthorizedGroupTopicsMessage =
+export const groupHasUnauthorizedTopicsMessage =
   'The group has described topic(s) that the client is not authorized to describe.';
 
-const consumerGuards: readonly ApiGuardEntry[] = [
+const consumerGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(consumerGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return { errorCode };
     const isAuthorized = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
     return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
   defineGuard(consumerGroupDescribeApi, (access, context, request, serve) => {
-    const groups = authorizeGroupDescribe(access, context, request, consumerTopics, unauthorizedGroupTopicsMessage);
+    const groups = authorizeGroupDescribe(access, context, request, consumerTopics, groupHasUnauthorizedTopicsMessage);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
@@ -158,7 +162,11 @@ const consumerGuards: readonly ApiGuardEntry[] = [
   }),
 ];
 
-export const groupGuards: readonly ApiGuardEntry[] = [findCoordinatorGuard, ...classicGuards, ...consumerGuards];
+export const groupGuards: readonly ApiWithAuthorizationGuard[] = [
+  findCoordinatorGuard,
+  ...classicGuards,
+  ...consumerGuards,
+];
 
 type DescribedGroup = {
   readonly groupId?: string | undefined;
@@ -175,7 +183,7 @@ type RefusedGroup = { readonly groupId: string; readonly errorCode: number; read
  */
 export function authorizeGroupDescribe<Group extends DescribedGroup>(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   request: { readonly groupIds: readonly string[]; readonly includeAuthorizedOperations: boolean },
   topicsOf: (group: Group) => readonly string[],
   hiddenMessage: string,
@@ -198,7 +206,7 @@ export function authorizeGroupDescribe<Group extends DescribedGroup>(
 
 function withOperations<Group extends DescribedGroup>(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   isRequested: boolean,
   group: Group,
 ): Group {

@@ -10,23 +10,23 @@ import type { Api, Encodable } from '../../../wire/protocol/schema.ts';
 import type { AccessControl } from '../access.ts';
 import type { AclOperation } from '../acl.ts';
 
-export type GuardContext = Requester & { readonly apiVersion: number };
+export type AuthorizationContext = Requester & { readonly apiVersion: number };
 
 export type HandlerResult<Response> = Encodable<Response> | null | Promise<Encodable<Response> | null>;
 
 export type AuthorizationGuard<Request, Response> = (
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   request: Request,
   serve: (request: Request) => HandlerResult<Response>,
 ) => HandlerResult<Response>;
 
-export type ApiGuardEntry = { readonly api: Api; readonly guard: AuthorizationGuard<unknown, unknown> };
+export type ApiWithAuthorizationGuard = { readonly api: Api; readonly guard: AuthorizationGuard<unknown, unknown> };
 
 export function defineGuard<Request, Response>(
   api: Api<Request, Response>,
   check: AuthorizationGuard<Request, Response>,
-): ApiGuardEntry {
+): ApiWithAuthorizationGuard {
   // The cast erases the request and response types so that one table can hold all guards. It is safe because a guard
   // only receives requests of the API that it is registered for.
   return { api: api as Api, guard: check as unknown as AuthorizationGuard<unknown, unknown> };
@@ -52,7 +52,7 @@ export function createClusterPermissionGuard<Request, Response>(
   api: Api<Request, Response>,
   operation: AclOperation,
   refused: (request: Request, refusal: AuthorizationError) => Encodable<Response>,
-): ApiGuardEntry {
+): ApiWithAuthorizationGuard {
   return defineGuard(api, (access, context, request, serve) =>
     access.cluster(context, operation) ? serve(request) : refused(request, authorizationErrors.cluster),
   );

@@ -4,9 +4,9 @@
 import type { ListenerKind } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Api, Encodable } from '../../../wire/protocol/schema.ts';
-import { createTestAccessControl, type TestAccessOptions } from '../access.test-kit.ts';
+import { createTestAccessControl, type TestAccessControlOptions } from '../access.test-kit.ts';
 import { AclOperation } from '../acl.ts';
-import { serveAuthorized } from '../guarded-routes.ts';
+import { authorizeAndServeRequest } from '../guarded-routes.ts';
 
 export const aliceRequester = { principal: 'User:alice', clientAddress: '127.0.0.1' };
 
@@ -17,7 +17,7 @@ export const operationBitsOf = (...operations: (keyof typeof AclOperation)[]): n
 type Outcome<Q, P> = { readonly served: Q | null; readonly answer: P };
 
 export async function sendAsAlice<Q, P>(
-  given: TestAccessOptions,
+  given: TestAccessControlOptions,
   api: Api<Q, P>,
   apiVersion: number,
   request: Encodable<Q>,
@@ -27,7 +27,7 @@ export async function sendAsAlice<Q, P>(
   const access = await createTestAccessControl(given);
   let served: Q | null = null;
   const decoded = api.request.decodeFrom(api.request.encodeToBuffer(apiVersion, request), apiVersion);
-  const answer = await serveAuthorized(
+  const answer = await authorizeAndServeRequest(
     access,
     listener,
     api.key,

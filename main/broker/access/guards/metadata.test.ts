@@ -5,7 +5,7 @@ import { describeTopicPartitionsApi } from '../../../wire/protocol/messages/desc
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
 import { metadataApi } from '../../../wire/protocol/messages/metadata.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
-import { type TestAccessOptions, topicIdOf } from '../access.test-kit.ts';
+import { type TestAccessControlOptions, topicIdOf } from '../access.test-kit.ts';
 import { sendAsAlice, operationBitsOf, clusterDenied, groupDenied, topicDenied } from './guards.test-kit.ts';
 
 describe('Metadata guard', () => {
@@ -141,7 +141,7 @@ describe('config guards', () => {
       expect(response.results).toMatchObject([{ errorCode: code, resourceType, resourceName, configs: [] }]);
       const alterer = { acls: [`ALLOW User:alice ALTER_CONFIGS on ${on}`] };
       const describer = { acls: [`ALLOW User:alice DESCRIBE_CONFIGS on ${on}`] };
-      const alter = async (given: TestAccessOptions) =>
+      const alter = async (given: TestAccessControlOptions) =>
         (await sendAsAlice(given, incrementalAlterConfigsApi, 1, altered, undefined, 'controller')).answer.responses;
       expect((await sendAsAlice(alterer, describeConfigsApi, 4, described)).answer.results).toEqual([]);
       expect(await alter(alterer)).toEqual([]);

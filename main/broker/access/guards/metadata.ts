@@ -27,8 +27,8 @@ import {
   defineGuard,
   authorizationErrors,
   splitByAuthorization,
-  type GuardContext,
-  type ApiGuardEntry,
+  type AuthorizationContext,
+  type ApiWithAuthorizationGuard,
   type AuthorizationError,
   type AuthorizationGuard,
 } from './guard.ts';
@@ -74,7 +74,7 @@ type RequestedTopic = NonNullable<MetadataRequest['topics']>[number];
 
 function authorizeTopics(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   topics: readonly RequestedTopic[],
   allowsCreation: boolean,
 ): { readonly allowed: RequestedTopic[]; readonly refused: MetadataTopic[] } {
@@ -100,7 +100,7 @@ function authorizeTopics(
 
 function withOperations<
   Topic extends { readonly name?: string | null | undefined; readonly errorCode?: number | undefined },
->(access: AccessControl, context: GuardContext, topic: Topic): Topic {
+>(access: AccessControl, context: AuthorizationContext, topic: Topic): Topic {
   if (typeof topic.name !== 'string') return topic;
   return { ...topic, topicAuthorizedOperations: access.operations(context, ResourceType.TOPIC, topic.name) };
 }
@@ -109,7 +109,7 @@ function withOperations<
  * Returns the "authorized operations" bit set for the cluster resource, or 0 if the client lacks DESCRIBE on the
  * cluster.
  */
-function clusterOperations(access: AccessControl, context: GuardContext): number {
+function clusterOperations(access: AccessControl, context: AuthorizationContext): number {
   if (!access.cluster(context, AclOperation.DESCRIBE)) return 0;
   return access.operations(context, ResourceType.CLUSTER, clusterResourceName);
 }
@@ -119,7 +119,7 @@ type ConfigResource = { readonly resourceType: number; readonly resourceName: st
 /** Splits the resources of a request that describes or alters configs into allowed resources and error entries. */
 export function authorizeConfigs<Resource extends ConfigResource>(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   operation: AclOperation,
   resources: readonly Resource[],
 ) {
@@ -135,7 +135,7 @@ export function authorizeConfigs<Resource extends ConfigResource>(
 
 function configAuthorizationError(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   operation: AclOperation,
   { resourceType, resourceName }: ConfigResource,
 ): AuthorizationError | null {
@@ -167,7 +167,7 @@ const describeClusterGuard: AuthorizationGuard<DescribeClusterRequest, DescribeC
   );
 
 /** As in Kafka, DescribeCluster requires the cluster's ALTER permission only on the controller listener. */
-export const controllerMetadataGuards: readonly ApiGuardEntry[] = [
+export const controllerMetadataGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(describeClusterApi, (access, context, request, serve) =>
     access.cluster(context, AclOperation.ALTER)
       ? describeClusterGuard(access, context, request, serve)
@@ -176,7 +176,7 @@ export const controllerMetadataGuards: readonly ApiGuardEntry[] = [
 ];
 
 /** ACL checks for the Describe APIs that both the client listener and the controller listener serve. */
-export const clientAndControllerDescribeGuards: readonly ApiGuardEntry[] = [
+export const sharedDescribeApiGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(describeConfigsApi, (access, context, request, serve) => {
     const { allowed, failed } = authorizeConfigs(access, context, AclOperation.DESCRIBE_CONFIGS, request.resources);
     if (failed.length === 0) return serve(request);
@@ -195,7 +195,7 @@ export const clientAndControllerDescribeGuards: readonly ApiGuardEntry[] = [
   createClusterPermissionGuard(describeQuorumApi, AclOperation.DESCRIBE, (_request, refusal) => refusal),
 ];
 
-export const metadataGuards: readonly ApiGuardEntry[] = [
+export const metadataGuards: readonly ApiWithAuthorizationGuard[] = [
   metadataGuard,
   defineGuard(describeClusterApi, describeClusterGuard),
   defineGuard(describeTopicPartitionsApi, (access, context, request, serve) => {

@@ -18,8 +18,8 @@ import {
   defineGuard,
   authorizationErrors,
   splitByAuthorization,
-  type GuardContext,
-  type ApiGuardEntry,
+  type AuthorizationContext,
+  type ApiWithAuthorizationGuard,
 } from './guard.ts';
 
 const topicIdsFrom = 10;
@@ -39,7 +39,7 @@ function failed(partitions: readonly { readonly partitionIndex: number }[], code
  */
 function mayUse(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   operation: AclOperation,
   { name, topicId }: { readonly name: string; readonly topicId: string },
 ): boolean {
@@ -47,7 +47,7 @@ function mayUse(
   return topic === null || access.topic(context, operation, topic);
 }
 
-export const offsetGuards: readonly ApiGuardEntry[] = [
+export const offsetGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(offsetCommitApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) {
       const code = authorizationErrors.group.errorCode;
@@ -151,7 +151,7 @@ type GroupFilter = {
   readonly merge: (groupResponse: GroupResponse) => GroupResponse;
 };
 
-function filterOf(access: AccessControl, context: GuardContext, group: RequestedGroup): GroupFilter {
+function filterOf(access: AccessControl, context: AuthorizationContext, group: RequestedGroup): GroupFilter {
   const { groupId, topics } = group;
   const same = (groupResponse: GroupResponse): GroupResponse => groupResponse;
   if (!access.group(context, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };
@@ -188,7 +188,7 @@ function singleGroup({ groupId, topics }: OffsetFetchRequest): RequestedGroup {
   return { groupId, memberId: null, memberEpoch: -1, topics: named };
 }
 
-function refusedGroup(context: GuardContext, { topics }: OffsetFetchRequest): Encodable<OffsetFetchResponse> {
+function refusedGroup(context: AuthorizationContext, { topics }: OffsetFetchRequest): Encodable<OffsetFetchResponse> {
   const code = authorizationErrors.group.errorCode;
   if (context.apiVersion >= groupErrorFrom) return { errorCode: code, topics: [] };
   return { topics: (topics ?? []).map((topic) => failedTopic({ ...topic, topicId: '' }, code)) };

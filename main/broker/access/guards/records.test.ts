@@ -6,7 +6,7 @@ import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
 import { createTestAccessControl, topicIdOf } from '../access.test-kit.ts';
-import { serveAuthorized } from '../guarded-routes.ts';
+import { authorizeAndServeRequest } from '../guarded-routes.ts';
 import { createFetchAccessCheck } from './records.ts';
 import { fetchApi, type FetchRequest } from '../../../wire/protocol/messages/fetch.ts';
 import { aliceRequester, sendAsAlice, transactionalIdDenied, topicDenied } from './guards.test-kit.ts';
@@ -85,7 +85,7 @@ describe('Produce guard', () => {
     };
     const context = { ...aliceRequester, apiVersion: 7 };
     const decoded = produceApi.request.decodeFrom(encoded, 7);
-    const response = serveAuthorized(access, 'client', produceApi.key, context, decoded, failing);
+    const response = authorizeAndServeRequest(access, 'client', produceApi.key, context, decoded, failing);
     // The handler's error must reach the caller. If it became an unhandled promise rejection, it would terminate the
     // process.
     await expect(response).rejects.toThrow('it can not be written');

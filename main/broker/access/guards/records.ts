@@ -22,15 +22,15 @@ import {
   defineGuard,
   authorizationErrors,
   splitByAuthorization,
-  type GuardContext,
-  type ApiGuardEntry,
+  type AuthorizationContext,
+  type ApiWithAuthorizationGuard,
 } from './guard.ts';
 
 const topicIdsFrom = 13;
 const magicOfTransactions = 2;
 const { errorCode } = authorizationErrors.topic;
 
-export const recordApiGuards: readonly ApiGuardEntry[] = [
+export const partitionDataGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(produceApi, (access, context, request, serve) => {
     const { transactionalId, topicData } = request;
     const mayBeTransactional =
@@ -129,7 +129,7 @@ export const recordApiGuards: readonly ApiGuardEntry[] = [
  * Returns NONE if the Fetch request may read the topic, and otherwise the error code for the topic's partitions.
  * `topicId` is the zero UUID when the topic is requested by name.
  */
-export type FetchDenialCheck = (topicId: string, topic: string) => number;
+export type IsFetchDenied = (topicId: string, topic: string) => number;
 
 /**
  * Builds the authorization check for a Fetch, or returns null if everything is allowed. Followers need CLUSTER_ACTION,
@@ -138,9 +138,9 @@ export type FetchDenialCheck = (topicId: string, topic: string) => number;
  */
 export function createFetchAccessCheck(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   request: FetchRequest,
-): FetchDenialCheck | null {
+): IsFetchDenied | null {
   if (access.isSuperUser(context)) return null;
   if (request.replicaId >= 0 || request.replicaState.replicaId >= 0) {
     return access.cluster(context, AclOperation.CLUSTER_ACTION) ? null : () => errorCode;

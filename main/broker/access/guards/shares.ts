@@ -19,7 +19,12 @@ import { writeShareGroupStateApi } from '../../../wire/protocol/messages/write-s
 import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { AclOperation } from '../acl.ts';
-import { authorizeGroupDescribe, unauthorizedGroupTopicsMessage, mayDescribeTopics, mayReadGroup } from './groups.ts';
+import {
+  authorizeGroupDescribe,
+  groupHasUnauthorizedTopicsMessage,
+  mayDescribeTopics,
+  mayReadGroup,
+} from './groups.ts';
 import {
   appendToResponse,
   mapResponse,
@@ -27,7 +32,7 @@ import {
   defineGuard,
   authorizationErrors,
   splitByAuthorization,
-  type ApiGuardEntry,
+  type ApiWithAuthorizationGuard,
   type AuthorizationError,
 } from './guard.ts';
 
@@ -57,14 +62,14 @@ function assignedTopics({ members }: DescribedShareGroup): string[] {
 /** Like Kafka, reject an unauthorized request from a share group member with an error code and no error message. */
 const withoutMessage = { errorCode: authorizationErrors.group.errorCode } as const;
 
-const memberGuards: readonly ApiGuardEntry[] = [
+const memberGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(shareGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return withoutMessage;
     const isAuthorized = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
     return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
   defineGuard(shareGroupDescribeApi, (access, context, request, serve) => {
-    const groups = authorizeGroupDescribe(access, context, request, assignedTopics, unauthorizedGroupTopicsMessage);
+    const groups = authorizeGroupDescribe(access, context, request, assignedTopics, groupHasUnauthorizedTopicsMessage);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
@@ -78,7 +83,7 @@ const memberGuards: readonly ApiGuardEntry[] = [
   ),
 ];
 
-const offsetGuards: readonly ApiGuardEntry[] = [
+const offsetGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(describeShareGroupOffsetsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.groups, ({ groupId }) =>
       access.group(context, AclOperation.DESCRIBE, groupId),
@@ -138,7 +143,7 @@ const offsetGuards: readonly ApiGuardEntry[] = [
   }),
 ];
 
-const stateGuards: readonly ApiGuardEntry[] = [
+const stateGuards: readonly ApiWithAuthorizationGuard[] = [
   createClusterPermissionGuard(initializeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
   createClusterPermissionGuard(readShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
   createClusterPermissionGuard(writeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
@@ -146,4 +151,8 @@ const stateGuards: readonly ApiGuardEntry[] = [
   createClusterPermissionGuard(readShareGroupStateSummaryApi, AclOperation.CLUSTER_ACTION, refusedState),
 ];
 
-export const shareGroupGuards: readonly ApiGuardEntry[] = [...memberGuards, ...offsetGuards, ...stateGuards];
+export const shareGroupGuards: readonly ApiWithAuthorizationGuard[] = [
+  ...memberGuards,
+  ...offsetGuards,
+  ...stateGuards,
+];

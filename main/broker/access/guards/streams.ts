@@ -11,14 +11,14 @@ import {
 } from '../../../wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './groups.ts';
-import { mapResponse, defineGuard, authorizationErrors, type ApiGuardEntry } from './guard.ts';
+import { mapResponse, defineGuard, authorizationErrors, type ApiWithAuthorizationGuard } from './guard.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 type DescribedStreamsGroup = NonNullable<Encodable<StreamsGroupDescribeResponse>['groups']>[number];
 
 const usedTopicHidden = 'The described group uses topics that the client is not authorized to describe.';
 
-export const streamsGuards: readonly ApiGuardEntry[] = [
+export const streamsGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(streamsGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return { errorCode: authorizationErrors.group.errorCode };
     const topics = request.topology === null ? [] : requestedTopics(request.topology);

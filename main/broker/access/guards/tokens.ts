@@ -7,13 +7,13 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { createDelegationTokenApi } from '../../../wire/protocol/messages/create-delegation-token.ts';
 import { describeDelegationTokenApi } from '../../../wire/protocol/messages/describe-delegation-token.ts';
 import { AclOperation } from '../acl.ts';
-import { mapResponse, defineGuard, type ApiGuardEntry } from './guard.ts';
+import { mapResponse, defineGuard, type ApiWithAuthorizationGuard } from './guard.ts';
 
 /**
  * The ACL check for CreateDelegationToken. It runs on the controller listener, because brokers forward this request
  * there.
  */
-export const tokenCreationGuards: readonly ApiGuardEntry[] = [
+export const tokenCreationGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(createDelegationTokenApi, (access, context, request, serve) => {
     const { ownerPrincipalType, ownerPrincipalName } = request;
     const owner = ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : context.principal;
@@ -38,7 +38,7 @@ export const tokenCreationGuards: readonly ApiGuardEntry[] = [
   }),
 ];
 
-export const delegationTokenGuards: readonly ApiGuardEntry[] = [
+export const delegationTokenGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(describeDelegationTokenApi, (access, context, request, serve) =>
     mapResponse(serve(request), (response) => ({
       ...response,

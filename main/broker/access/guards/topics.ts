@@ -16,8 +16,8 @@ import {
   defineGuard,
   authorizationErrors,
   splitByAuthorization,
-  type GuardContext,
-  type ApiGuardEntry,
+  type AuthorizationContext,
+  type ApiWithAuthorizationGuard,
 } from './guard.ts';
 import { authorizeConfigs } from './metadata.ts';
 
@@ -43,7 +43,7 @@ function namedOnce(names: readonly (string | null)[]): (name: string | null) => 
   return (name) => !twice.has(name);
 }
 
-export const topicGuards: readonly ApiGuardEntry[] = [
+export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(createTopicsApi, (access, context, request, serve) => {
     const mayCreateAll = access.cluster(context, AclOperation.CREATE);
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
@@ -130,7 +130,7 @@ type CreatedTopic = { readonly name?: string | undefined; readonly errorCode?: n
  */
 function withoutHiddenConfigs<Topic extends CreatedTopic>(
   access: AccessControl,
-  context: GuardContext,
+  context: AuthorizationContext,
   topic: Topic,
 ): Topic {
   if ((topic.errorCode ?? 0) !== 0) return topic;

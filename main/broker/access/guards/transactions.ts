@@ -12,13 +12,19 @@ import { listTransactionsApi } from '../../../wire/protocol/messages/list-transa
 import { writeTxnMarkersApi } from '../../../wire/protocol/messages/write-txn-markers.ts';
 import { AclOperation } from '../acl.ts';
 import { mayReadGroup } from './groups.ts';
-import { mapResponse, defineGuard, authorizationErrors, splitByAuthorization, type ApiGuardEntry } from './guard.ts';
+import {
+  mapResponse,
+  defineGuard,
+  authorizationErrors,
+  splitByAuthorization,
+  type ApiWithAuthorizationGuard,
+} from './guard.ts';
 
 /** From this version on, AddPartitionsToTxn is sent only by brokers. */
 const interBrokerVersionMin = 4;
 const { errorCode: transactionalIdCode } = authorizationErrors.transactionalId;
 
-export const transactionGuards: readonly ApiGuardEntry[] = [
+export const transactionGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(initProducerIdApi, (access, context, request, serve) => {
     const { transactionalId } = request;
     if (transactionalId !== null) {

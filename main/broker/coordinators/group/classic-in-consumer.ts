@@ -20,7 +20,7 @@ import { type ConsumerMembership, requireStaticMember, throwIfInstanceFenced } f
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { type GroupMigration, parseClassicSubscription, readEmbeddedProtocolVersion } from './group-migration.ts';
 import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
-import type { ReportedOwnedPartitions } from './reconciliation.ts';
+import type { MemberReportedPartitions } from './reconciliation.ts';
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
 
 const requiresKnownMemberIdFrom = 4;
@@ -122,7 +122,7 @@ export class ClassicMemberAdapter {
     progress: ConsumerMemberUpdate,
     holder: ConsumerGroupMember,
     hasChanged: boolean,
-    reported: ReportedOwnedPartitions,
+    reported: MemberReportedPartitions,
     protocols: readonly MemberProtocol[],
     reply: JoinGroupResponseCallback,
   ): GroupCoordinatorResult<null> {
@@ -141,7 +141,7 @@ export class ClassicMemberAdapter {
 
   #reported(
     owned: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
-  ): ReportedOwnedPartitions {
+  ): MemberReportedPartitions {
     const { byName } = this.#context.image().topics;
     return owned.flatMap(({ topic, partitions }) => {
       const topicId = byName.get(topic)?.id;

@@ -44,7 +44,7 @@ import {
   resolveTopicIds,
   memberSubscribedTopics,
 } from './group-subscription.ts';
-import { reconcileMemberAssignment, type ReportedOwnedPartitions } from './reconciliation.ts';
+import { reconcileMemberAssignment, type MemberReportedPartitions } from './reconciliation.ts';
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
 import { computeTargetAssignment, choosePreferredAssignor } from './target-assignment.ts';
 
@@ -228,7 +228,7 @@ export class ConsumerHeartbeatHandler {
     { group, after, records }: ConsumerMemberUpdate,
     target: Target,
     hasSubscriptionChanged: boolean,
-    reported: ReportedOwnedPartitions,
+    reported: MemberReportedPartitions,
   ): ConsumerGroupMember {
     const { groupId } = group;
     if (!hasSubscriptionChanged && isReconciledToEpoch(after, target.epoch)) return after;

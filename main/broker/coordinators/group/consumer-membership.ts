@@ -20,7 +20,7 @@ import {
   resolvedRegexTombstone,
   targetAssignmentRecord,
 } from './consumer-group-records.ts';
-import { createMemberTimers, withMemberRemovalRetry } from './consumer-timers.ts';
+import { createMemberTimers, withRetryOnFailedRemoval } from './consumer-timers.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import {
@@ -30,13 +30,13 @@ import {
   computeGroupSubscription,
 } from './group-subscription.ts';
 import type { GroupMigration } from './group-migration.ts';
-import type { ReportedOwnedPartitions } from './reconciliation.ts';
+import type { MemberReportedPartitions } from './reconciliation.ts';
 
 export type MemberLookupRequest = {
   readonly memberId: string;
   readonly memberEpoch: number;
   readonly instanceId: string | null;
-  readonly reported: ReportedOwnedPartitions;
+  readonly reported: MemberReportedPartitions;
   readonly isNew: boolean;
   readonly isClassic: boolean;
 };
@@ -227,7 +227,7 @@ export class ConsumerMembership {
       const member = group?.members.get(memberId);
       if (group === null || member === undefined) return noOpResult;
       const removal = this.fence(group, [member], reason);
-      return withMemberRemovalRetry(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
+      return withRetryOnFailedRemoval(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
     });
   }
 
@@ -261,7 +261,7 @@ export function throwIfInstanceFenced(member: ConsumerGroupMember, memberId: str
   );
 }
 
-function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, reported: ReportedOwnedPartitions): void {
+function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, reported: MemberReportedPartitions): void {
   // Epoch 0 is always accepted: a new member joins with it, and a fenced member rejoins with it.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isAhead = memberEpoch > member.memberEpoch;
@@ -274,7 +274,7 @@ function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, repo
   );
 }
 
-function holdsOnly(reported: ReportedOwnedPartitions, { assigned }: ConsumerGroupMember): boolean {
+function holdsOnly(reported: MemberReportedPartitions, { assigned }: ConsumerGroupMember): boolean {
   if (reported === null) return false;
   return reported.every(({ topicId, partitions }) => {
     const own = assigned.get(topicId);

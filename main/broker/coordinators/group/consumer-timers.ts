@@ -34,7 +34,7 @@ export function createMemberTimers(timers: KeyedTimers) {
  * Wraps the removal of a timed-out member, so that `retry` is called if the removal cannot be written to the log.
  * Without another attempt, the member would stay in the group forever.
  */
-export function withMemberRemovalRetry(
+export function withRetryOnFailedRemoval(
   removal: GroupCoordinatorResult<null>,
   retry: (delayMs: number) => void,
 ): GroupCoordinatorResult<null> {

@@ -4,7 +4,7 @@
 import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
-import { type BoundedSetting, createSettingWithBoundsReader, createGroupSettingReader } from './group-limits.ts';
+import { type BoundedSetting, createBoundedSettingReader, createGroupSettingReader } from './group-limits.ts';
 import { readShareGroupConfig, type ShareGroupConfig } from './share/share-group-config.ts';
 import { readStreamsGroupConfig, type StreamsGroupConfig } from './streams/streams-group-config.ts';
 import { resolveAssignorNames } from './target-assignment.ts';
@@ -45,7 +45,7 @@ const compressionTypes: readonly CompressionType[] = ['none', 'gzip', 'snappy', 
 /** Reads the group coordinator's settings. Pass `image` to include dynamic config changes. */
 export function readGroupCoordinatorConfig(settings: BrokerSettings, image?: MetadataImage): GroupCoordinatorConfig {
   const number = (name: string): number => settings.number(name, image);
-  const consumerSetting = createSettingWithBoundsReader((name) => number(`group.consumer.${name}`));
+  const consumerSetting = createBoundedSettingReader((name) => number(`group.consumer.${name}`));
   return {
     offsetsTopicPartitions: number('offsets.topic.num.partitions'),
     offsetsTopicCompression: compressionTypes[number('offsets.topic.compression.codec')] ?? 'none',

@@ -31,7 +31,7 @@ import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
 import type { Encodable } from '../../../wire/protocol/schema.ts';
 import type { CoordinatorPartitionAccess } from '../../replication/contract.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
-import { responseFromCompletionCallback, captureFirstReply, type MaybePromise } from '../runtime/responses.ts';
+import { captureOperationResponse, captureFirstReply, type MaybePromise } from '../runtime/responses.ts';
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import type { TransactionMarker } from '../runtime/coordinator-partition.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
@@ -46,7 +46,7 @@ import { ShareGroupService, type ShareGroupsOptions } from './share/share-groups
 import { StreamsGroupService } from './streams/streams-groups.ts';
 import type { OffsetCommitTopics, OffsetFetchTopicResult, GroupOffsetFetchQuery } from './group-offsets.ts';
 import { type GroupCoordinatorResult, leadershipCheckRecord } from './group-records.ts';
-import { type GroupReportChanges, ChangedGroupTracker } from './group-reports.ts';
+import { type ChangedAndRemovedGroups, ChangedGroupTracker } from './group-reports.ts';
 import type { OffsetStoreLayer } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
@@ -321,7 +321,7 @@ export class GroupCoordinator {
     });
     if (!requireStable && isCertain) {
       const readCommitted = (machine: GroupStateMachine): GroupOffsetFetchResult => fetch(machine, 'committed');
-      return responseFromCompletionCallback<GroupOffsetFetchResult>(
+      return captureOperationResponse<GroupOffsetFetchResult>(
         (settle) => this.#runtime.read(partition, readCommitted, settle),
         failed,
       );
@@ -335,7 +335,7 @@ export class GroupCoordinator {
       isReplayed: false,
       response: fetch(machine, 'newest'),
     });
-    return responseFromCompletionCallback<GroupOffsetFetchResult>(
+    return captureOperationResponse<GroupOffsetFetchResult>(
       (settle) => this.#runtime.write(partition, operation, settle),
       failed,
     );
@@ -355,7 +355,7 @@ export class GroupCoordinator {
       buildTxnOffsetCommitErrorResponse(request, toCoordinatorErrorCode(code));
     const errorCode = this.#refusal(groupId);
     if (errorCode !== ErrorCode.NONE) return failed(errorCode);
-    return responseFromCompletionCallback<Encodable<TxnOffsetCommitResponse>>(
+    return captureOperationResponse<Encodable<TxnOffsetCommitResponse>>(
       (settle) =>
         this.#runtime.writeInTransaction(
           this.partitionFor(groupId),
@@ -407,7 +407,7 @@ export class GroupCoordinator {
 
   describeGroup(groupId: string, apiVersion: number): MaybePromise<DescribedGroup> {
     if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
-    return responseFromCompletionCallback<DescribedGroup>(
+    return captureOperationResponse<DescribedGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describe(groupId, apiVersion), settle),
       (code) => ({ groupId, errorCode: toCoordinatorErrorCode(code) }),
@@ -417,7 +417,7 @@ export class GroupCoordinator {
   describeConsumerGroup(groupId: string): MaybePromise<DescribedConsumerGroup> {
     if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     if (groupId === '') return { groupId, errorCode: ErrorCode.INVALID_GROUP_ID };
-    return responseFromCompletionCallback<DescribedConsumerGroup>(
+    return captureOperationResponse<DescribedConsumerGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describeConsumerGroup(groupId), settle),
       (code) => ({ groupId, errorCode: toCoordinatorErrorCode(code) }),
@@ -445,7 +445,7 @@ export class GroupCoordinator {
     return countGroups(this.#runtime.machines());
   }
 
-  takeReports(): GroupReportChanges {
+  takeReports(): ChangedAndRemovedGroups {
     return this.#reports.take(() => this.#runtime.machines(), this.#options.image());
   }
 
@@ -459,7 +459,7 @@ export class GroupCoordinator {
     operation: (machine: GroupStateMachine) => GroupCoordinatorResult<Response>,
     failed: (errorCode: number) => Response,
   ): MaybePromise<Response> {
-    return responseFromCompletionCallback<Response>(
+    return captureOperationResponse<Response>(
       (settle) => this.#runtime.write(partition, operation, settle),
       (code) => failed(toCoordinatorErrorCode(code)),
     );

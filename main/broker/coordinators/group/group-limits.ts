@@ -6,7 +6,7 @@ import { configValues, ConfigResourceType } from '../../metadata/settings-image.
 export type BoundedSetting = { readonly value: number; readonly min: number; readonly max: number };
 
 /** Returns a function that reads a broker setting together with its bounds, `min.<name>` and `max.<name>`. */
-export function createSettingWithBoundsReader(number: (name: string) => number): (name: string) => BoundedSetting {
+export function createBoundedSettingReader(number: (name: string) => number): (name: string) => BoundedSetting {
   return (name) => ({ value: number(name), min: number(`min.${name}`), max: number(`max.${name}`) });
 }
 

@@ -9,7 +9,7 @@ import type {
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import type { Encodable } from '../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
-import type { StateMachineServices, StateMachine } from '../runtime/state-machine.ts';
+import type { CoordinatorRuntimeServices, StateMachine } from '../runtime/state-machine.ts';
 import { ClassicGroup } from './classic-group.ts';
 import { ClassicGroupMember } from './classic-group-member.ts';
 import { ClassicJoinHandler } from './classic-join.ts';
@@ -83,7 +83,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
 
   constructor(
     options: GroupStateMachineOptions,
-    services: StateMachineServices<GroupCoordinatorRecord, GroupStateMachine>,
+    services: CoordinatorRuntimeServices<GroupCoordinatorRecord, GroupStateMachine>,
   ) {
     const context: GroupContext = {
       ...options,

@@ -12,7 +12,7 @@ import type { Group, GroupRegistry } from './group-registry.ts';
 import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
 
-export type GroupReportChanges = { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] };
+export type ChangedAndRemovedGroups = { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] };
 /** The state of one partition of the offsets topic. */
 type Machine = { readonly groups: Pick<GroupRegistry, 'get'>; readonly store: OffsetStore };
 
@@ -28,7 +28,7 @@ export class ChangedGroupTracker {
     this.#changed.add(groupId);
   }
 
-  take(machines: () => Iterable<Machine>, image: MetadataImage): GroupReportChanges {
+  take(machines: () => Iterable<Machine>, image: MetadataImage): ChangedAndRemovedGroups {
     if (this.#changed.size === 0) return { changed: [], removed: [] };
     const all = [...machines()];
     const changed: GroupReport[] = [];

@@ -15,7 +15,7 @@ import {
 } from './consumer-group-member.ts';
 
 /** The partitions that the member reports as owned, or null if the request omits them. */
-export type ReportedOwnedPartitions =
+export type MemberReportedPartitions =
   readonly { readonly topicId: string; readonly partitions: readonly number[] }[] | null;
 
 export type MemberReconciliationInput = {
@@ -29,7 +29,7 @@ export type MemberReconciliationInput = {
    */
   readonly hasSubscriptionChanged: boolean;
   readonly isOwned: (topicId: string, partition: number) => boolean;
-  readonly reported: ReportedOwnedPartitions;
+  readonly reported: MemberReportedPartitions;
 };
 
 /** Returns the member after one reconciliation step. The result may be a new object even if no field has changed. */
@@ -61,7 +61,7 @@ export function reconcileMemberAssignment(input: MemberReconciliationInput): Con
  * Whether the member may still own any of the `revoked` partitions. Assumes that it does if the heartbeat has no
  * partition list.
  */
-function stillHolds(reported: ReportedOwnedPartitions, revoked: PartitionAssignmentEpochs): boolean {
+function stillHolds(reported: MemberReportedPartitions, revoked: PartitionAssignmentEpochs): boolean {
   if (reported === null) return true;
   return reported.some(({ topicId, partitions }) => {
     const pending = revoked.get(topicId);

@@ -12,7 +12,7 @@ export type HighWatermarkWaiter = {
   readonly settle: (errorCode: number) => void;
 };
 
-export class CoordinatorCommitWaitQueue {
+export class CoordinatorWaitQueue {
   readonly #clock: Clock;
   #waits: HighWatermarkWaiter[] = [];
   #head = 0;

@@ -27,7 +27,7 @@ import {
   type TransactionalAppendOptions,
 } from '../../replication/contract.ts';
 import { DiskError, type Clock, type Timer } from '../../../runtime/runtime.ts';
-import { CoordinatorCommitWaitQueue } from './commit-queue.ts';
+import { CoordinatorWaitQueue } from './commit-queue.ts';
 import { CoordinatorError } from './coordinator-error.ts';
 import { KeyedTimers } from './keyed-timers.ts';
 import { PartitionLoader } from './partition-loader.ts';
@@ -97,9 +97,9 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
    */
   readonly #onForeignRecords: () => void;
   readonly #timers: KeyedTimers;
-  readonly #commits: CoordinatorCommitWaitQueue;
+  readonly #commits: CoordinatorWaitQueue;
   /** The read operations that are waiting for the high watermark to reach `#readableFrom`. */
-  readonly #reads: CoordinatorCommitWaitQueue;
+  readonly #reads: CoordinatorWaitQueue;
   #machine: M | null = null;
   #stopWatching: () => void = () => {};
   #highWatermark = 0;
@@ -129,8 +129,8 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     this.#options = options;
     this.#onForeignRecords = onForeignRecords;
     this.#timers = new KeyedTimers(options.clock);
-    this.#commits = new CoordinatorCommitWaitQueue(options.clock);
-    this.#reads = new CoordinatorCommitWaitQueue(options.clock);
+    this.#commits = new CoordinatorWaitQueue(options.clock);
+    this.#reads = new CoordinatorWaitQueue(options.clock);
   }
 
   /** The state machine, or null unless the partition is active. */

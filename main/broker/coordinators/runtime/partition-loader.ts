@@ -4,7 +4,7 @@
 import { toOffset, type Offset, type PartitionId } from '../../../core/ids.ts';
 import type { CoordinatorRecordCodec, AnyCoordinatorRecord } from '../../../wire/protocol/coordinator-record-frame.ts';
 import { CodecNotLoadedError } from '../../../wire/records/compression/codec-not-loaded.ts';
-import { prepareCompression } from '../../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../../wire/records/compression/compression.ts';
 import { readEndTransactionMarker } from '../../../wire/records/control-records.ts';
 import { forEachBatch, type RecordBatch } from '../../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../../wire/records/record.ts';
@@ -56,7 +56,7 @@ export class PartitionLoader<R extends AnyCoordinatorRecord> {
       if (!(error instanceof CodecNotLoadedError)) this.#options.onFailed(error);
       // Load the missing compression codec and read the chunk again. That is safe because no record of the compressed
       // batch has been replayed yet.
-      else prepareCompression(error.codec).then(() => this.#guarded(() => this.#readChunk()), this.#options.onFailed);
+      else loadCompressionCodec(error.codec).then(() => this.#guarded(() => this.#readChunk()), this.#options.onFailed);
     }
   }
 

@@ -10,7 +10,7 @@ export type MaybePromise<T> = T | Promise<T>;
  * Calls `start` with a completion callback and returns the response that the callback receives. If the callback
  * receives an error code, returns `failed(errorCode)` instead.
  */
-export function responseFromCompletionCallback<Response>(
+export function captureOperationResponse<Response>(
   start: (settle: CompletionCallback<Response>) => void,
   failed: (errorCode: number) => Response,
 ): MaybePromise<Response> {

@@ -47,7 +47,7 @@ export type StateMachine<R extends AnyCoordinatorRecord> = {
 };
 
 /** The services that the runtime provides to one partition's state machine. */
-export type StateMachineServices<Record, M> = {
+export type CoordinatorRuntimeServices<Record, M> = {
   readonly partition: number;
   readonly timers: KeyedTimers;
   /**
@@ -60,5 +60,5 @@ export type StateMachineServices<Record, M> = {
 };
 
 export type StateMachineFactory<R extends AnyCoordinatorRecord, M extends StateMachine<R>> = (
-  services: StateMachineServices<R, M>,
+  services: CoordinatorRuntimeServices<R, M>,
 ) => M;

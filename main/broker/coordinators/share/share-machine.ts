@@ -10,7 +10,7 @@ import type { Clock } from '../../../runtime/runtime.ts';
 import type { CoordinatorResult, StateMachine } from '../runtime/state-machine.ts';
 import type { ShareCoordinatorConfig } from './share-coordinator-config.ts';
 import {
-  shareSnapshotRecord,
+  buildShareSnapshotRecord,
   applyShareStateRecord,
   shareStateTombstone,
   buildShareUpdateRecord,
@@ -116,7 +116,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     }
     if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
     const nowMs = this.#options.clock.wallMs();
-    const record = shareSnapshotRecord(key, {
+    const record = buildShareSnapshotRecord(key, {
       snapshotEpoch: known === null ? 0 : known.snapshotEpoch + 1,
       stateEpoch,
       leaderEpoch: 0,
@@ -210,7 +210,11 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)
       .map((state) =>
-        shareSnapshotRecord(state.key, { ...state, snapshotEpoch: state.snapshotEpoch + 1, writeTimestampMs: nowMs }),
+        buildShareSnapshotRecord(state.key, {
+          ...state,
+          snapshotEpoch: state.snapshotEpoch + 1,
+          writeTimestampMs: nowMs,
+        }),
       );
   }
 
@@ -241,7 +245,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     }
     const startOffset = write.startOffset === -1 ? state.startOffset : write.startOffset;
     const nowMs = clock.wallMs();
-    return shareSnapshotRecord(state.key, {
+    return buildShareSnapshotRecord(state.key, {
       snapshotEpoch: state.snapshotEpoch + 1,
       stateEpoch: state.stateEpoch,
       leaderEpoch,

@@ -104,7 +104,7 @@ type Snapshot = Pick<
   | 'writeTimestampMs'
 >;
 
-export function shareSnapshotRecord(key: SharePartitionKey, state: Snapshot): ShareCoordinatorRecord {
+export function buildShareSnapshotRecord(key: SharePartitionKey, state: Snapshot): ShareCoordinatorRecord {
   return {
     name: 'ShareSnapshot',
     key: copyKey(key),

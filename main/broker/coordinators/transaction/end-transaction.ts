@@ -55,7 +55,7 @@ export function decideEndTransaction(
  * Returns the PrepareAbort state for an open transaction whose producer was replaced or has timed out. The epoch is
  * bumped, which fences that producer.
  */
-export function decideFencingAbort(
+export function decideAbortAndFenceProducer(
   current: TransactionMetadata,
   transactionVersion: number,
   nextProducerId: NextProducerId,

@@ -21,7 +21,7 @@ type Ended = Extract<JournalEntry, { kind: 'transaction.prepared' | 'transaction
 type EndedBy = Ended['by'];
 type SamplingState = { isSampled: boolean; untold: number; by: EndedBy };
 
-export class TransactionJournal {
+export class TransactionEventRecorder {
   readonly #journal: Journal;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   /**

@@ -9,14 +9,14 @@ import type { InitProducerIdResponse } from '../../../wire/protocol/messages/ini
 import type { TransactionCoordinatorRecord } from '../../../wire/protocol/messages/transaction-coordinator-records.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
-import type { StateMachineServices, StateMachine } from '../runtime/state-machine.ts';
+import type { CoordinatorRuntimeServices, StateMachine } from '../runtime/state-machine.ts';
 import {
   decideEndTransaction,
-  decideFencingAbort,
+  decideAbortAndFenceProducer,
   needsNewProducerId,
   type EndTransactionRequest,
 } from './end-transaction.ts';
-import { TransactionJournal } from './transaction-journal.ts';
+import { TransactionEventRecorder } from './transaction-journal.ts';
 import type { TransactionCoordinatorConfig } from './transaction-config.ts';
 import {
   transitionToCompleted,
@@ -81,7 +81,7 @@ const expiredMax = 1000;
 export class TransactionStateMachine implements StateMachine<TransactionCoordinatorRecord> {
   readonly #options: TransactionStateMachineOptions;
   readonly #partition: number;
-  readonly #journal: TransactionJournal;
+  readonly #journal: TransactionEventRecorder;
   readonly #entries = new Map<string, Entry>();
   /** The `__transaction_state` records that are appended but not yet replicated, in offset order. */
   #uncommitted: { readonly transactionalId: string; readonly offset: number }[] = [];
@@ -89,11 +89,11 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
 
   constructor(
     options: TransactionStateMachineOptions,
-    services: Pick<StateMachineServices<TransactionCoordinatorRecord, TransactionStateMachine>, 'partition'>,
+    services: Pick<CoordinatorRuntimeServices<TransactionCoordinatorRecord, TransactionStateMachine>, 'partition'>,
   ) {
     this.#options = options;
     this.#partition = services.partition;
-    this.#journal = new TransactionJournal(options.journal, options.clock);
+    this.#journal = new TransactionEventRecorder(options.journal, options.clock);
   }
 
   // ── records ──
@@ -210,7 +210,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     if (known.state === 'Ongoing') {
       // Abort the old transaction first. The producer retries after CONCURRENT_TRANSACTIONS.
       this.#journal.endedBy(transactionalId, 'successor');
-      const next = decideFencingAbort(known, this.#options.transactionVersion(), freshId, nowMs);
+      const next = decideAbortAndFenceProducer(known, this.#options.transactionVersion(), freshId, nowMs);
       return this.#step(next, { ...noProducer, errorCode: ErrorCode.CONCURRENT_TRANSACTIONS });
     }
     const isExhausted = isEpochExhausted(known.producerEpoch);
@@ -301,7 +301,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     if (entry?.committed !== seen || entry.pending !== null) return { records: [], response: false };
     const version = this.#options.transactionVersion();
     this.#journal.endedBy(seen.transactionalId, 'timeout');
-    return this.#step(decideFencingAbort(seen, version, freshId, this.#options.clock.wallMs()), true);
+    return this.#step(decideAbortAndFenceProducer(seen, version, freshId, this.#options.clock.wallMs()), true);
   }
 
   /** Completes a prepared transaction after all its markers have been written. */

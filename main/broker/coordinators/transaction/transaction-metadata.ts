@@ -66,7 +66,7 @@ export const noProducerEpoch = -1;
  */
 export const producerEpochMax = 0x7fff;
 /** From this transaction version on, every commit or abort bumps the epoch. */
-export const epochBumpTransactionVersion = 2;
+export const firstVersionWithEpochBump = 2;
 
 const noPartitions: TransactionPartitions = new Map();
 
@@ -75,7 +75,7 @@ export function isEpochExhausted(producerEpoch: number): boolean {
 }
 
 export function supportsEpochBump(transactionVersion: number): boolean {
-  return transactionVersion >= epochBumpTransactionVersion;
+  return transactionVersion >= firstVersionWithEpochBump;
 }
 
 export function isPrepared({ state }: TransactionMetadata): boolean {

@@ -16,7 +16,7 @@ import { RecordBatch } from '../../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../wire/records/record.ts';
 import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../../runtime/simulated/simulated-world.ts';
-import { InMemoryPartitionHost } from '../coordinators.test-kit.ts';
+import { InMemoryPartitionAccess } from '../coordinators.test-kit.ts';
 import { readTransactionCoordinatorConfig } from './transaction-config.ts';
 import { TransactionCoordinator } from './transaction-coordinator.ts';
 import type { ProducerIdAndEpoch } from './transaction-machine.ts';
@@ -27,7 +27,7 @@ export type Producer = { readonly producerId: number; readonly producerEpoch: nu
 
 export class TransactionHarness {
   readonly world: SimulatedWorld;
-  readonly host = new InMemoryPartitionHost();
+  readonly host = new InMemoryPartitionAccess();
   readonly clock: Clock;
   /** The markers received, in order, formatted like `COMMIT orders-0 by 1000/1 v2`. */
   readonly markers: string[] = [];

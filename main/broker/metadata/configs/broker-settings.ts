@@ -1,7 +1,7 @@
 // Typed access to one broker's settings: server.properties, overridden by dynamic configs. The constructor validates
 // server.properties.
 
-import { isTrueSetting } from '../../../core/boolean-setting.ts';
+import { isBooleanSettingTrue } from '../../../core/boolean-setting.ts';
 import { logConfigFromSettings, type LogConfig } from '../../log/log-config.ts';
 import type { MetadataImage } from '../metadata-image.ts';
 import { configValues, ConfigResourceType } from '../settings-image.ts';
@@ -72,7 +72,7 @@ export class BrokerSettings {
   }
 
   boolean(name: string, image?: MetadataImage): boolean {
-    return isTrueSetting(this.text(name, image));
+    return isBooleanSettingTrue(this.text(name, image));
   }
 
   list(name: string, image?: MetadataImage): string[] {

@@ -7,7 +7,7 @@ import { ConfigResourceType } from '../settings-image.ts';
 import { brokerConfigDefinitions } from './broker-config-definitions.ts';
 import { clientMetricsConfigDefinitions } from './client-metrics-config-definitions.ts';
 import type { ConfigDefinition } from './config-definition.ts';
-import { coordinationConfigDefinitions } from './coordination-config-definitions.ts';
+import { coordinatorAndSecurityConfigDefinitions } from './coordination-config-definitions.ts';
 import { groupConfigDefinitions } from './group-config-definitions.ts';
 import { parseListenerSetting } from './listener-settings.ts';
 import { topicConfigDefinitions } from './topic-config-definitions.ts';
@@ -19,7 +19,7 @@ function table(...lists: readonly (readonly ConfigDefinition[])[]): Table {
   return new Map(definitions.map((definition) => [definition.name, definition]));
 }
 
-export const brokerConfigs: Table = table(brokerConfigDefinitions, coordinationConfigDefinitions);
+export const brokerConfigs: Table = table(brokerConfigDefinitions, coordinatorAndSecurityConfigDefinitions);
 export const topicConfigs: Table = table(topicConfigDefinitions);
 export const groupConfigs: Table = table(groupConfigDefinitions);
 export const clientMetricsConfigs: Table = table(clientMetricsConfigDefinitions);

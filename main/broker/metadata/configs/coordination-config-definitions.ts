@@ -2,7 +2,7 @@
 
 import type { ConfigDefinition } from './config-definition.ts';
 
-export const coordinationConfigDefinitions: readonly ConfigDefinition[] = [
+export const coordinatorAndSecurityConfigDefinitions: readonly ConfigDefinition[] = [
   { name: 'delegation.token.expiry.check.interval.ms', type: 'LONG', default: '3600000', validValues: '[1,...]' },
   { name: 'delegation.token.expiry.time.ms', type: 'LONG', default: '86400000', validValues: '[1,...]' },
   { name: 'delegation.token.max.lifetime.ms', type: 'LONG', default: '604800000', validValues: '[1,...]' },

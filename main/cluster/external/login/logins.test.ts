@@ -10,7 +10,7 @@ import { nodeClock } from '../../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../../runtime/node/node-network.ts';
 import { nodeRuntime } from '../../../runtime/node/node-runtime.ts';
 import { createApiVersionsHandler } from '../../../wire/net/api-versions-handler.ts';
-import { route } from '../../../wire/net/route.ts';
+import { defineRoute } from '../../../wire/net/route.ts';
 import { createOauthbearerSaslMechanism, TokenRefused } from '../../../wire/net/sasl/oauthbearer-mechanism.ts';
 import { createPlainSaslMechanism } from '../../../wire/net/sasl/plain-mechanism.ts';
 import { SaslAuthenticator } from '../../../wire/net/sasl/sasl-authenticator.ts';
@@ -52,14 +52,14 @@ async function startBroker(judge: (token: string) => string): Promise<string> {
     routes: [
       // The authenticator handles SaslHandshake and SaslAuthenticate. They have routes here only so that ApiVersions
       // lists them.
-      route(saslHandshakeApi, {}, () => ({})),
-      route(saslAuthenticateApi, {}, () => ({})),
-      route(
+      defineRoute(saslHandshakeApi, {}, () => ({})),
+      defineRoute(saslAuthenticateApi, {}, () => ({})),
+      defineRoute(
         apiVersionsApi,
         {},
         createApiVersionsHandler({ advertised: () => server.router.advertised, features: () => noFeatures }),
       ),
-      route(metadataApi, {}, () => ({
+      defineRoute(metadataApi, {}, () => ({
         brokers: [{ nodeId: 1, host: '127.0.0.1', port: server.port }],
         clusterId: 'shop',
         controllerId: 1,

@@ -16,7 +16,7 @@ import { pollUntil } from '../../client/poll-until.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
 import { describeQuorum } from '../../quorum/quorum-admin.ts';
 import type { Supervisor } from '../supervisor.ts';
-import { BrokerRemovalCordon, type CordonStore } from './leaving-cordon.ts';
+import { BrokerCordonManager, type SavedCordonSettingsStore } from './leaving-cordon.ts';
 import {
   brokerNotEmptyError,
   BrokerReplicaMover,
@@ -39,7 +39,7 @@ type Move = { readonly brokerId: number; readonly isLeaving: boolean; isCancelle
 export type BrokerFleetOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
-  readonly cordons: CordonStore;
+  readonly cordons: SavedCordonSettingsStore;
   /** Called when a broker process was started or removed. */
   readonly onProcess: () => void;
   readonly onChange: (change: BrokerChangeProgress | null) => void;
@@ -49,7 +49,7 @@ export class BrokerFleet {
   readonly #options: BrokerFleetOptions;
   readonly #supervisor: Supervisor;
   readonly #client: ClusterClient;
-  readonly #cordon: BrokerRemovalCordon;
+  readonly #cordon: BrokerCordonManager;
   readonly #handover: BrokerReplicaMover;
   #move: Move | null = null;
   /** Resolves when the latest replica move has finished, successfully or not. */
@@ -66,7 +66,7 @@ export class BrokerFleet {
       bootstrap: brokers.map(({ port }) => ({ host, port })),
       clientId: 'highwater-ui-fleet',
     });
-    this.#cordon = new BrokerRemovalCordon(this.#client, runtime.clock, options.cordons);
+    this.#cordon = new BrokerCordonManager(this.#client, runtime.clock, options.cordons);
     this.#handover = new BrokerReplicaMover(this.#client, runtime.clock);
   }
 

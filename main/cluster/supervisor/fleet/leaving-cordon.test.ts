@@ -4,14 +4,14 @@ import { describeConfigsApi } from '../../../wire/protocol/messages/describe-con
 import { alterBrokerConfig } from '../../admin/alter-broker-config.ts';
 import { configResourceType } from '../../admin/config-views.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
-import { BrokerRemovalCordon, type OriginalCordonedLogDirs } from './leaving-cordon.ts';
+import { BrokerCordonManager, type SavedCordonSettings } from './leaving-cordon.ts';
 
 const name = 'cordoned.log.dirs';
 const id = 2;
 
 /**
  * Starts a simulated cluster. Each call of the returned `begin` imitates an app restart: it creates a new
- * `BrokerRemovalCordon` with the same saved state.
+ * `BrokerCordonManager` with the same saved state.
  */
 async function started() {
   const cluster = new SimulatedCluster(1, 3, { 'log.dirs': '/data,/data-b' });
@@ -19,11 +19,11 @@ async function started() {
   const runtime = cluster.world.runtimeFor(200);
   const bootstrap = [1, 2, 3].map((each) => ({ host: `node-${each}`, port: 19091 + each }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'test' });
-  let savedCordons: OriginalCordonedLogDirs = {};
-  const memory = { read: () => savedCordons, write: (record: OriginalCordonedLogDirs) => void (savedCordons = record) };
+  let savedCordons: SavedCordonSettings = {};
+  const memory = { read: () => savedCordons, write: (record: SavedCordonSettings) => void (savedCordons = record) };
   const settle = <Found>(work: Promise<Found>): Promise<Found> => cluster.world.settle(work);
   return {
-    begin: () => new BrokerRemovalCordon(client, runtime.clock, memory),
+    begin: () => new BrokerCordonManager(client, runtime.clock, memory),
     settle,
     give: async (value: string | null) => {
       await settle(alterBrokerConfig(client, id, { name, value }));

@@ -12,22 +12,22 @@ import { requireOk, requireOkResult } from '../../cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 
 /** Each broker's original `cordoned.log.dirs` value, or null if it was not set. */
-export type OriginalCordonedLogDirs = Readonly<Record<string, string | null>>;
+export type SavedCordonSettings = Readonly<Record<string, string | null>>;
 
-export type CordonStore = {
-  read(): OriginalCordonedLogDirs;
-  write(record: OriginalCordonedLogDirs): void;
+export type SavedCordonSettingsStore = {
+  read(): SavedCordonSettings;
+  write(record: SavedCordonSettings): void;
 };
 
 const setting = 'cordoned.log.dirs';
 const all = '*';
 
-export class BrokerRemovalCordon {
+export class BrokerCordonManager {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #store: CordonStore;
+  readonly #store: SavedCordonSettingsStore;
 
-  constructor(client: ClusterClient, clock: Clock, store: CordonStore) {
+  constructor(client: ClusterClient, clock: Clock, store: SavedCordonSettingsStore) {
     this.#client = client;
     this.#clock = clock;
     this.#store = store;

@@ -9,13 +9,13 @@ import {
   asList,
   scalarToText,
   type YamlMapping,
-  type SkipReporter,
+  type SkippedItemReporter,
 } from './conversion.ts';
 
 export type ComposeVariable = {
   /** The variable's value, or null if it depends on the shell environment and has no default. */
   readonly value: string | null;
-  readonly skip: SkipReporter;
+  readonly skip: SkippedItemReporter;
 };
 
 export type ComposeService = {
@@ -33,7 +33,7 @@ export type ComposeService = {
    * Returns a callback that records why a setting of this Compose service was left out of the generated highwater.yaml.
    * The note cites the line of the YAML key at `path`.
    */
-  readonly skipAt: (...path: YamlPath) => SkipReporter;
+  readonly skipAt: (...path: YamlPath) => SkippedItemReporter;
 };
 
 const brokerImage =
@@ -44,7 +44,7 @@ const brokerCommand = /\/etc\/(?:confluent|kafka)\/docker\/run|\/run\.sh|^\s*(?:
 
 export function readComposeServices(
   document: YamlDocument,
-  skipAtLine: (line: number) => SkipReporter,
+  skipAtLine: (line: number) => SkippedItemReporter,
 ): ComposeService[] {
   const root = asMapping(document.value);
   // In version 1 of the Compose format, the services are at the top level.

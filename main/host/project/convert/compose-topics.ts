@@ -2,7 +2,7 @@
 // topic create` commands. Scripts are only searched as text, never run.
 
 import type { ComposeService } from './compose-services.ts';
-import type { SkipReporter, RawTopicDefinition } from './conversion.ts';
+import type { SkippedItemReporter, RawTopicDefinition } from './conversion.ts';
 
 export function findComposeTopics(service: ComposeService): RawTopicDefinition[] {
   return [...topicsOfVariable(service), ...topicsOfScript(service)];
@@ -46,7 +46,7 @@ function topicsOfScript({ script, fields, skipAt }: ComposeService): RawTopicDef
   });
 }
 
-function kafkaTopic(words: readonly string[], skip: SkipReporter): RawTopicDefinition {
+function kafkaTopic(words: readonly string[], skip: SkippedItemReporter): RawTopicDefinition {
   const [name = ''] = findOptionValues(words, '--topic');
   if (findOptionValues(words, '--replica-assignment').length > 0) skip(`--replica-assignment of topic ${name}`);
   return {
@@ -58,7 +58,7 @@ function kafkaTopic(words: readonly string[], skip: SkipReporter): RawTopicDefin
   };
 }
 
-function rpkTopics(written: readonly string[], skip: SkipReporter): RawTopicDefinition[] {
+function rpkTopics(written: readonly string[], skip: SkippedItemReporter): RawTopicDefinition[] {
   // Split a short option that is joined with its value, as in -p6.
   const words = written.flatMap((word) => /^(-[prc])=?(.+)$/.exec(word)?.slice(1) ?? word);
   const takesValue = (word = '') => /^-[^=]+$/.test(word) && !['--if-not-exists', '-v', '--verbose'].includes(word);

@@ -3,7 +3,7 @@
 import { brokersMax, metricsPortOffset } from '../../../cluster/supervisor/topology.ts';
 import { maxRackNameLength } from '../../../contract/workspace-views.ts';
 import type { YamlDocument } from '../../../serde/yaml/yaml-documents.ts';
-import type { ProjectClusterSection } from '../project-file.ts';
+import type { ProjectFileCluster } from '../project-file.ts';
 import { readComposeServices, type ComposeService } from './compose-services.ts';
 import { brokerSettingsOf, convertBrokerSettings, type BrokerSetting } from './compose-settings.ts';
 import { findComposeTopics, findOptionValues } from './compose-topics.ts';
@@ -11,13 +11,13 @@ import {
   asMapping,
   parseNonNegativeInteger,
   parseConfigValues,
-  type SkipReporter,
+  type SkippedItemReporter,
   type RawTopicDefinition,
 } from './conversion.ts';
 
 export type DockerComposeConversion = {
   /** Null if no service runs a broker. */
-  readonly cluster: ProjectClusterSection | null;
+  readonly cluster: ProjectFileCluster | null;
   readonly topics: readonly RawTopicDefinition[];
   readonly serviceNames: readonly string[];
 };
@@ -28,9 +28,9 @@ type Listener = { readonly name: string; readonly host: string; readonly port: n
 const localHost = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\]|host\.docker\.internal)$/;
 const highestFirstPort = 65_535 - 2 * metricsPortOffset;
 
-export function convertCompose(
+export function convertDockerComposeToProject(
   document: YamlDocument,
-  skipAtLine: (line: number) => SkipReporter,
+  skipAtLine: (line: number) => SkippedItemReporter,
 ): DockerComposeConversion {
   const services = readComposeServices(document, skipAtLine);
   if ('include' in asMapping(document.value))
@@ -72,7 +72,7 @@ function reportUnread({ name, role, fields, script, skipAt }: ComposeService, cr
   if (script !== '') skipAt('command')(`the command of service ${name}: scripts are never run`);
 }
 
-function convertCluster(brokers: readonly Broker[], services: readonly ComposeService[]): ProjectClusterSection {
+function convertCluster(brokers: readonly Broker[], services: readonly ComposeService[]): ProjectFileCluster {
   const valueOf = ({ settings }: Broker, name: string) => settings.get(name)?.value ?? undefined;
   const ids = brokers.flatMap(
     (broker) => parseNonNegativeInteger(valueOf(broker, 'node.id') ?? valueOf(broker, 'broker.id')) ?? [],
@@ -158,7 +158,7 @@ function parseListeners(text: string): Listener[] {
 function convertRegistry(
   services: readonly ComposeService[],
   isBrokerPort: (port: number) => boolean,
-): Pick<ProjectClusterSection, 'schemaRegistry' | 'schemaRegistryPort'> {
+): Pick<ProjectFileCluster, 'schemaRegistry' | 'schemaRegistryPort'> {
   const isBuiltIn = ({ role, script }: ComposeService) =>
     role === 'broker' && script.includes('--schema-registry-addr');
   const [registry, ...others] = services.filter((service) => service.role === 'registry' || isBuiltIn(service));

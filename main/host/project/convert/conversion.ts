@@ -8,7 +8,7 @@ import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
 /**
  * Reports that an item of the source file is not converted, and why. The function adds the item's file name and line.
  */
-export type SkipReporter = (message: string) => void;
+export type SkippedItemReporter = (message: string) => void;
 
 /** A topic as it is defined in a compose or Strimzi file. Its values are unvalidated strings. */
 export type RawTopicDefinition = {
@@ -16,7 +16,7 @@ export type RawTopicDefinition = {
   readonly partitions: string | undefined;
   readonly replicationFactor: string | undefined;
   readonly configs: Readonly<Record<string, string>>;
-  readonly skip: SkipReporter;
+  readonly skip: SkippedItemReporter;
 };
 
 export type YamlMapping = Readonly<Record<string, unknown>>;
@@ -58,7 +58,7 @@ export function parseConfigValues(
  * Converts topic definitions from a compose or Strimzi file into the `topics` section of highwater.yaml. `brokers` is
  * the cluster's broker count. Invalid topics and settings are left out and reported.
  */
-export function convertToProjectTopics(
+export function convertToProjectFileTopics(
   topics: readonly RawTopicDefinition[],
   brokers: number,
 ): Record<string, ProjectFileTopic> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadProject } from '../load-project.ts';
-import { convertFiles } from './convert-files.ts';
+import { convertFilesToProjectFile } from './convert-files.ts';
 import { renderConvertedProject, renderStarterProject } from './project-text.ts';
 
 const header = { name: 'shop', fileName: 'highwater.yaml', schemaPath: null };
@@ -8,7 +8,7 @@ const load = (text: string) => loadProject({ where: 'highwater.yaml', text, read
 
 /** Converts the text and reads the result back, so that every test also checks that the result is valid. */
 function convert(text: string) {
-  const conversion = convertFiles([{ where: 'in.yml', text }]);
+  const conversion = convertFilesToProjectFile([{ where: 'in.yml', text }]);
   return { ...load(renderConvertedProject(header, conversion)), skipped: conversion.skipped.join('\n') };
 }
 

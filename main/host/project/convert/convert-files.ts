@@ -5,16 +5,16 @@ import { brokersMax } from '../../../cluster/supervisor/topology.ts';
 import { maxProjectFileLength } from '../../../contract/project-source.ts';
 import { parseYamlDocuments } from '../../../serde/yaml/yaml-documents.ts';
 import { InvalidFileError } from '../../../serde/yaml/yaml-file.ts';
-import type { ProjectClusterSection } from '../project-file.ts';
+import type { ProjectFileCluster } from '../project-file.ts';
 import { isComposeFile } from './compose-services.ts';
-import { convertCompose } from './compose.ts';
+import { convertDockerComposeToProject } from './compose.ts';
 import {
-  convertToProjectTopics,
+  convertToProjectFileTopics,
   asMapping,
   parseNonNegativeInteger,
   asList,
   scalarToText,
-  type SkipReporter,
+  type SkippedItemReporter,
   type RawTopicDefinition,
 } from './conversion.ts';
 import type { ProjectConversionResult } from './project-text.ts';
@@ -29,16 +29,16 @@ class SourceFileError extends InvalidFileError {
 }
 
 /** Throws InvalidFileError if a file is invalid, and ClusterError if the files define neither a broker nor a topic. */
-export function convertFiles(sources: readonly SourceFile[]): ProjectConversionResult {
+export function convertFilesToProjectFile(sources: readonly SourceFile[]): ProjectConversionResult {
   const skipped: { readonly file: number; readonly line: number; readonly text: string }[] = [];
   const topics: RawTopicDefinition[] = [];
   const services: string[] = [];
-  let cluster: ProjectClusterSection | null = null;
+  let cluster: ProjectFileCluster | null = null;
   for (const [file, { where, text }] of sources.entries()) {
     const toError = (problems: readonly string[]) => new SourceFileError(`${where} can't be converted`, problems);
     if (text.length > maxProjectFileLength) throw toError([`it has more than ${maxProjectFileLength} characters`]);
     const skipAtLine =
-      (line: number): SkipReporter =>
+      (line: number): SkippedItemReporter =>
       (message) =>
         void skipped.push({ file, line, text: `${where}, line ${line}: ${message}`.replaceAll(/[\s\p{C}]+/gu, ' ') });
     for (const document of parseYamlDocuments(text, toError)) {
@@ -50,7 +50,7 @@ export function convertFiles(sources: readonly SourceFile[]): ProjectConversionR
         topics.push(...resources.flatMap((resource, index) => strimziTopic(resource, skipAt(index)) ?? []));
         continue;
       }
-      const compose = convertCompose(document, skipAtLine);
+      const compose = convertDockerComposeToProject(document, skipAtLine);
       if (cluster !== null && compose.cluster !== null)
         skipAtLine(1)('its brokers: an earlier file defines the cluster');
       if (compose.cluster === null) skipAtLine(1)('the cluster: no service was recognized as a broker');
@@ -67,7 +67,7 @@ export function convertFiles(sources: readonly SourceFile[]): ProjectConversionR
   }
   const replicas = topics.map(({ replicationFactor }) => parseNonNegativeInteger(replicationFactor) ?? 1);
   const brokers = cluster?.brokers ?? Math.min(brokersMax, Math.max(defaultBrokers, ...replicas));
-  const converted = convertToProjectTopics(topics, brokers);
+  const converted = convertToProjectFileTopics(topics, brokers);
   const sorted = skipped.toSorted((a, b) => a.file - b.file || a.line - b.line);
   return {
     file: { cluster: cluster ?? { brokers }, topics: Object.keys(converted).length === 0 ? undefined : converted },
@@ -75,7 +75,7 @@ export function convertFiles(sources: readonly SourceFile[]): ProjectConversionR
   };
 }
 
-function strimziTopic(resource: unknown, skip: SkipReporter): RawTopicDefinition | null {
+function strimziTopic(resource: unknown, skip: SkippedItemReporter): RawTopicDefinition | null {
   const { kind, metadata, spec } = asMapping(resource);
   const resourceName = scalarToText(asMapping(metadata)['name']) ?? '';
   if (kind !== 'KafkaTopic') {

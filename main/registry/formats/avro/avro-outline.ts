@@ -1,7 +1,7 @@
 // Flattens an Avro schema into a list of fields, for describing changes. Pure.
 
 import { JsonNumber, printJson } from '../../../serde/json/json-tree.ts';
-import { mergeOutlineEntries, NestedTypeExpansionLimiter, type OutlineEntry } from '../outline.ts';
+import { mergeFlattenedSchemaEntries, TypeExpansionLimiter, type FlattenedSchemaEntry } from '../outline.ts';
 import {
   fullName,
   resolveType,
@@ -11,17 +11,17 @@ import {
   type AvroProperties,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
-export function buildAvroOutline(root: AvroType): readonly OutlineEntry[] {
+export function buildAvroOutline(root: AvroType): readonly FlattenedSchemaEntry[] {
   const own = resolveType(root);
-  const parts = mergeOutlineEntries(fieldsOf(own, '', new NestedTypeExpansionLimiter()));
+  const parts = mergeFlattenedSchemaEntries(fieldsOf(own, '', new TypeExpansionLimiter()));
   return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];
 }
 
 function fieldsOf(
   type: AvroType,
   path: string,
-  walk: NestedTypeExpansionLimiter<NamedAvroType>,
-): readonly OutlineEntry[] {
+  walk: TypeExpansionLimiter<NamedAvroType>,
+): readonly FlattenedSchemaEntry[] {
   const own = resolveType(type);
   const below = (name: string): string => (path === '' ? name : `${path}.${name}`);
   switch (own.kind) {
@@ -42,7 +42,7 @@ function fieldsOf(
   }
 }
 
-function part(name: string, type: AvroType, field: AvroField | null): OutlineEntry {
+function part(name: string, type: AvroType, field: AvroField | null): FlattenedSchemaEntry {
   const fallback = field?.default === undefined ? '' : `, default ${printJson(field.default)}`;
   return { key: name, name, text: `${typeText(type)}${fallback}`, unit: unitOf(type) };
 }

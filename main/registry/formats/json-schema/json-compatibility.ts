@@ -18,7 +18,7 @@ import type {
   ArrayNode,
   SchemaCombinatorNode,
   ObjectNode,
-  UndeclaredMemberConstraint,
+  AdditionalPropertyOrItemRule,
   SchemaNode,
   Subschema,
 } from './schema-node.ts';
@@ -296,8 +296,8 @@ class Comparison {
   }
 
   #compareAdditional(
-    was: UndeclaredMemberConstraint,
-    is: UndeclaredMemberConstraint,
+    was: AdditionalPropertyOrItemRule,
+    is: AdditionalPropertyOrItemRule,
     path: SchemaPath,
     kind: string,
   ): Incompatibilities {
@@ -370,7 +370,7 @@ class Comparison {
 }
 
 /** Returns the constraint on a property that the object does not declare. */
-function undeclaredPropertyConstraint({ patterns, rest }: ObjectNode, name: string): UndeclaredMemberConstraint {
+function undeclaredPropertyConstraint({ patterns, rest }: ObjectNode, name: string): AdditionalPropertyOrItemRule {
   const matching = patterns.find(([pattern]) => matches(pattern, name));
   if (matching !== undefined) return matching[1];
   // If the object has `patternProperties`, treat a property that matches no pattern as forbidden, unless

@@ -1,19 +1,19 @@
 // Flattens a JSON Schema into a list of properties, for describing changes. Pure.
 
-import { mergeOutlineEntries, NestedTypeExpansionLimiter, type OutlineEntry } from '../outline.ts';
+import { mergeFlattenedSchemaEntries, TypeExpansionLimiter, type FlattenedSchemaEntry } from '../outline.ts';
 import type { SchemaNode, Subschema } from './schema-node.ts';
 
-export function buildJsonSchemaOutline(root: Subschema): readonly OutlineEntry[] {
+export function buildJsonSchemaOutline(root: Subschema): readonly FlattenedSchemaEntry[] {
   const node = root.node();
   const itself = { key: '', name: 'the schema', text: nodeText(node), unit: null };
-  return mergeOutlineEntries([itself, ...propertiesOf(node, '', new NestedTypeExpansionLimiter())]);
+  return mergeFlattenedSchemaEntries([itself, ...propertiesOf(node, '', new TypeExpansionLimiter())]);
 }
 
 function propertiesOf(
   node: SchemaNode,
   path: string,
-  walk: NestedTypeExpansionLimiter<SchemaNode>,
-): readonly OutlineEntry[] {
+  walk: TypeExpansionLimiter<SchemaNode>,
+): readonly FlattenedSchemaEntry[] {
   if (node.kind !== 'combined' && node.kind !== 'array' && node.kind !== 'object') return [];
   return walk.expand(node, () => {
     if (node.kind === 'combined') return node.parts.flatMap((part) => propertiesOf(part.node(), path, walk));

@@ -2,12 +2,12 @@
 // `enum`. Pure.
 
 import type { Incompatibility } from '../parsed-schema.ts';
-import type { KeywordLimits, NumberNode } from './schema-node.ts';
+import type { LimitsByKeyword, NumberNode } from './schema-node.ts';
 
 export type SchemaPath = readonly (string | number)[];
 export type Incompatibilities = readonly Incompatibility[];
 
-export function findTightenedLimits(old: KeywordLimits, next: KeywordLimits, path: SchemaPath): Incompatibilities {
+export function findTightenedLimits(old: LimitsByKeyword, next: LimitsByKeyword, path: SchemaPath): Incompatibilities {
   return [...next].flatMap(([keyword, is]) => {
     const was = old.get(keyword);
     // Convert the keyword to the upper-case form used in error types. For example, maxLength becomes MAX_LENGTH.

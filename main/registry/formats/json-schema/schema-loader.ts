@@ -9,9 +9,9 @@ import {
   minMaxKeywordsByType,
   type ArrayNode,
   type CombinatorKeyword,
-  type KeywordLimits,
+  type LimitsByKeyword,
   type ObjectNode,
-  type UndeclaredMemberConstraint,
+  type AdditionalPropertyOrItemRule,
   type SchemaNode,
   type Subschema,
 } from './schema-node.ts';
@@ -260,7 +260,7 @@ export class JsonSchemaLoader {
   #rest(
     location: JsonSchemaLocation & { readonly json: JsonObject },
     ...keywords: readonly string[]
-  ): UndeclaredMemberConstraint {
+  ): AdditionalPropertyOrItemRule {
     const given = keywords.map((keyword) => location.json.get(keyword)).find((value) => value !== undefined);
     if (given === undefined || given === true) return 'anything';
     return given === false ? 'nothing' : this.#subschema({ ...location, json: given });
@@ -287,7 +287,7 @@ function withoutKeys(json: JsonObject, keys: ReadonlySet<string>): JsonObject {
 }
 
 function partsOf(node: SchemaNode): readonly Subschema[] {
-  const rest = (value: UndeclaredMemberConstraint) => (typeof value === 'string' ? [] : [value]);
+  const rest = (value: AdditionalPropertyOrItemRule) => (typeof value === 'string' ? [] : [value]);
   switch (node.kind) {
     case 'combined':
       return node.parts;
@@ -317,7 +317,7 @@ function asSubschema(node: SchemaNode, index: number): Subschema {
   return { node: () => node, text: `part ${index}`, hasDefault: false, isConnectBytes: false };
 }
 
-function limitsOf(json: JsonObject, keywords: readonly string[]): KeywordLimits {
+function limitsOf(json: JsonObject, keywords: readonly string[]): LimitsByKeyword {
   const limits = new Map<string, number>();
   for (const keyword of keywords) {
     const value = json.get(keyword);

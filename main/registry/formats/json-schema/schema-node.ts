@@ -31,38 +31,38 @@ export type Subschema = {
 };
 
 /** Numeric limits by keyword, such as `maxLength` and `minimum`. */
-export type KeywordLimits = ReadonlyMap<string, number>;
+export type LimitsByKeyword = ReadonlyMap<string, number>;
 
-export type StringNode = { readonly kind: 'string'; readonly limits: KeywordLimits; readonly pattern: string | null };
+export type StringNode = { readonly kind: 'string'; readonly limits: LimitsByKeyword; readonly pattern: string | null };
 export type NumberNode = {
   readonly kind: 'number';
   readonly isInteger: boolean;
-  readonly limits: KeywordLimits;
+  readonly limits: LimitsByKeyword;
   readonly multipleOf: string | null;
 };
 /** The constraint on additional properties or items: anything, nothing, or a schema. */
-export type UndeclaredMemberConstraint = 'anything' | 'nothing' | Subschema;
+export type AdditionalPropertyOrItemRule = 'anything' | 'nothing' | Subschema;
 
 export type ObjectNode = {
   readonly kind: 'object';
   readonly properties: ReadonlyMap<string, Subschema>;
   readonly patterns: readonly (readonly [pattern: string, schema: Subschema])[];
   readonly required: ReadonlySet<string>;
-  readonly rest: UndeclaredMemberConstraint;
+  readonly rest: AdditionalPropertyOrItemRule;
   /**
    * The `dependencies`, `dependentRequired` and `dependentSchemas` keywords. Each entry applies when its property is
    * present, and holds either further required properties or a schema that the whole object must match.
    */
   readonly dependencies: ReadonlyMap<string, readonly string[] | Subschema>;
-  readonly limits: KeywordLimits;
+  readonly limits: LimitsByKeyword;
 };
 export type ArrayNode = {
   readonly kind: 'array';
   readonly items: Subschema | null;
   readonly tuple: readonly Subschema[];
-  readonly rest: UndeclaredMemberConstraint;
+  readonly rest: AdditionalPropertyOrItemRule;
   readonly isUnique: boolean;
-  readonly limits: KeywordLimits;
+  readonly limits: LimitsByKeyword;
 };
 export type CombinatorKeyword = 'allOf' | 'anyOf' | 'oneOf';
 export type SchemaCombinatorNode = {

@@ -173,7 +173,7 @@ type ReadOne<Kind> = Kind extends keyof Scalars
     : never;
 
 /** A descriptor to encode. Omitted fields are not written. */
-export type WritableDescriptor<Name extends DescriptorMessageName> = {
+export type DescriptorToEncode<Name extends DescriptorMessageName> = {
   readonly [Field in keyof Shapes[Name]]?: Written<KindOf<Shapes[Name][Field]>> | undefined;
 };
 type Written<Kind> = Kind extends `${infer Each}[]`
@@ -184,7 +184,7 @@ type Written<Kind> = Kind extends `${infer Each}[]`
 type WrittenOne<Kind> = Kind extends keyof Scalars
   ? Scalars[Kind]
   : Kind extends DescriptorMessageName
-    ? WritableDescriptor<Kind>
+    ? DescriptorToEncode<Kind>
     : never;
 
 type Field = {
@@ -272,7 +272,7 @@ function unpacked(bytes: Uint8Array): readonly number[] {
   return numbers;
 }
 
-export function encodeFileDescriptor(file: WritableDescriptor<'file'>): Uint8Array {
+export function encodeFileDescriptor(file: DescriptorToEncode<'file'>): Uint8Array {
   return write('file', file);
 }
 

@@ -1,7 +1,7 @@
 // Converts options to and from descriptors. Custom options are dropped, because a descriptor has only their numbers and
 // not their names. Pure.
 
-import { standardOptionFields, type WritableDescriptor, type OptionsMessageName } from './descriptor-codec.ts';
+import { standardOptionFields, type DescriptorToEncode, type OptionsMessageName } from './descriptor-codec.ts';
 import { findFeatureOption } from '../../../serde/schemas/protobuf/proto-features.ts';
 import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
 
@@ -60,7 +60,7 @@ function writeFeatures(options: readonly ProtoOption[]): readonly Entry[] {
 export function writeDescriptorOptions<Name extends OptionsMessageName>(
   kind: Name,
   options: readonly ProtoOption[],
-): WritableDescriptor<Name> | undefined {
+): DescriptorToEncode<Name> | undefined {
   const known = standardOptionFields(kind).flatMap(({ name, type }): readonly Entry[] => {
     if (type === 'features') return writeFeatures(options);
     const text = optionText(options, name);
@@ -68,5 +68,5 @@ export function writeDescriptorOptions<Name extends OptionsMessageName>(
     const value = type === 'text' ? text : type === 'flag' ? text === 'true' : enumOptionValues[name]?.[text];
     return value === undefined ? [] : [[name, value] as const];
   });
-  return known.length === 0 ? undefined : (Object.fromEntries(known) as WritableDescriptor<Name>);
+  return known.length === 0 ? undefined : (Object.fromEntries(known) as DescriptorToEncode<Name>);
 }

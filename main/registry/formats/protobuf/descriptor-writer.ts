@@ -4,7 +4,7 @@ import {
   protoFieldTypes,
   protoFieldLabels,
   encodeFileDescriptor,
-  type WritableDescriptor,
+  type DescriptorToEncode,
 } from './descriptor-codec.ts';
 import { writeDescriptorOptions } from './descriptor-options.ts';
 import {
@@ -26,8 +26,8 @@ export function protoFileToDescriptor(file: ProtoFile, names: ProtoNameResolver)
   return encodeFileDescriptor(new DescriptorWriter(file, names).file());
 }
 
-type NewMessage = WritableDescriptor<'message'>;
-type NewField = WritableDescriptor<'field'>;
+type NewMessage = DescriptorToEncode<'message'>;
+type NewField = DescriptorToEncode<'field'>;
 type FieldContext = { readonly oneof?: number; readonly isProto3Optional?: boolean; readonly extendee?: string };
 
 class DescriptorWriter {
@@ -39,7 +39,7 @@ class DescriptorWriter {
     this.#names = names;
   }
 
-  file(): WritableDescriptor<'file'> {
+  file(): DescriptorToEncode<'file'> {
     const { syntax, packageName, imports, publicImports, types, services, extensions } = this.#file;
     const scope = this.#names.packageName;
     return {
@@ -142,7 +142,7 @@ class DescriptorWriter {
   }
 }
 
-function newEnum(type: ProtoEnum): WritableDescriptor<'enum'> {
+function newEnum(type: ProtoEnum): DescriptorToEncode<'enum'> {
   return {
     name: type.name,
     values: type.values.map(({ name, number, options }) => ({

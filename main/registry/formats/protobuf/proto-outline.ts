@@ -1,21 +1,21 @@
 // Flattens a .proto file into a list of types and fields, for describing changes. Pure.
 
-import type { OutlineEntry } from '../outline.ts';
+import type { FlattenedSchemaEntry } from '../outline.ts';
 import type { FieldDeclaration, ProtoFile, ProtoType } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { isMapEntry } from '../../../serde/schemas/protobuf/proto-names.ts';
 
-export function buildProtoOutline({ types }: ProtoFile): readonly OutlineEntry[] {
+export function buildProtoOutline({ types }: ProtoFile): readonly FlattenedSchemaEntry[] {
   return types.flatMap((type) => typeParts(type, ''));
 }
 
-function typeParts(type: ProtoType, prefix: string): readonly OutlineEntry[] {
+function typeParts(type: ProtoType, prefix: string): readonly FlattenedSchemaEntry[] {
   const path = `${prefix}${type.name}`;
   if (isMapEntry(type)) return [];
   if (type.kind === 'enum') {
     const values = type.values.map((value) => `${value.name} = ${value.number}`).join(', ');
     return [{ key: path, name: path, text: `enum (${values})`, unit: null }];
   }
-  const partOf = (field: FieldDeclaration, oneof: string | null): OutlineEntry => {
+  const partOf = (field: FieldDeclaration, oneof: string | null): FlattenedSchemaEntry => {
     const text = `${field.label === null ? '' : `${field.label} `}${field.type} = ${field.number}`;
     const inside = oneof === null ? '' : `, in the oneof ${oneof}`;
     return { key: `${path} ${field.number}`, name: `${path}.${field.name}`, text: `${text}${inside}`, unit: null };

@@ -17,7 +17,7 @@ import type { VersionFilter } from '../state/registry-state.ts';
 
 const versionMax = 2 ** 31 - 1;
 
-export class RouteRequest {
+export class ParsedHttpRequest {
   readonly #parameters: ReadonlyMap<string, string>;
   readonly #query: URLSearchParams;
   readonly #body: string;

@@ -2,7 +2,7 @@
 
 import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
 import type { PlannedRegistryWrite } from '../operations/settings.ts';
-import type { RouteRequest } from './route-request.ts';
+import type { ParsedHttpRequest } from './route-request.ts';
 
 /**
  * Performs a registry write. It calls `decide` once all earlier writes have finished, and appends the records that
@@ -18,7 +18,7 @@ export type Route = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
   /** The path pattern, in which `{name}` matches one path segment. */
   readonly path: string;
-  readonly handle: (call: RouteRequest) => RouteResponse | Promise<RouteResponse>;
+  readonly handle: (call: ParsedHttpRequest) => RouteResponse | Promise<RouteResponse>;
 };
 
 /** A response body that is sent as is, without JSON encoding. */

@@ -3,7 +3,7 @@
 import { RegistryError } from '../../registry-error.ts';
 import type { Registry } from '../operations/registry.ts';
 import { qualifySubjectWithContext } from '../../subjects.ts';
-import { RouteRequest } from './route-request.ts';
+import { ParsedHttpRequest } from './route-request.ts';
 import { matchRouteParameters, pathSegments, type RouteResponse, type Route, type RegistryWriter } from './route.ts';
 import { createCompatibilityRoutes, createSchemaRoutes } from './schema-routes.ts';
 import { createConfigAndModeRoutes } from './setting-routes.ts';
@@ -61,7 +61,7 @@ export async function dispatchRequest(
     for (const name of ['subject', 'subjectPrefix'])
       searchParams.set(name, qualifySubjectWithContext(context, searchParams.get(name) ?? ''));
   }
-  return route.handle(new RouteRequest(parameters, searchParams, body));
+  return route.handle(new ParsedHttpRequest(parameters, searchParams, body));
 }
 
 function decoded(part: string): string {

@@ -6,7 +6,7 @@ import { formatConflictMessages } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import { subjectContext, canonicalSubject, splitSubject } from '../../subjects.ts';
-import type { RouteRequest } from './route-request.ts';
+import type { ParsedHttpRequest } from './route-request.ts';
 import { RawTextResponse, type Route } from './route.ts';
 import { createSubjectPrefixFilter } from './subject-prefix.ts';
 import { toSchemaVersionResponse } from './views.ts';
@@ -16,13 +16,13 @@ const schemasMax = 1000;
 
 export function createSchemaRoutes(registry: Registry): readonly Route[] {
   const { state } = registry;
-  const withId = (call: RouteRequest) => registry.requireById(call.id, canonicalSubject(call.text('subject')));
-  const first = (call: RouteRequest): SchemaVersion => {
+  const withId = (call: ParsedHttpRequest) => registry.requireById(call.id, canonicalSubject(call.text('subject')));
+  const first = (call: ParsedHttpRequest): SchemaVersion => {
     const [version] = withId(call);
     if (version === undefined) throw new RegistryError('schemaNotFound', `there is no schema with id ${call.id}`);
     return version;
   };
-  const versionsWithId = (call: RouteRequest) => {
+  const versionsWithId = (call: ParsedHttpRequest) => {
     const wanted = splitSubject(call.text('subject')).subject;
     return withId(call).filter(
       ({ subject, deleted }) =>
@@ -95,7 +95,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
 }
 
 export function createCompatibilityRoutes(registry: Registry): readonly Route[] {
-  const compatibilityResponse = (call: RouteRequest, previous: readonly SchemaVersion[]): JsonSerializable => {
+  const compatibilityResponse = (call: ParsedHttpRequest, previous: readonly SchemaVersion[]): JsonSerializable => {
     const isVerbose = call.isSet('verbose');
     const subject = canonicalSubject(call.parameter('subject'));
     try {

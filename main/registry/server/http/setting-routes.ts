@@ -11,9 +11,9 @@ import {
   updateConfig,
   updateMode,
 } from '../operations/settings.ts';
-import { orderConfigFields, readConfig } from '../state/records.ts';
+import { sortConfigFields, readConfig } from '../state/records.ts';
 import { canonicalSubject } from '../../subjects.ts';
-import type { RouteRequest } from './route-request.ts';
+import type { ParsedHttpRequest } from './route-request.ts';
 import type { Route, RegistryWriter } from './route.ts';
 import { configUpdateResponse } from './views.ts';
 
@@ -28,11 +28,11 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
         handle: (call) => {
           const subject = settingScopeOf(call);
           if (subject === null || call.isSet('defaultToGlobal'))
-            return orderConfigFields(resolveEffectiveConfig(state, subject));
+            return sortConfigFields(resolveEffectiveConfig(state, subject));
           const config = state.config(subject);
           if (config === null)
             throw new RegistryError('configNotFound', `subject "${subject}" has no config of its own`);
-          return orderConfigFields({
+          return sortConfigFields({
             compatibilityLevel: resolveEffectiveConfig(state, null).compatibilityLevel,
             ...config,
           });
@@ -57,7 +57,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
       },
       {
         method: 'DELETE',
-        handle: async (call) => orderConfigFields(await write(() => deleteConfig(state, settingScopeOf(call)))),
+        handle: async (call) => sortConfigFields(await write(() => deleteConfig(state, settingScopeOf(call)))),
       },
     ]),
     ...globalAndSubjectRoutes('/mode', [
@@ -101,7 +101,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
 }
 
 /** Returns the subject or context that a setting applies to, or null for the global setting. */
-function settingScopeOf(call: RouteRequest): string | null {
+function settingScopeOf(call: ParsedHttpRequest): string | null {
   const subject = canonicalSubject(call.parameter('subject'));
   return subject === '' ? null : subject;
 }

@@ -5,16 +5,16 @@ import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import { canonicalSubject, resolveReferencedSubject } from '../../subjects.ts';
-import type { RouteRequest } from './route-request.ts';
+import type { ParsedHttpRequest } from './route-request.ts';
 import { RawTextResponse, type Route, type RegistryWriter } from './route.ts';
 import { createSubjectPrefixFilter } from './subject-prefix.ts';
 import { schemaResponseFields, toSchemaVersionResponse } from './views.ts';
 
 export function createSubjectRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
   const { state, registration } = registry;
-  const subjectOf = (call: RouteRequest) => aliased(registry, canonicalSubject(call.parameter('subject')));
-  const chosen = (call: RouteRequest) => registry.versionOf(subjectOf(call), call.version, call.isSet('deleted'));
-  const view = (call: RouteRequest, version: SchemaVersion) =>
+  const subjectOf = (call: ParsedHttpRequest) => aliased(registry, canonicalSubject(call.parameter('subject')));
+  const chosen = (call: ParsedHttpRequest) => registry.versionOf(subjectOf(call), call.version, call.isSet('deleted'));
+  const view = (call: ParsedHttpRequest, version: SchemaVersion) =>
     toSchemaVersionResponse(version, { schema: registry.textOf(version, call.text('format')) });
   return [
     {

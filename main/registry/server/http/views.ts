@@ -2,7 +2,7 @@
 
 import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
 import type { RegisteredSchema } from '../operations/registration.ts';
-import { orderConfigFields, type StoredConfig } from '../state/records.ts';
+import { sortConfigFields, type StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 
 type Parts = Pick<RegisteredSchema, 'guid' | 'schemaType' | 'references' | 'metadata' | 'schema'>;
@@ -45,7 +45,7 @@ export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...chan
  * it is in the request.
  */
 export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): JsonSerializable {
-  const entries = Object.entries(orderConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
+  const entries = Object.entries(sortConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
   return new Map(
     entries.map(([key, value]) =>
       key === 'compatibilityLevel' ? ['compatibility', value === '' ? undefined : value] : [key, value],

@@ -15,7 +15,7 @@ import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer
 import { listOffsetsApi } from '../../../wire/protocol/messages/list-offsets.ts';
 import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
-import { prepareCompression } from '../../../wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../../wire/records/compression/compression.ts';
 import { findCodecToLoad } from '../../../wire/records/validation.ts';
 import { iterateBatches } from '../../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../wire/records/record.ts';
@@ -214,7 +214,7 @@ export class SchemaLog {
     // Load a compression codec only if a batch needs one. Loading a codec takes longer than the rest of the registry's
     // startup, and registries normally do not compress.
     const codec = bytes === null ? null : findCodecToLoad(bytes);
-    if (codec !== null) await prepareCompression(codec);
+    if (codec !== null) await loadCompressionCodec(codec);
     const records: TimestampedRegistryRecord[] = [];
     let nextOffset = fetchOffset;
     for (const batch of bytes === null ? [] : iterateBatches(bytes)) {

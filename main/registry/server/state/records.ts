@@ -82,7 +82,7 @@ export function serializeRegistryRecord(record: RegistryRecord): SerializedRegis
     }
     case 'config': {
       const subject = record.subject ?? undefined;
-      const value = record.value && { subject, ...orderConfigFields(record.value) };
+      const value = record.value && { subject, ...sortConfigFields(record.value) };
       return written({ keytype: 'CONFIG', subject, magic: 0 }, value);
     }
     case 'mode': {
@@ -133,7 +133,7 @@ function schemaValue(value: StoredSchema): Printed {
 }
 
 /** Orders the fields as Confluent's registry does. */
-export function orderConfigFields(config: StoredConfig): { readonly [key: string]: Printed } {
+export function sortConfigFields(config: StoredConfig): { readonly [key: string]: Printed } {
   return {
     alias: config.alias,
     normalize: config.normalize,

@@ -1,18 +1,18 @@
 // Validates the names used in a drill file, such as those of topics, clients, broker roles and metrics.
 
 import { findClosestName } from '../../../core/closest-name.ts';
-import type { DrillFile, DrillFileYamlPath } from '../drill-file.ts';
-import type { PartitionName } from '../drill-plan.ts';
+import type { DrillFile, DrillFileValuePath } from '../drill-file.ts';
+import type { DrillTopicPartition } from '../drill-plan.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
 import { isValidDrillMetricName, drillMetricNames } from '../measures.ts';
 import { parseBrokerRole, type BrokerRole } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
-export type DrillProblemReporter = (path: DrillFileYamlPath, message: string) => void;
+export type DrillProblemReporter = (path: DrillFileValuePath, message: string) => void;
 
 type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
 
-export class DrillNameValidator {
+export class DrillReferenceValidator {
   readonly #file: DrillFile;
   readonly #problem: DrillProblemReporter;
   readonly #aliases = new Set<string>();
@@ -35,19 +35,19 @@ export class DrillNameValidator {
   }
 
   /** Reports a problem if the drill file declares no such client. Returns `name` either way. */
-  client(kind: ClientKind, name: string, path: DrillFileYamlPath): string {
+  client(kind: ClientKind, name: string, path: DrillFileValuePath): string {
     const known = Object.keys(this.#file[`${kind}s`]);
     if (!known.includes(name)) this.#missing(kind, name, known, path);
     return name;
   }
 
-  anyClient(name: string, path: DrillFileYamlPath): string {
+  anyClient(name: string, path: DrillFileValuePath): string {
     const known = this.#clientNames;
     if (!known.includes(name)) this.#missing('client', name, known, path);
     return name;
   }
 
-  topic(name: string, path: DrillFileYamlPath): void {
+  topic(name: string, path: DrillFileValuePath): void {
     const known = Object.keys(this.#file.topics);
     if (!known.includes(name) && !this.#isSchemas(name)) this.#missing('topic', name, known, path);
   }
@@ -56,7 +56,7 @@ export class DrillNameValidator {
    * Parses a reference to a broker, such as "leader of orders-0" or an alias defined by an earlier step. Reports a
    * problem and returns null if the text is malformed or the alias is unknown.
    */
-  role(text: string, path: DrillFileYamlPath): BrokerRole | null {
+  role(text: string, path: DrillFileValuePath): BrokerRole | null {
     const role = parseBrokerRole(text);
     if (typeof role === 'string') {
       this.#problem(path, role);
@@ -76,14 +76,14 @@ export class DrillNameValidator {
     return role;
   }
 
-  partition(text: string, path: DrillFileYamlPath): PartitionName {
+  partition(text: string, path: DrillFileValuePath): DrillTopicPartition {
     const dash = text.lastIndexOf('-');
     const name = { topic: text.slice(0, dash), partition: Number(text.slice(dash + 1)) };
     this.#requirePartition(name, path);
     return name;
   }
 
-  #requirePartition({ topic, partition }: PartitionName, path: DrillFileYamlPath): void {
+  #requirePartition({ topic, partition }: DrillTopicPartition, path: DrillFileValuePath): void {
     this.topic(topic, path);
     const count = this.#file.topics[topic]?.partitions ?? (this.#isSchemas(topic) ? 1 : undefined);
     if (count !== undefined && partition >= count) {
@@ -91,7 +91,7 @@ export class DrillNameValidator {
     }
   }
 
-  measure(measure: string, path: DrillFileYamlPath): void {
+  measure(measure: string, path: DrillFileValuePath): void {
     const clients = this.#clientNames;
     if (isValidDrillMetricName(measure, clients)) return;
     const near = findClosestName(measure, drillMetricNames);
@@ -102,7 +102,7 @@ export class DrillNameValidator {
     );
   }
 
-  #missing(what: string, name: string, known: readonly string[], path: DrillFileYamlPath): void {
+  #missing(what: string, name: string, known: readonly string[], path: DrillFileValuePath): void {
     const hint = known.length === 0 ? `this drill has no ${what}s` : `known: ${known.join(', ')}`;
     this.#problem(path, `there is no ${what} "${name}" (${hint})`);
   }

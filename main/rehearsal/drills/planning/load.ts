@@ -11,7 +11,7 @@ import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../pro
 import type { TopicPlan } from '../drill-plan.ts';
 import type { CopierPlan, ConsumerGroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { parseDurationMs } from '../drill-values.ts';
-import { stringifyConfigValues, type PlanningContext } from './planning.ts';
+import { stringifyConfigValues, type DrillPlanningContext } from './planning.ts';
 
 /**
  * Producer timeouts used unless the drill file sets `cluster.profile: kafka`. They are shorter than Kafka's defaults,
@@ -19,7 +19,7 @@ import { stringifyConfigValues, type PlanningContext } from './planning.ts';
  */
 const laptopTimeouts = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000 };
 
-export function planTopics({ file, names, problem }: PlanningContext): TopicPlan[] {
+export function planTopics({ file, names, problem }: DrillPlanningContext): TopicPlan[] {
   const brokers = file.cluster.brokers ?? 3;
   return Object.entries(file.topics).map(([name, topic]) => {
     const { partitions, replicationFactor, rotateLeaders, configs } = topic;
@@ -45,7 +45,7 @@ export function planTopics({ file, names, problem }: PlanningContext): TopicPlan
   });
 }
 
-export function planProducers({ file, names, problem }: PlanningContext): ProducerPlan[] {
+export function planProducers({ file, names, problem }: DrillPlanningContext): ProducerPlan[] {
   return Object.entries(file.producers).map(([name, producer]) => {
     names.topic(producer.topic, ['producers', name, 'topic']);
     const preset = findProducerPreset(producer.preset);
@@ -76,7 +76,7 @@ export function planProducers({ file, names, problem }: PlanningContext): Produc
   });
 }
 
-export function planGroups({ file, names }: PlanningContext): ConsumerGroupPlan[] {
+export function planConsumerGroups({ file, names }: DrillPlanningContext): ConsumerGroupPlan[] {
   return Object.entries(file.groups).map(([name, group]) => {
     names.topic(group.topic, ['groups', name, 'topic']);
     if (group.deadLetters !== undefined) names.topic(group.deadLetters, ['groups', name, 'deadLetters']);
@@ -97,7 +97,7 @@ export function planGroups({ file, names }: PlanningContext): ConsumerGroupPlan[
   });
 }
 
-export function buildCopierPlans({ file, names, problem }: PlanningContext): CopierPlan[] {
+export function buildCopierPlans({ file, names, problem }: DrillPlanningContext): CopierPlan[] {
   return Object.entries(file.copiers).map(([name, copier]) => {
     names.topic(copier.from, ['copiers', name, 'from']);
     names.topic(copier.to, ['copiers', name, 'to']);
@@ -106,7 +106,7 @@ export function buildCopierPlans({ file, names, problem }: PlanningContext): Cop
   });
 }
 
-export function buildProgramPlans({ file, names, problem }: PlanningContext): ProgramPlan[] {
+export function buildProgramPlans({ file, names, problem }: DrillPlanningContext): ProgramPlan[] {
   return Object.entries(file.programs).map(([name, program]) => {
     const path = ['programs', name];
     const plan = createProgramPlan(name, { ...program, port: file.cluster.port });

@@ -1,11 +1,11 @@
 // Types and helpers shared by the functions that convert a drill file into a plan.
 
 import type { DrillFile } from '../drill-file.ts';
-import type { DrillNameValidator, DrillProblemReporter } from './drill-names.ts';
+import type { DrillReferenceValidator, DrillProblemReporter } from './drill-names.ts';
 
-export type PlanningContext = {
+export type DrillPlanningContext = {
   readonly file: DrillFile;
-  readonly names: DrillNameValidator;
+  readonly names: DrillReferenceValidator;
   readonly problem: DrillProblemReporter;
 };
 

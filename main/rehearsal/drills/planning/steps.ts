@@ -2,28 +2,28 @@
 
 import { findFaultValidationError } from '../../../cluster/faults/fault-plan.ts';
 import { makeFault, faultKindDefinition } from '../../../core/fault-kinds.ts';
-import { actionNames, isActionName, type DrillFileYamlPath, type DrillFileStep } from '../drill-file.ts';
+import { actionNames, isActionName, type DrillFileValuePath, type DrillFileStep } from '../drill-file.ts';
 import type { DrillAction, NetworkFaultPeer, PlannedStep } from '../drill-plan.ts';
 import { parseDurationMs } from '../drill-values.ts';
 import { faultSteps, legacyFaultStepSchemas, type FaultStep } from '../fault-steps.ts';
 import { describeStep } from '../step-text.ts';
-import { stringifyConfigValues, type PlanningContext } from './planning.ts';
-import { planWait } from './waits.ts';
+import { stringifyConfigValues, type DrillPlanningContext } from './planning.ts';
+import { planWaitCondition } from './waits.ts';
 
 const brokerVerbs = ['kill', 'stop', 'start', 'restart', 'pause', 'resume', 'powerLoss'] as const;
 
 /** Actions whose only argument is a group name. */
 const groupActions = ['addMember', 'stopMember', 'crashMember', 'hangMember', 'poison', 'sendDeadLetters'] as const;
 
-export function planSteps(
+export function planDrillSteps(
   steps: readonly DrillFileStep[],
-  path: DrillFileYamlPath,
-  planning: PlanningContext,
+  path: DrillFileValuePath,
+  planning: DrillPlanningContext,
 ): PlannedStep[] {
   return steps.flatMap((step, index) => planStep(step, [...path, index], planning) ?? []);
 }
 
-function planStep(step: DrillFileStep, path: DrillFileYamlPath, planning: PlanningContext): PlannedStep | null {
+function planStep(step: DrillFileStep, path: DrillFileValuePath, planning: DrillPlanningContext): PlannedStep | null {
   const { names, problem } = planning;
   const given = Object.keys(step).filter(isActionName);
   const [first] = given;
@@ -42,7 +42,7 @@ function planStep(step: DrillFileStep, path: DrillFileYamlPath, planning: Planni
   return { action, as: step.as ?? null, text: step.note ?? describeStep(action) };
 }
 
-function planAction(step: DrillFileStep, path: DrillFileYamlPath, planning: PlanningContext): DrillAction | null {
+function planAction(step: DrillFileStep, path: DrillFileValuePath, planning: DrillPlanningContext): DrillAction | null {
   for (const verb of brokerVerbs) {
     const who = step[verb];
     if (who === undefined) continue;
@@ -54,7 +54,11 @@ function planAction(step: DrillFileStep, path: DrillFileYamlPath, planning: Plan
   );
 }
 
-function faultAction(step: DrillFileStep, path: DrillFileYamlPath, planning: PlanningContext): DrillAction | null {
+function faultAction(
+  step: DrillFileStep,
+  path: DrillFileValuePath,
+  planning: DrillPlanningContext,
+): DrillAction | null {
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultStepSchemas);
@@ -85,26 +89,26 @@ function faultAction(step: DrillFileStep, path: DrillFileYamlPath, planning: Pla
   return action;
 }
 
-function planPeer(name: string, path: DrillFileYamlPath, planning: PlanningContext): NetworkFaultPeer | null {
+function planPeer(name: string, path: DrillFileValuePath, planning: DrillPlanningContext): NetworkFaultPeer | null {
   return name === 'clients' || name === 'brokers' ? name : planning.names.role(name, path);
 }
 
 function waitOrClusterAction(
   step: DrillFileStep,
-  path: DrillFileYamlPath,
-  planning: PlanningContext,
+  path: DrillFileValuePath,
+  planning: DrillPlanningContext,
 ): DrillAction | null {
   const time = isTime(step.wait) ? step.wait : step.hold;
   if (isTime(time)) return { kind: 'pause', forMs: parseDurationMs(time) };
   if (step.wait !== undefined && !isTime(step.wait)) {
-    const timed = planWait(step.wait, path, planning);
+    const timed = planWaitCondition(step.wait, path, planning);
     return timed === null ? null : { kind: 'wait', ...timed };
   }
   if (step.rollingRestart !== undefined) {
     const { between } = step.rollingRestart;
     return {
       kind: 'rollingRestart',
-      between: between === undefined ? null : planWait(between, [...path, 'between'], planning),
+      between: between === undefined ? null : planWaitCondition(between, [...path, 'between'], planning),
     };
   }
   if ('heal' in step) {
@@ -115,7 +119,7 @@ function waitOrClusterAction(
   return null;
 }
 
-function loadAction(step: DrillFileStep, path: DrillFileYamlPath, planning: PlanningContext): DrillAction | null {
+function loadAction(step: DrillFileStep, path: DrillFileValuePath, planning: DrillPlanningContext): DrillAction | null {
   const { file, names, problem } = planning;
   for (const kind of ['startProducer', 'stopProducer'] as const) {
     const producer = step[kind];

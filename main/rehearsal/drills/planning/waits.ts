@@ -1,16 +1,16 @@
 // Converts the `wait` settings of a drill file into conditions with timeouts.
 
-import type { DrillFileYamlPath, DrillFileWaitCondition } from '../drill-file.ts';
-import type { WaitWithTimeout, WaitCondition } from '../drill-plan.ts';
+import type { DrillFileValuePath, DrillFileWaitCondition } from '../drill-file.ts';
+import type { WaitConditionWithTimeout, WaitCondition } from '../drill-plan.ts';
 import { parseDurationMs } from '../drill-values.ts';
 import { defaultWaitTimeoutMs } from '../step-text.ts';
-import type { PlanningContext } from './planning.ts';
+import type { DrillPlanningContext } from './planning.ts';
 
-export function planWait(
+export function planWaitCondition(
   wait: DrillFileWaitCondition,
-  path: DrillFileYamlPath,
-  planning: PlanningContext,
-): WaitWithTimeout | null {
+  path: DrillFileValuePath,
+  planning: DrillPlanningContext,
+): WaitConditionWithTimeout | null {
   const given = Object.keys(wait).filter((key) => key !== 'within');
   if (given.length !== 1) {
     planning.problem(
@@ -26,8 +26,8 @@ export function planWait(
 
 function countWait(
   wait: DrillFileWaitCondition,
-  path: DrillFileYamlPath,
-  planning: PlanningContext,
+  path: DrillFileValuePath,
+  planning: DrillPlanningContext,
 ): WaitCondition | null {
   const { names, problem } = planning;
   for (const kind of ['acknowledged', 'failed'] as const) {
@@ -75,8 +75,8 @@ function countWait(
 
 function stateWait(
   wait: DrillFileWaitCondition,
-  path: DrillFileYamlPath,
-  planning: PlanningContext,
+  path: DrillFileValuePath,
+  planning: DrillPlanningContext,
 ): WaitCondition | null {
   const { file, names } = planning;
   for (const kind of ['newLeader', 'offline'] as const) {

@@ -3,7 +3,7 @@
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { buildTimelineLegend, timelineSymbolSvgPaths, placeBarLabel } from '../../timeline/lane-legend.ts';
 import { epochColors, type TimelineLane, type TimelineColor } from '../../timeline/lane-types.ts';
-import type { RunChart, RunChartLine } from '../../timeline/run-charts.ts';
+import type { DrillChart, DrillChartLine } from '../../timeline/run-charts.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
 const width = 1040;
@@ -73,13 +73,13 @@ function laneGroup(lane: TimelineLane, top: number, x: (atMs: number) => number,
 }
 
 /** Draws a chart with its title and legend. The report's main chart is taller than the others. */
-export function chartHtml(run: DrillRunRecord, chart: RunChart, isMain: boolean): string {
+export function chartHtml(run: DrillRunRecord, chart: DrillChart, isMain: boolean): string {
   const { title, lines, ceiling, note, format } = chart;
   const height = isMain ? 160 : 84;
   const [top, bottom] = [8, height - 18];
   const y = (value: number): number => bottom - (value / ceiling) * (bottom - top);
   const owners = [...new Set(lines.map(({ owner }) => owner))];
-  const strokeOf = ({ owner, isDashed }: RunChartLine): string =>
+  const strokeOf = ({ owner, isDashed }: DrillChartLine): string =>
     `fill="none" stroke="${colours[epochColors[owners.indexOf(owner) % epochColors.length] ?? 'accent']}" stroke-width="1.5" stroke-linecap="round"${isDashed ? ' stroke-dasharray="5 4"' : ''}`;
   const legend = lines.map(
     (line) =>
@@ -102,7 +102,7 @@ function roundDown(value: number): number {
   return Math.floor(value / unit) * unit;
 }
 
-function curvePath(run: DrillRunRecord, { values }: RunChartLine, y: (value: number) => number): string {
+function curvePath(run: DrillRunRecord, { values }: DrillChartLine, y: (value: number) => number): string {
   const x = scale(run);
   const points = run.samples.map(({ atMs }, index) => {
     const value = values[index] ?? null;
@@ -117,7 +117,7 @@ function curvePath(run: DrillRunRecord, { values }: RunChartLine, y: (value: num
  * Shades the periods of client outages. A band shows its label only if the label fits, except for the widest band,
  * which always shows it.
  */
-function bandsSvg(run: DrillRunRecord, { bands }: RunChart, top: number, bottom: number): string {
+function bandsSvg(run: DrillRunRecord, { bands }: DrillChart, top: number, bottom: number): string {
   const x = scale(run);
   const lengths = bands.map(({ fromMs, toMs }) => Math.max(2, x(toMs ?? run.elapsedMs) - x(fromMs)));
   const widest = lengths.indexOf(Math.max(...lengths));

@@ -4,7 +4,7 @@
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration } from '../../timeline/format.ts';
 import {
-  type ClientPartitionOutage,
+  type ClientObservedOutage,
   reconstructOutages,
   type OutagePhase,
   totalPhaseDurationMs,
@@ -45,7 +45,7 @@ export function clientOutagesHtml(run: DrillRunRecord): string {
 <div class="wide"><table>${head}${rows.map((row) => rowHtml(row.outage, row.phases, longestMs)).join('')}</table></div>${cut}`;
 }
 
-function rowHtml(outage: ClientPartitionOutage, phases: readonly OutagePhase[], longestMs: number): string {
+function rowHtml(outage: ClientObservedOutage, phases: readonly OutagePhase[], longestMs: number): string {
   const begin = phases[0]?.fromMs ?? 0;
   const bars = phases.map(({ name, fromMs, toMs }) => {
     const left = (((fromMs - begin) / longestMs) * 100).toFixed(2);

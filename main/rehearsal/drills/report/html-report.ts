@@ -5,8 +5,8 @@ import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views
 import { renderReportPage, formatReportTime } from '../../report-page.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
-import { extractCopierMetrics, formatMeasureLabel, formatMeasureValue } from '../../timeline/measure-words.ts';
-import { buildRunCharts, chooseMainChart } from '../../timeline/run-charts.ts';
+import { extractCopierMetrics, formatMetricLabel, formatMetricValue } from '../../timeline/measure-words.ts';
+import { buildDrillCharts, chooseMainChart } from '../../timeline/run-charts.ts';
 import { buildDrillTimelineLanes, timelineInputFromRun } from '../../timeline/run-lanes.ts';
 import { DrillCommentaryGenerator } from '../../timeline/run-narrator.ts';
 import { planDrill } from '../plan-drill.ts';
@@ -15,12 +15,12 @@ import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
 import { incidentCss, incidentHtml } from './incident-html.ts';
 import { rebalancesHtml, rebalancesCss } from './rebalances.ts';
 import { outageRehearsalCss, renderOutageRehearsalHtml } from './rehearsal-report.ts';
-import { replayHtml, type ReplayPlayerScript } from './replay.ts';
+import { renderReplayHtml, type ReportAnimationScript } from './replay.ts';
 import {
   verdictDetailsHtml,
   headlineHtml,
   renderRecordOutcomeChartHtml,
-  nextStepHtml,
+  renderNextDrillHtml,
   verdictCss,
 } from './verdict-html.ts';
 import { formatDrillRunLog } from './verdict-text.ts';
@@ -39,17 +39,17 @@ type Head = string | { readonly words: string };
 /** The maximum number of events listed under "Main events". */
 const keyEventsMax = 24;
 
-export function renderHtmlReport(run: DrillRunRecord, player: ReplayPlayerScript | null = null): string {
+export function renderHtmlReport(run: DrillRunRecord, player: ReportAnimationScript | null = null): string {
   const { verdict } = run;
   const lanes = buildDrillTimelineLanes(timelineInputFromRun(run));
-  const charts = buildRunCharts({ samples: run.samples, gaps: verdict?.gaps ?? null });
+  const charts = buildDrillCharts({ samples: run.samples, gaps: verdict?.gaps ?? null });
   const mainKind = chooseMainChart(verdict, charts);
   const chartsHtml = (isMain: boolean): string =>
     charts.map((chart) => ((chart.kind === mainKind) === isMain ? chartHtml(run, chart, isMain) : '')).join('');
   const body = `<p class="soft">${text(run.drill)} · ${formatReportTime(run.startedWallMs)} · ${text(run.brokers)} brokers · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
 ${verdict === null ? '<p>No verdict.</p>' : headlineHtml(verdict)}
 ${verdict?.rehearsal ? renderOutageRehearsalHtml(verdict.rehearsal) : ''}
-${replayHtml(run, player)}
+${renderReplayHtml(run, player)}
 ${mainKind === 'records' && verdict !== null ? renderRecordOutcomeChartHtml(verdict) : chartsHtml(true)}
 ${verdict?.incident ? incidentHtml(verdict.incident) : ''}
 ${verdict === null ? '' : verdictDetailsHtml(verdict)}
@@ -72,7 +72,7 @@ ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
  */
 function repeatHtml(run: DrillRunRecord): string {
   return `<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
-${nextStepHtml(run)}`;
+${renderNextDrillHtml(run)}`;
 }
 
 /** Renders the drill's description, or nothing if this version cannot parse the drill file. */
@@ -127,7 +127,7 @@ function verdictHtml(verdict: DrillVerdict): string {
   );
   const expectations = verdict.expectations.map(
     ({ measure, expected, actual, passed }) =>
-      `<tr><td>${passed ? '✓ met' : '<span class="bad">✗ not met</span>'}</td><td class="text">${text(formatMeasureLabel(measure))}</td><td>${text(formatMeasureValue(measure, actual))}</td><td>${text(expected)}</td></tr>`,
+      `<tr><td>${passed ? '✓ met' : '<span class="bad">✗ not met</span>'}</td><td class="text">${text(formatMetricLabel(measure))}</td><td>${text(formatMetricValue(measure, actual))}</td><td>${text(expected)}</td></tr>`,
   );
   const questions = verdict.questions.map(
     ({ ask, actual, because, predicted }) =>

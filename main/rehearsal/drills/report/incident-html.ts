@@ -2,22 +2,22 @@
 // the symptoms.
 
 import {
-  formatIncidentChoice,
+  formatCauseOrRepair,
   incidentCauses,
   incidentRepairs,
   type IncidentReport,
 } from '../../../contract/incident-views.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
-import { incidentLessonText } from '../../timeline/incident-lesson.ts';
+import { formatIncidentFeedback } from '../../timeline/incident-lesson.ts';
 import { buildIncidentSummaryStatistics, timeSinceFailureText } from '../../timeline/verdict-figures.ts';
-import { renderKeyMetricsHtml } from './verdict-html.ts';
+import { renderSummaryStatisticsHtml } from './verdict-html.ts';
 
 export const incidentCss = `
 .incident th,.incident td{text-align:left;vertical-align:top}.incident td:first-child{white-space:nowrap}.incident code{font-size:12px;overflow-wrap:anywhere}`;
 
 export function incidentHtml(report: IncidentReport): string {
-  const lesson = incidentLessonText(report);
-  return `<h2>The incident</h2>${renderKeyMetricsHtml(buildIncidentSummaryStatistics(report))}
+  const lesson = formatIncidentFeedback(report);
+  return `<h2>The incident</h2>${renderSummaryStatisticsHtml(buildIncidentSummaryStatistics(report))}
 ${lesson === null ? '' : `<p class="story"><b>${text(lesson)}</b></p>`}
 <p class="story"><b>Cause</b> ${text(report.why)}</p><p class="story"><b>Fix</b> ${text(report.cure)}</p>
 ${actionsHtml(report)}${signsHtml(report)}`;
@@ -30,13 +30,13 @@ function actionsHtml(report: IncidentReport): string {
     ...diagnoses.map(({ atMs, cause, place }) => ({
       atMs,
       kind: 'Diagnosis',
-      what: formatIncidentChoice(incidentCauses[cause], [place]),
+      what: formatCauseOrRepair(incidentCauses[cause], [place]),
       result: cause === report.cause && report.at.includes(place) ? 'correct' : 'wrong',
     })),
     ...repairs.map(({ atMs, repair, place, refusal }) => ({
       atMs,
       kind: 'Repair',
-      what: formatIncidentChoice(incidentRepairs[repair], [place]),
+      what: formatCauseOrRepair(incidentRepairs[repair], [place]),
       result: refusal === null ? 'done' : `failed: ${refusal}`,
     })),
   ].sort((one, other) => one.atMs - other.atMs);

@@ -2,7 +2,7 @@
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { escapeMarkup } from '../../escape-markup.ts';
-import { formatMeasureValue } from '../../timeline/measure-words.ts';
+import { formatMetricValue } from '../../timeline/measure-words.ts';
 
 export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
   const suites = runs.map((run) => {
@@ -11,7 +11,7 @@ export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
     const name = escapeMarkup(run.drill);
     const cases = expectations.map(({ measure, expected, actual, passed }) => {
       const title = escapeMarkup(`${measure}: ${expected}`);
-      const message = escapeMarkup(`${measure} is ${formatMeasureValue(measure, actual)}, expected ${expected}`);
+      const message = escapeMarkup(`${measure} is ${formatMetricValue(measure, actual)}, expected ${expected}`);
       const body = passed ? '' : `<failure message="${message}"/>`;
       return `    <testcase classname="${name}" name="${title}">${body}</testcase>`;
     });

@@ -2,8 +2,8 @@
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
-import { partitionsText } from '../../timeline/partitions-text.ts';
-import { rebalanceKinds } from '../../timeline/rebalance-kinds.ts';
+import { formatPartitionsByTopic } from '../../timeline/partitions-text.ts';
+import { rebalanceProtocolDescriptions } from '../../timeline/rebalance-kinds.ts';
 import {
   diagramTimeAxis,
   isSpanInTimeRange,
@@ -14,8 +14,8 @@ import {
 import { simplifyRebalanceReason } from '../../timeline/run-narrator.ts';
 import {
   buildGroupHistory,
-  longestUnownedMs,
-  type MemberOwnershipHistory,
+  longestPartitionUnassignedMs,
+  type MemberAssignmentHistory,
   movedPartitionCount,
   type Rebalance,
 } from '../../timeline/rebalances.ts';
@@ -67,21 +67,21 @@ function protocolTypeOf({ snapshot, deltas }: DrillRunRecord, groupId: string): 
 /** Renders one rebalance. The result begins inside an `<h3>` element, which the caller must have opened. */
 function rebalanceHtml(
   rebalance: Rebalance,
-  lanes: readonly MemberOwnershipHistory[],
+  lanes: readonly MemberAssignmentHistory[],
   startMs: number,
   endMs: number,
 ): string {
   const picture = layOutRebalanceDiagram(rebalance, lanes, endMs);
   const axis = diagramTimeAxis(picture, rebalance.wallMs);
   const { generation, kind, reason, released, tookMs, wallMs } = rebalance;
-  const longest = longestUnownedMs(rebalance);
+  const longest = longestPartitionUnassignedMs(rebalance);
   const facts = [
     `${plural(movedPartitionCount(rebalance), 'partition')} moved`,
     ...(released === 0 ? [] : [`${released} revoked for the next round`]),
     ...(longest === null ? [] : [`unassigned for up to ${formatDuration(longest)}`]),
     tookMs === null ? 'not finished when the run ended' : `stable after ${formatDuration(tookMs)}`,
   ];
-  const how = kind === null ? '' : ` ${rebalanceKinds[kind].sentence}`;
+  const how = kind === null ? '' : ` ${rebalanceProtocolDescriptions[kind].sentence}`;
   const ticks = axis.ticks.map((tick) => {
     const at = axis.percentOf(wallMs + tick).toFixed(2);
     return `<span class="tick" style="left:${at}%">${tick < 0 ? '−' : ''}${text(formatDuration(Math.abs(tick)))}</span>`;
@@ -91,8 +91,8 @@ function rebalanceHtml(
     const held = lane.holdings
       .filter((each) => isSpanInTimeRange(picture, each))
       .map(({ fromMs, toMs, count, epoch, partitions }) => {
-        const tip = `${lane.name} held ${plural(count, 'partition')}, epoch ${epoch}: ${partitionsText(partitions)}`;
-        return span(axis, fromMs, toMs ?? picture.toMs, 'held', partitionsText(partitions), tip);
+        const tip = `${lane.name} held ${plural(count, 'partition')}, epoch ${epoch}: ${formatPartitionsByTopic(partitions)}`;
+        return span(axis, fromMs, toMs ?? picture.toMs, 'held', formatPartitionsByTopic(partitions), tip);
       });
     const marks = [
       ...(isWithinTimeRange(picture, lane.joinedMs)

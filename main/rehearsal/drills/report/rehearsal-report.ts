@@ -4,17 +4,17 @@ import type { DrillVerdict } from '../../../contract/drill-views.ts';
 import type { OutageRehearsalResult } from '../../../contract/rehearsal-result.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import {
-  buildComparisonRows,
-  describeCloneResultLimits,
+  buildOutageComparisonRows,
+  describeRehearsalCaveats,
   describeCloneDifferences,
-  describeRehearsalScope,
+  describeRehearsalCoverage,
 } from '../../timeline/rehearsal-words.ts';
-import { buildVerdictHeadline } from '../../timeline/verdict-headline.ts';
+import { buildDrillResultHeadline } from '../../timeline/verdict-headline.ts';
 
 export const outageRehearsalCss = `.comparison{table-layout:fixed}.comparison th,.comparison td{text-align:left;vertical-align:top;overflow-wrap:anywhere}.comparison th:first-child{width:140px}`;
 
 export function renderOutageRehearsalHtml(result: OutageRehearsalResult): string {
-  const rows = buildComparisonRows(result).map(({ label, predicted, observed, responses, differences }) => {
+  const rows = buildOutageComparisonRows(result).map(({ label, predicted, observed, responses, differences }) => {
     const remarks = [
       ...(responses === '' ? [] : [`<div class="soft">${text(responses)}</div>`]),
       ...differences.map((each) => `<div class="bad">${text(each)}</div>`),
@@ -24,13 +24,13 @@ export function renderOutageRehearsalHtml(result: OutageRehearsalResult): string
   const list = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : `<h2>${title}</h2><ul>${items.map((item) => `<li>${text(item)}</li>`).join('')}</ul>`;
   return `<table class="comparison"><tr><th></th><th>Predicted</th><th>Observed on the clone</th></tr>${rows.join('')}</table>
-<p class="soft">${text(describeRehearsalScope(result))} ${text(describeCloneResultLimits(result))}</p>
+<p class="soft">${text(describeRehearsalCoverage(result))} ${text(describeRehearsalCaveats(result))}</p>
 ${list('Fixes applied to the clone', result.appliedFixes)}${list('Differences from the source', describeCloneDifferences(result))}`;
 }
 
 export function renderOutageRehearsalText(verdict: DrillVerdict, result: OutageRehearsalResult): string {
-  const { status, parts, unmet } = buildVerdictHeadline(verdict);
-  const rows = buildComparisonRows(result).flatMap(({ label, predicted, observed, responses, differences }) => [
+  const { status, parts, unmet } = buildDrillResultHeadline(verdict);
+  const rows = buildOutageComparisonRows(result).flatMap(({ label, predicted, observed, responses, differences }) => [
     label,
     `  predicted  ${predicted}`,
     `  observed   ${observed}${responses === '' ? '' : ` (${responses})`}`,
@@ -46,7 +46,7 @@ export function renderOutageRehearsalText(verdict: DrillVerdict, result: OutageR
     ...list('Fixes applied to the clone', result.appliedFixes),
     ...list('Differences from the source', describeCloneDifferences(result)),
     '',
-    describeRehearsalScope(result),
-    describeCloneResultLimits(result),
+    describeRehearsalCoverage(result),
+    describeRehearsalCaveats(result),
   ].join('\n');
 }

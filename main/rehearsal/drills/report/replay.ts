@@ -5,18 +5,20 @@ import { type DrillRunRecord, isWaitStep, type DrillReplayData } from '../../../
 import type { ClusterDelta } from '../../../contract/views.ts';
 import type { Disk } from '../../../runtime/runtime.ts';
 
-export type ReplayPlayerScript = { readonly script: string; readonly sha256: string };
+export type ReportAnimationScript = { readonly script: string; readonly sha256: string };
 
 /**
  * Reads the script that animates a recorded run in the HTML report. The build generates it, so this returns null when
  * running from source without a build.
  */
-export function loadReplayPlayerScript(disk: Disk, catalogDirectory: string): ReplayPlayerScript | null {
+export function loadReportAnimationScript(disk: Disk, catalogDirectory: string): ReportAnimationScript | null {
   const path = `${catalogDirectory}/report-player.json`;
-  return disk.exists(path) ? (JSON.parse(new TextDecoder().decode(disk.readFile(path))) as ReplayPlayerScript) : null;
+  return disk.exists(path)
+    ? (JSON.parse(new TextDecoder().decode(disk.readFile(path))) as ReportAnimationScript)
+    : null;
 }
 
-export function replayHtml(run: DrillRunRecord, player: ReplayPlayerScript | null): string {
+export function renderReplayHtml(run: DrillRunRecord, player: ReportAnimationScript | null): string {
   if (player === null || run.topics.length === 0) return '';
   const firstAction = run.steps.find(({ kind }) => kind === 'fault') ?? run.steps.find((step) => !isWaitStep(step));
   const startMs = Math.floor(firstAction?.startMs ?? 0);

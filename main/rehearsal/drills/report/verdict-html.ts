@@ -5,11 +5,11 @@ import { escapeMarkup as text } from '../../escape-markup.ts';
 import { findLongestElectionOutage, layOutElectionPhases } from '../../timeline/election-phases.ts';
 import { formatDuration } from '../../timeline/format.ts';
 import { buildRecordOutcomeBars, recordOutcomeChartTitle } from '../../timeline/ledger-bars.ts';
-import { shortenedTimeoutsText } from '../../timeline/measure-words.ts';
-import { chooseNextStep } from '../../timeline/next-step.ts';
+import { describeShortenedTimeouts } from '../../timeline/measure-words.ts';
+import { suggestNextDrill } from '../../timeline/next-step.ts';
 import { buildDrillSummaryStatistics, type SummaryStatistic } from '../../timeline/verdict-figures.ts';
-import { buildVerdictHeadline } from '../../timeline/verdict-headline.ts';
-import { isProbeTrialRunId } from '../run-file.ts';
+import { buildDrillResultHeadline } from '../../timeline/verdict-headline.ts';
+import { isProbeTrialId } from '../run-file.ts';
 
 export const verdictCss = `
 .is-ok{color:var(--ok)}.is-degraded{color:var(--warn)}.is-lost{color:var(--bad)}i.is-muted{color:var(--soft)}
@@ -22,7 +22,7 @@ export const verdictCss = `
 .next{margin:32px 0;padding:12px 16px;background:var(--panel);border-radius:4px}.next h2,.next p{margin:0}`;
 
 export function headlineHtml(verdict: DrillVerdict): string {
-  const { status, parts, unmet } = buildVerdictHeadline(verdict);
+  const { status, parts, unmet } = buildDrillResultHeadline(verdict);
   const { passed, incident, teaches } = verdict;
   const sentence = parts.map((part) => `<span class="is-${part.tone}">${text(part.text)}</span>`);
   const remarks = [
@@ -43,7 +43,7 @@ export function renderRecordOutcomeChartHtml(verdict: DrillVerdict): string {
   return `<p class="legend"><b>${recordOutcomeChartTitle}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
 }
 
-export function renderKeyMetricsHtml(figures: readonly SummaryStatistic[]): string {
+export function renderSummaryStatisticsHtml(figures: readonly SummaryStatistic[]): string {
   const tiles = figures.map(
     ({ label, value, tip = '', tone = 'muted' }) =>
       `<div title="${text(tip)}"><dt>${text(label)}</dt><dd class="is-${tone}">${text(value)}</dd></div>`,
@@ -52,8 +52,8 @@ export function renderKeyMetricsHtml(figures: readonly SummaryStatistic[]): stri
 }
 
 export function verdictDetailsHtml(verdict: DrillVerdict): string {
-  const timeouts = shortenedTimeoutsText(verdict.shortTimeouts);
-  return `<h2>Results</h2>${renderKeyMetricsHtml(buildDrillSummaryStatistics(verdict))}${phasesHtml(verdict)}${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}`;
+  const timeouts = describeShortenedTimeouts(verdict.shortTimeouts);
+  return `<h2>Results</h2>${renderSummaryStatisticsHtml(buildDrillSummaryStatistics(verdict))}${phasesHtml(verdict)}${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}`;
 }
 
 function phasesHtml(verdict: DrillVerdict): string {
@@ -69,9 +69,9 @@ function phasesHtml(verdict: DrillVerdict): string {
 /**
  * Renders a suggestion of which drill to run next. Returns an empty string for a fault test of a user's own program.
  */
-export function nextStepHtml(run: DrillRunRecord): string {
-  if (isProbeTrialRunId(run.runId)) return '';
-  const next = chooseNextStep(run);
+export function renderNextDrillHtml(run: DrillRunRecord): string {
+  if (isProbeTrialId(run.runId)) return '';
+  const next = suggestNextDrill(run);
   const [what, command] =
     next.kind === 'drill'
       ? [`The drill ${next.name}, on “${next.lesson}”`, `run ${next.name}`]

@@ -3,15 +3,15 @@
 import type { DrillRunRecord, DrillVerdict, ElectionRecord } from '../../../contract/drill-views.ts';
 import { classifyWriteOutage } from '../../timeline/client-gaps.ts';
 import { plural } from '../../timeline/format.ts';
-import { formatMeasureValue, shortenedTimeoutsText } from '../../timeline/measure-words.ts';
-import { incidentText } from '../../incidents/incident-text.ts';
+import { formatMetricValue, describeShortenedTimeouts } from '../../timeline/measure-words.ts';
+import { formatIncidentReport } from '../../incidents/incident-text.ts';
 import { DrillCommentaryGenerator } from '../../timeline/run-narrator.ts';
 
 const ms = (value: number | null) => (value === null ? '–' : `${value} ms`);
 
 export function verdictText(verdict: DrillVerdict): string {
   const lines = [`${verdict.passed ? 'PASSED' : 'FAILED'}  ${verdict.summary}`, ''];
-  if (verdict.incident) lines.push(incidentText(verdict.incident), '');
+  if (verdict.incident) lines.push(formatIncidentReport(verdict.incident), '');
   const isRead = verdict.measures['lost'] !== null;
   for (const each of verdict.producers) {
     const fate = isRead
@@ -37,11 +37,11 @@ export function verdictText(verdict: DrillVerdict): string {
     ...(truncatedRecords === null ? [] : [`${plural(truncatedRecords, 'record')} truncated`]),
   ];
   if (replication.length > 0) lines.push(replication.join('; '));
-  const timeouts = shortenedTimeoutsText(verdict.shortTimeouts);
+  const timeouts = describeShortenedTimeouts(verdict.shortTimeouts);
   if (timeouts !== null) lines.push(timeouts);
   lines.push('');
   for (const { measure, expected, actual, passed } of verdict.expectations) {
-    lines.push(`  ${passed ? '✓' : '✗'} ${measure}: ${formatMeasureValue(measure, actual)} (expected ${expected})`);
+    lines.push(`  ${passed ? '✓' : '✗'} ${measure}: ${formatMetricValue(measure, actual)} (expected ${expected})`);
   }
   for (const { ask, actual, because, predicted } of verdict.questions) {
     const predictionText = predicted === null ? '' : ` Your prediction: ${predicted}.`;

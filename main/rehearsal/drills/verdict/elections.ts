@@ -16,7 +16,7 @@ type Refusal = { readonly partition: string; readonly fromMs: number; readonly t
 type Entry<Kind extends JournalEntry['kind']> = Extract<JournalEntry, { kind: Kind }>;
 type Timed<Kind extends JournalEntry['kind']> = { readonly atMs: number; readonly entry: Entry<Kind> };
 
-export type ElectionEvidence = {
+export type ElectionTimingInput = {
   /** The monotonic time at which the run started. The times of acknowledgements and errors are relative to it. */
   readonly originMs: number;
   readonly events: readonly JournalEvent[];
@@ -29,14 +29,14 @@ export type ElectionEvidence = {
 };
 
 /** Collects the data needed to time leader elections: cluster events, and the clients' acknowledgements and errors. */
-export function collectElectionEvidence({
+export function collectElectionTimingInput({
   plan,
   prefix,
   originMs,
   events,
   steps,
   clients,
-}: DrillVerdictInput): ElectionEvidence {
+}: DrillVerdictInput): ElectionTimingInput {
   const acknowledgements: Acknowledgement[] = [];
   for (const [client, { plan: producer, sentRecords }] of clients.producers) {
     for (const { outcome, endMs, partition } of sentRecords) {
@@ -65,7 +65,7 @@ export function collectElectionEvidence({
  * Returns the partition leader elections and controller elections of the run, in the order in which the leaders were
  * elected.
  */
-export function findElections(input: ElectionEvidence): ElectionRecord[] {
+export function findElections(input: ElectionTimingInput): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
@@ -79,7 +79,10 @@ export function findElections(input: ElectionEvidence): ElectionRecord[] {
   return [...quorum, ...partitions].sort((a, b) => a.decidedAtMs - b.decidedAtMs);
 }
 
-function timed<Kind extends JournalEntry['kind']>({ events, originMs }: ElectionEvidence, kind: Kind): Timed<Kind>[] {
+function timed<Kind extends JournalEntry['kind']>(
+  { events, originMs }: ElectionTimingInput,
+  kind: Kind,
+): Timed<Kind>[] {
   return events
     .filter((event) => event.entry.kind === kind)
     .map((event) => ({ atMs: event.monotonicMs - originMs, entry: event.entry as Entry<Kind> }))
@@ -92,7 +95,7 @@ function lastBefore(times: readonly number[], atMs: number): number | null {
   return found;
 }
 
-function quorumElections(input: ElectionEvidence, faults: readonly number[]): ElectionRecord[] {
+function quorumElections(input: ElectionTimingInput, faults: readonly number[]): ElectionRecord[] {
   const won = new Map<number, Timed<'quorum.leaderElected'>>();
   for (const each of timed(input, 'quorum.leaderElected')) {
     if (each.atMs >= 0 && !won.has(each.entry.epoch)) won.set(each.entry.epoch, each);
@@ -124,7 +127,7 @@ type TopicPartition = { readonly topic: string; readonly partition: number };
 const isSame = (one: TopicPartition, other: TopicPartition): boolean =>
   one.topic === other.topic && one.partition === other.partition;
 
-function partitionElections(input: ElectionEvidence, faults: readonly number[]): ElectionRecord[] {
+function partitionElections(input: ElectionTimingInput, faults: readonly number[]): ElectionRecord[] {
   const leading = timed(input, 'replica.leading');
   const noticed = [
     ...timed(input, 'broker.fenced'),
@@ -184,7 +187,7 @@ export type IsrMetrics = { readonly shrinks: number; readonly recoveryMs: number
  * leader. A partition that never got a leader again counts as offline until `endMs`.
  */
 export function computeIsrMetrics(
-  input: ElectionEvidence,
+  input: ElectionTimingInput,
   fullSize: ReadonlyMap<string, number>,
   endMs: number,
 ): IsrMetrics {

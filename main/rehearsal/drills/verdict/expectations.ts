@@ -3,7 +3,7 @@
 
 import type { AnsweredQuestion, ExpectationResult } from '../../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../../contract/incident-views.ts';
-import { formatMeasureLabel, formatMeasureValue } from '../../timeline/measure-words.ts';
+import { formatMetricLabel, formatMetricValue } from '../../timeline/measure-words.ts';
 import type { ExpectedValueOrRange } from '../drill-file.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import type { DrillMetrics } from './metrics.ts';
@@ -16,9 +16,9 @@ export function checkExpectation(
   const actual = measures[measure] ?? null;
   const { atLeast, atMost } = typeof bound === 'number' ? { atLeast: bound, atMost: bound } : bound;
   const texts = [
-    ...(typeof bound === 'number' ? [formatMeasureValue(measure, bound)] : []),
-    ...(typeof bound !== 'number' && atLeast !== undefined ? [`at least ${formatMeasureValue(measure, atLeast)}`] : []),
-    ...(typeof bound !== 'number' && atMost !== undefined ? [`at most ${formatMeasureValue(measure, atMost)}`] : []),
+    ...(typeof bound === 'number' ? [formatMetricValue(measure, bound)] : []),
+    ...(typeof bound !== 'number' && atLeast !== undefined ? [`at least ${formatMetricValue(measure, atLeast)}`] : []),
+    ...(typeof bound !== 'number' && atMost !== undefined ? [`at most ${formatMetricValue(measure, atMost)}`] : []),
   ];
   const passed =
     actual !== null && (atLeast === undefined || actual >= atLeast) && (atMost === undefined || actual <= atMost);
@@ -49,7 +49,7 @@ export function gradePredictions({ plan, predictions }: DrillVerdictInput, measu
       ask,
       answers: answers.map((answer) => answer.say),
       actual: value === null ? 'not measured' : (fitting?.say ?? answers.at(-1)?.say ?? ''),
-      because: `${formatMeasureLabel(measure)}: ${formatMeasureValue(measure, value)}`,
+      because: `${formatMetricLabel(measure)}: ${formatMetricValue(measure, value)}`,
       predicted: predictions[index] ?? null,
     };
   });

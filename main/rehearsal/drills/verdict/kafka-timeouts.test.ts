@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
-import { shortenedTimeoutsText } from '../../timeline/measure-words.ts';
+import { describeShortenedTimeouts } from '../../timeline/measure-words.ts';
 import { findTimeoutsBelowKafkaDefaults } from './kafka-timeouts.ts';
 import { planDrill } from '../plan-drill.ts';
 
@@ -27,11 +27,11 @@ const shrunk = (changed: number): JournalEntry => {
 test("after a leader is killed, findShortenedTimeouts reports only broker.session.timeout.ms as shorter than Kafka's default", () => {
   const run = { plan: drill('leader-crash'), profile: 'laptop', events: toEvents(fenced, shrunk(2)) } as const;
   expect(findTimeoutsBelowKafkaDefaults(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
-  expect(shortenedTimeoutsText(findTimeoutsBelowKafkaDefaults(run))).toBe(
+  expect(describeShortenedTimeouts(findTimeoutsBelowKafkaDefaults(run))).toBe(
     'The timeouts of this run are short. With Kafka’s defaults, an unresponsive broker is fenced after 9 s (broker.session.timeout.ms).',
   );
   expect(findTimeoutsBelowKafkaDefaults({ ...run, profile: 'kafka' })).toEqual([]);
-  expect(shortenedTimeoutsText([])).toBeNull();
+  expect(describeShortenedTimeouts([])).toBeNull();
 });
 
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {

@@ -6,7 +6,7 @@ import type { ClusterView } from '../../../contract/views.ts';
 import type { JournalEvent } from '../../../core/journal.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 
-export type TimeoutComparisonInput = {
+export type ShortenedTimeoutsInput = {
   readonly plan: Pick<DrillPlan, 'producers' | 'groups' | 'steps'>;
   /** The cluster's timeout profile: `kafka` uses Kafka's defaults and `laptop` uses shorter timeouts. */
   readonly profile: ClusterView['profile'];
@@ -27,7 +27,7 @@ export function findTimeoutsBelowKafkaDefaults({
   plan,
   profile,
   events,
-}: TimeoutComparisonInput): readonly ShortenedTimeout[] {
+}: ShortenedTimeoutsInput): readonly ShortenedTimeout[] {
   const found = new Set<keyof typeof defaultsMs>();
   if (profile === 'laptop') {
     const fenced = new Set<number>();

@@ -7,7 +7,7 @@ import type { ConsumerGroupWorkload } from '../../clients/group-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 import { summarizeLinkLoads } from '../../timeline/link-load.ts';
-import { computeIsrMetrics, type ElectionEvidence } from './elections.ts';
+import { computeIsrMetrics, type ElectionTimingInput } from './elections.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { countKeyOrderViolations } from './key-order.ts';
 
@@ -32,7 +32,7 @@ const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered'
  * Returns a copy in which every metric listed in `fromLogs` is null (unknown). Use it when the partitions could not be
  * read back after the run.
  */
-export function withoutReadBackMetrics(figures: DrillMetrics): DrillMetrics {
+export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(
     Object.entries(figures).map(([name, value]) => [name, fromLogs.has(name.split('.', 1)[0] ?? '') ? null : value]),
   );
@@ -138,7 +138,7 @@ function ofGroup(
 }
 
 export function computeClusterMetrics(
-  input: ElectionEvidence,
+  input: ElectionTimingInput,
   elections: readonly ElectionRecord[],
   { plan, prefix, events, samples }: DrillVerdictInput,
 ): DrillMetrics {

@@ -3,7 +3,7 @@
 import type { ExpectationResult, ProducerVerdict } from '../../../contract/drill-views.ts';
 import { describeIncidentOutcome, type IncidentReport } from '../../../contract/incident-views.ts';
 import { formatCount } from '../../timeline/format.ts';
-import { describeConsumerFailures, formatMeasureLabel, formatMeasureValue } from '../../timeline/measure-words.ts';
+import { describeConsumerFailures, formatMetricLabel, formatMetricValue } from '../../timeline/measure-words.ts';
 import type { DrillMetrics } from './metrics.ts';
 
 export function summarizeVerdict(
@@ -29,7 +29,7 @@ export function summarizeVerdict(
   if (broken.length === 0) return `${outcome ?? 'As expected'}: ${counted}.`;
   const reasons = broken.map(
     ({ measure, expected, actual }) =>
-      `${formatMeasureLabel(measure)}: ${formatMeasureValue(measure, actual)}, expected ${expected}`,
+      `${formatMetricLabel(measure)}: ${formatMetricValue(measure, actual)}, expected ${expected}`,
   );
   return `${outcome === null ? '' : `${outcome}: `}${counted}; ${reasons.join('; ')}.`;
 }

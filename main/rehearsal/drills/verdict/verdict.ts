@@ -4,14 +4,14 @@
 import type { DrillVerdict, LostRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
 import { computeGroupVerdicts, computeProducerVerdict } from './client-verdicts.ts';
-import { collectElectionEvidence, findElections } from './elections.ts';
+import { collectElectionTimingInput, findElections } from './elections.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 import { gradePredictions, checkExpectation, checkIncidentExpectations } from './expectations.ts';
 import {
   computeClientMetrics,
   computeClusterMetrics,
   computeIncidentMetrics,
-  withoutReadBackMetrics,
+  clearLogBasedMetrics,
   type DrillMetrics,
 } from './metrics.ts';
 import { firstFaultAtMs, findClientOutages } from './outages.ts';
@@ -35,7 +35,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     computeProducerVerdict(producer, evidence, { stored, isRead, gaps, lostRecords }),
   );
   const groups = computeGroupVerdicts(evidence, gaps, brokenMs);
-  const input = collectElectionEvidence(evidence);
+  const input = collectElectionTimingInput(evidence);
   const elections = findElections(input);
   const violations = isRead ? findGuaranteeViolations(evidence) : [];
   const figures: DrillMetrics = {
@@ -44,7 +44,7 @@ export function computeVerdict(all: DrillVerdictInput): DrillVerdict {
     violations: violations.length,
     ...(incident === null ? {} : computeIncidentMetrics(incident)),
   };
-  const measures = isRead ? figures : withoutReadBackMetrics(figures);
+  const measures = isRead ? figures : clearLogBasedMetrics(figures);
   const expectations = plan.expectations.map(({ measure, bound }) => checkExpectation(measure, bound, measures));
   if (!plan.expectations.some(({ measure }) => measure === 'violations')) {
     expectations.push(checkExpectation('violations', 0, measures));

@@ -1,21 +1,21 @@
 // The delivery-semantics lab compares how seven producer and consumer configurations cope with a fault that the user
 // selects. This module generates the YAML scenario (drill file) that runs the comparison.
 
-export type DeliveryClientConfig = {
+export type DeliveryLabClient = {
   /** The client's name in the drill. */
   readonly client: string;
   readonly title: string;
   readonly hint: string;
 };
 
-export const producerVariants: readonly DeliveryClientConfig[] = [
+export const deliveryLabProducers: readonly DeliveryLabClient[] = [
   { client: 'acks-0', title: 'acks=0', hint: 'no acknowledgement' },
   { client: 'acks-1', title: 'acks=1', hint: 'acknowledged by the leader alone' },
   { client: 'retries', title: 'acks=all, not idempotent', hint: 'a retry can write a record twice' },
   { client: 'idempotent', title: 'acks=all, idempotent', hint: 'the leader detects retries' },
 ];
 
-export const consumerVariants: readonly DeliveryClientConfig[] = [
+export const deliveryLabConsumers: readonly DeliveryLabClient[] = [
   { client: 'at-most-once', title: 'Commit offset, then write', hint: 'at most once' },
   { client: 'at-least-once', title: 'Write, then commit offset', hint: 'at least once' },
   {
@@ -25,13 +25,13 @@ export const consumerVariants: readonly DeliveryClientConfig[] = [
   },
 ];
 
-export type DeliveryFault = {
+export type DeliveryLabFault = {
   readonly name: 'none' | 'leader-killed' | 'leader-frozen' | 'answers-lost' | 'consumer-killed';
   readonly title: string;
   readonly story: string;
 };
 
-export const deliveryFaults: readonly DeliveryFault[] = [
+export const deliveryFaults: readonly DeliveryLabFault[] = [
   { name: 'none', title: 'No fault', story: 'Nothing happens.' },
   {
     name: 'leader-killed',
@@ -58,11 +58,11 @@ export const deliveryFaults: readonly DeliveryFault[] = [
 const drillPrefix = 'delivery-';
 
 /** Returns the name of the drill for a fault. Saved runs are looked up by this name. */
-export const deliveryDrillName = (fault: DeliveryFault['name']): string => drillPrefix + fault;
+export const deliveryDrillName = (fault: DeliveryLabFault['name']): string => drillPrefix + fault;
 
 const copied = (more: number): string => `  - wait: { copied: { by: exactly-once, more: ${more} }, within: 60s }`;
 
-const faultSteps: Readonly<Record<DeliveryFault['name'], string>> = {
+const faultSteps: Readonly<Record<DeliveryLabFault['name'], string>> = {
   none: copied(300),
   'leader-killed': `  - pause: follower of payments-0
     as: first
@@ -98,7 +98,7 @@ const faultSteps: Readonly<Record<DeliveryFault['name'], string>> = {
 ${copied(100)}`,
 };
 
-export function generateDeliverySemanticsDrill({ name, title, story }: DeliveryFault): string {
+export function generateDeliverySemanticsDrill({ name, title, story }: DeliveryLabFault): string {
   const topic = '{ configs: { min.insync.replicas: 2 } }';
   const producer = (preset: string): string =>
     `{ topic: payments, preset: ${preset}, rate: 60, settings: { compression.type: none } }`;

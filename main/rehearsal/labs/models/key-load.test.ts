@@ -2,14 +2,14 @@ import type { KeySkewLabSetup, KeyDistribution, KeySkewLabTuning } from '../../.
 import { expect, test } from 'vitest';
 import { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 import {
-  computeKeyLoad,
-  findMovedKeys,
-  movedKeyShare,
+  computeKeyLoadDistribution,
+  findRepartitionedKeys,
+  repartitionedKeyFraction,
   computeRangeAssignment,
-  expandCompositeKeys,
+  addSuffixesToHotKeys,
   computeSkew,
 } from './key-load.ts';
-import { createWeightedKeyPicker, expandKeyDistribution } from './key-stream.ts';
+import { createWeightedKeyPicker, listKeysByTraffic } from './key-stream.ts';
 
 const blackFriday: KeyDistribution = {
   kind: 'hot',
@@ -22,7 +22,7 @@ const blackFriday: KeyDistribution = {
 };
 const layout: KeySkewLabTuning = { partitions: 12, members: 3, keying: { kind: 'plain' } };
 const setup: KeySkewLabSetup = { stream: blackFriday, perSecond: 400, recordBytes: 100, workMs: 5, layout };
-const keys = expandKeyDistribution(blackFriday);
+const keys = listKeysByTraffic(blackFriday);
 const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
 test("expandKeyStream returns each key's share of the traffic, largest first, and the shares sum to 1", () => {
@@ -39,17 +39,17 @@ test("expandKeyStream returns each key's share of the traffic, largest first, an
       ],
     },
   ];
-  for (const stream of streams) expect(sum(expandKeyDistribution(stream).map(({ share }) => share))).toBeCloseTo(1, 9);
-  expect(expandKeyDistribution(streams[3] as KeyDistribution).map(({ key, share }) => [key, share])).toEqual([
+  for (const stream of streams) expect(sum(listKeysByTraffic(stream).map(({ share }) => share))).toBeCloseTo(1, 9);
+  expect(listKeysByTraffic(streams[3] as KeyDistribution).map(({ key, share }) => [key, share])).toEqual([
     ['b', 0.75],
     ['a', 0.25],
   ]);
-  const zipf = expandKeyDistribution(streams[2] as KeyDistribution);
+  const zipf = listKeysByTraffic(streams[2] as KeyDistribution);
   expect((zipf[0]?.share ?? 0) / (zipf[1]?.share ?? 1)).toBeCloseTo(2 ** 1.2, 9);
 });
 
 test('computeKeyLoad assigns each key to the partition that a producer would choose', () => {
-  const load = computeKeyLoad(setup, keys);
+  const load = computeKeyLoadDistribution(setup, keys);
   const expected = new Float64Array(12);
   for (const { key, share } of keys) {
     const partition = partitionOfKey(Buffer.from(key), 12);
@@ -66,31 +66,31 @@ test('computeKeyLoad assigns each key to the partition that a producer would cho
 
 test('a composite key spreads a hot key over several partitions, but adding partitions does not', () => {
   const composite: KeySkewLabTuning = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
-  const before = computeKeyLoad(setup, keys);
-  const cured = computeKeyLoad(setup, keys, composite);
+  const before = computeKeyLoadDistribution(setup, keys);
+  const cured = computeKeyLoadDistribution(setup, keys, composite);
   expect(cured.skew.gini).toBeLessThan(before.skew.gini / 2);
-  const suffixed = expandCompositeKeys(setup, keys, composite).filter(({ of }) => of === 'shoes');
+  const suffixed = addSuffixesToHotKeys(setup, keys, composite).filter(({ of }) => of === 'shoes');
   expect(suffixed.map(({ key }) => key)).toContain('shoes|11');
   const places = new Set(suffixed.map(({ key }) => partitionOfKey(Buffer.from(key), 12)));
   expect(new Set(cured.flows[0]?.to.keys())).toEqual(places);
-  const more = computeKeyLoad(setup, keys, { ...layout, partitions: 24 });
+  const more = computeKeyLoadDistribution(setup, keys, { ...layout, partitions: 24 });
   expect(Math.max(...more.partitions.map(({ share }) => share))).toBeGreaterThan(0.2);
   expect(more.flows[0]?.to.size).toBe(1);
 });
 
 test('spreads records that have no key evenly over the partitions', () => {
-  const { skew, partitions } = computeKeyLoad(setup, keys, { ...layout, keying: { kind: 'none' } });
+  const { skew, partitions } = computeKeyLoadDistribution(setup, keys, { ...layout, keying: { kind: 'none' } });
   expect(skew.gini).toBeCloseTo(0, 9);
   expect(skew.hottestOverEven).toBeCloseTo(1, 9);
   expect(partitions).toHaveLength(12);
 });
 
 test('doubling the partitions moves half of the keys', () => {
-  const moved = findMovedKeys(keys, 12, 24);
+  const moved = findRepartitionedKeys(keys, 12, 24);
   expect(moved.count / keys.length).toBeGreaterThan(0.4);
   expect(moved.count / keys.length).toBeLessThan(0.6);
   for (const { from, to } of moved.hottest) expect(to).toBe(from + 12);
-  expect(findMovedKeys(keys, 12, 12).count).toBe(0);
+  expect(findRepartitionedKeys(keys, 12, 12).count).toBe(0);
 });
 
 test.each([
@@ -102,9 +102,9 @@ test.each([
   [12, 24, 0.5],
   [7, 7, 0],
 ])('going from %i to %i partitions moves %f of all keys', (before, after, share) => {
-  const many = expandKeyDistribution({ kind: 'uniform', keys: 20_000 });
-  expect(movedKeyShare(before, after)).toBeCloseTo(share, 3);
-  expect(Math.abs(findMovedKeys(many, before, after).count / many.length - share)).toBeLessThan(0.015);
+  const many = listKeysByTraffic({ kind: 'uniform', keys: 20_000 });
+  expect(repartitionedKeyFraction(before, after)).toBeCloseTo(share, 3);
+  expect(Math.abs(findRepartitionedKeys(many, before, after).count / many.length - share)).toBeLessThan(0.015);
 });
 
 test('computeRangeAssignment assigns consecutive blocks, longer ones first, and leaves surplus members idle', () => {

@@ -46,7 +46,7 @@ export type SkewMetrics = {
 };
 
 /** The maximum number of keys shown individually. */
-export const keysShownMax = 6;
+export const maxKeysShown = 6;
 /**
  * A key is hot if it alone has more traffic than this fraction of an average partition. With 10 partitions, 0.5 means
  * more than 5% of all records.
@@ -61,14 +61,14 @@ export function isHotKey(key: { readonly share: number }, setup: KeySkewLabSetup
  * A key as the producer sends it. A hot key may get a suffix to spread its load, so that `shoes` becomes `shoes|3`. The
  * `of` field holds the key without the suffix.
  */
-export type HashedKeyWithOriginal = HashedKey & { readonly of: string };
+export type HashedKeyWithBaseKey = HashedKey & { readonly of: string };
 
-export function expandCompositeKeys(
+export function addSuffixesToHotKeys(
   setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
   { keying }: KeySkewLabTuning,
-): readonly HashedKeyWithOriginal[] {
-  return keys.flatMap((key): HashedKeyWithOriginal | HashedKeyWithOriginal[] => {
+): readonly HashedKeyWithBaseKey[] {
+  return keys.flatMap((key): HashedKeyWithBaseKey | HashedKeyWithBaseKey[] => {
     const { key: of, share } = key;
     if (keying.kind !== 'composite' || !isHotKey(key, setup)) return { ...key, of };
     return Array.from({ length: keying.suffixes }, (_, suffix) => {
@@ -78,7 +78,7 @@ export function expandCompositeKeys(
   });
 }
 
-export function computeKeyLoad(
+export function computeKeyLoadDistribution(
   setup: KeySkewLabSetup,
   keys: readonly HashedKey[],
   layout: KeySkewLabTuning = setup.layout,
@@ -98,10 +98,10 @@ function flowsOf(
   keys: readonly HashedKey[],
   layout: KeySkewLabTuning,
 ): readonly KeyTrafficByPartition[] {
-  const shown = keys.slice(0, keysShownMax).filter((key) => isHotKey(key, setup));
+  const shown = keys.slice(0, maxKeysShown).filter((key) => isHotKey(key, setup));
   const flows = new Map(shown.map(({ key, share }) => [key, { key, share, to: new Map<number, number>() }]));
   const others = { key: null, share: 0, to: new Map<number, number>() };
-  for (const { of, share, hash } of expandCompositeKeys(setup, keys, layout)) {
+  for (const { of, share, hash } of addSuffixesToHotKeys(setup, keys, layout)) {
     const flow = flows.get(of) ?? others;
     if (flow === others) others.share += share;
     const partition = partitionOfHash(hash, layout.partitions);
@@ -162,7 +162,7 @@ export function computeSkew(loads: readonly number[]): SkewMetrics {
 /** The highest utilisation at which a consumer counts as keeping up. It is below 1 to leave headroom. */
 const utilisationMax = 0.8;
 
-export type RequiredConsumerCount = { readonly members: number; readonly busiest: number };
+export type ConsumerGroupSizing = { readonly members: number; readonly busiest: number };
 
 /**
  * Returns the smallest number of consumers that can keep up when records are partitioned by their original keys,
@@ -173,8 +173,12 @@ export function findRequiredConsumerCount(
   keys: readonly HashedKey[],
   { partitions }: KeySkewLabTuning,
   membersMax: number,
-): RequiredConsumerCount | null {
-  const { partitions: loads } = computeKeyLoad(setup, keys, { partitions, members: 1, keying: { kind: 'plain' } });
+): ConsumerGroupSizing | null {
+  const { partitions: loads } = computeKeyLoadDistribution(setup, keys, {
+    partitions,
+    members: 1,
+    keying: { kind: 'plain' },
+  });
   for (let members = 1; members <= Math.min(partitions, membersMax); members++) {
     const owners = computeRangeAssignment({ partitions, members });
     const shared = loads.map((load) => ({ ...load, member: owners[load.partition] ?? 0 }));
@@ -185,7 +189,7 @@ export function findRequiredConsumerCount(
   return null;
 }
 
-export type MovedKeys = {
+export type RepartitionedKeys = {
   readonly count: number;
   readonly share: number;
   /** The keys with the most traffic among those that move to another partition when the partition count changes. */
@@ -201,7 +205,7 @@ export type MovedKeys = {
  * Returns the fraction of keys that move when the partition count changes. A key stays only if `hash % before` equals
  * `hash % after`. That holds for min(before, after) out of every lcm(before, after) hashes.
  */
-export function movedKeyShare(before: number, after: number): number {
+export function repartitionedKeyFraction(before: number, after: number): number {
   if (before === after) return 0;
   return 1 - (Math.min(before, after) * greatestCommonDivisor(before, after)) / (before * after);
 }
@@ -214,12 +218,12 @@ function greatestCommonDivisor(one: number, other: number): number {
  * Counts the keys that move to another partition when the partition count changes, and lists the hottest of them.
  * Consumers may read a moved key's new records before its old ones.
  */
-export function findMovedKeys(
+export function findRepartitionedKeys(
   keys: readonly HashedKey[],
   before: number,
   after: number,
-  shown = keysShownMax,
-): MovedKeys {
+  shown = maxKeysShown,
+): RepartitionedKeys {
   const moved = keys
     .map(({ key, share, hash }) => {
       return { key, share, from: partitionOfHash(hash, before), to: partitionOfHash(hash, after) };
@@ -244,13 +248,13 @@ export function findPartitionsForKey(
 ): readonly number[] {
   if (layout.keying.kind === 'none') return [];
   const known = keys.find((each) => each.key === key) ?? { key, share: 0, hash: hashKey(key) };
-  const targetPartitions = expandCompositeKeys(setup, [known], layout).map(({ hash }) =>
+  const targetPartitions = addSuffixesToHotKeys(setup, [known], layout).map(({ hash }) =>
     partitionOfHash(hash, layout.partitions),
   );
   return [...new Set(targetPartitions)].sort((a, b) => a - b);
 }
 
-export function areLayoutsEqual(one: KeySkewLabTuning, other: KeySkewLabTuning): boolean {
+export function areKeySkewTuningsEqual(one: KeySkewLabTuning, other: KeySkewLabTuning): boolean {
   const suffixes = ({ keying }: KeySkewLabTuning) => (keying.kind === 'composite' ? keying.suffixes : 0);
   return (
     one.partitions === other.partitions &&

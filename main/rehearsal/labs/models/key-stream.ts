@@ -28,7 +28,7 @@ export function hashKey(key: string): number {
  * Returns the distribution's keys, hottest first, each with its fraction of the total traffic. Keys with no traffic are
  * omitted.
  */
-export function expandKeyDistribution(stream: KeyDistribution): readonly HashedKey[] {
+export function listKeysByTraffic(stream: KeyDistribution): readonly HashedKey[] {
   const weighed = weightsOf(stream).filter(({ weight }) => weight > 0);
   const total = weighed.reduce((sum, { weight }) => sum + weight, 0);
   return weighed

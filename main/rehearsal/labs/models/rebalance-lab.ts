@@ -1,13 +1,13 @@
 // Generates the drill files that compare rebalance protocols. Three groups read the same topic, each with a different
 // protocol, and in every group one member joins, leaves or dies.
 
-export type RebalanceGroupConfig = {
+export type RebalanceLabGroup = {
   /** The consumer group's name in the YAML that `generateRebalanceComparisonDrill` produces. */
   readonly group: string;
   readonly title: string;
 };
 
-export const rebalanceVariants: readonly RebalanceGroupConfig[] = [
+export const rebalanceLabGroups: readonly RebalanceLabGroup[] = [
   { group: 'eager', title: 'Classic, eager (range)' },
   { group: 'cooperative', title: 'Classic, cooperative-sticky' },
   { group: 'kip-848', title: 'KIP-848, server-side assignment' },
@@ -38,7 +38,8 @@ const membersAfter = { joins: 4, leaves: 2, dies: 2 } as const;
 export const rebalanceDrillName = (event: RebalanceEvent['name']): string => `rebalance-member-${event}`;
 
 export function generateRebalanceComparisonDrill({ name, title, story }: RebalanceEvent): string {
-  const all = (line: (group: string) => string): string => rebalanceVariants.map(({ group }) => line(group)).join('\n');
+  const all = (line: (group: string) => string): string =>
+    rebalanceLabGroups.map(({ group }) => line(group)).join('\n');
   const stable = (members: number): string =>
     all((group) => `  - wait: { groupStable: { of: ${group}, members: ${members} }, within: 60s }`);
   return `name: ${rebalanceDrillName(name)}

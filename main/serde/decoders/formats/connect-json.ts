@@ -2,7 +2,7 @@
 // and dates are numbers. Pure.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
-import { decodeLogicalTime } from '../../schemas/avro/avro-reader.ts';
+import { decodeAvroDateOrTime } from '../../schemas/avro/avro-reader.ts';
 import { findConnectLogicalType, variableScaleDecimalTypeName } from '../../schemas/avro/logical-types.ts';
 import { SchemaDecodeError, toNumberIfSafe } from '../../schemas/byte-reader.ts';
 import { decodeBase64 } from '../../../core/bytes.ts';
@@ -62,7 +62,7 @@ function typedValue(json: Json, schema: JsonObject): unknown {
     schema.get('parameters'),
   );
   if (logical === null || logical.kind === 'uuid') return null;
-  if (logical.kind !== 'decimal') return isWhole(json) ? decodeLogicalTime(BigInt(json.text), logical) : null;
+  if (logical.kind !== 'decimal') return isWhole(json) ? decodeAvroDateOrTime(BigInt(json.text), logical) : null;
   return json instanceof JsonNumber ? new DecimalValue(json.text) : decimalOfBase64(json, logical.scale);
 }
 

@@ -49,7 +49,7 @@ function inflate(compressed: Uint8Array): Uint8Array {
  * Returns a .proto file's message names in the order in which AWS Glue numbers them: sorted by full name, including the
  * generated entry types of maps.
  */
-export function glueMessageNames(types: ProtoMessageTypes): readonly string[] {
+export function listAwsGlueMessageNames(types: ProtoMessageTypes): readonly string[] {
   const pascalCase = (name: string): string => name.replace(/(?:^|_+)(.)/g, (_, first: string) => first.toUpperCase());
   const entriesOf = (name: string): readonly string[] =>
     [...(types.known(name)?.fields.values() ?? [])]

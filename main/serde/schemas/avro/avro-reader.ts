@@ -41,7 +41,7 @@ export function createAvroReader(type: AvroType, { namesBranches = false } = {})
  * Like `createAvroReader`, but names the union branch, as in {"string": "text"}, where two branches look the same in
  * JSON. Returns null if the schema has no such union, in which case `createAvroReader` is enough.
  */
-export function createUnionDisambiguatingAvroReader(type: AvroType): ReadBytes | null {
+export function createAvroReaderForAmbiguousUnions(type: AvroType): ReadBytes | null {
   const compiler = new Compiler('alike');
   const read = compiler.compile(type);
   return compiler.hasNamed ? readEntireValue(read) : null;
@@ -51,7 +51,7 @@ export function createUnionDisambiguatingAvroReader(type: AvroType): ReadBytes |
  * Returns a function that decodes the next Avro value from a ByteReader. Use it for consecutive values, as in an Avro
  * container file.
  */
-export function createAvroSequenceReader(type: AvroType): Read {
+export function createAvroNextValueReader(type: AvroType): Read {
   return new Compiler('none').compile(type);
 }
 
@@ -202,14 +202,17 @@ function primitiveReader(type: AvroPrimitiveType): Read {
   const logical = logicalTypeOf(type);
   if (logical === null || logical.kind === 'uuid') return read;
   if (logical.kind === 'decimal') return (reader) => decimal(bytesOf(reader), logical.scale);
-  return (reader) => decodeLogicalTime(BigInt(read(reader) as number | bigint), logical);
+  return (reader) => decodeAvroDateOrTime(BigInt(read(reader) as number | bigint), logical);
 }
 
 /**
  * Converts the stored number of a date, time or timestamp to a TimeValue. Returns the number itself if it is not a
  * valid date or time of day.
  */
-export function decodeLogicalTime(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
+export function decodeAvroDateOrTime(
+  count: bigint,
+  logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>,
+): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
   const text = formatEpochNanoseconds(count * logical.unitNanoseconds, isLocal);
   if (text === null || (logical.kind === 'time' && !text.startsWith('1970-01-01'))) return toNumberIfSafe(count);

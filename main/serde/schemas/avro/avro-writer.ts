@@ -12,14 +12,14 @@ import {
   parseInteger,
   rescaleDecimal,
 } from '../decimals.ts';
-import { throwInvalidSchemaOnStackOverflow } from '../invalid-schema.ts';
+import { withSchemaStackOverflowGuard } from '../invalid-schema.ts';
 import { nanosecondsPerDay, parseDateTime, parseTimeOfDay } from '../date-times.ts';
 import {
   formatValuePreview,
-  PathTracker,
+  ValuePathTracker,
   SchemaValueError,
   type ValuePath,
-  getJsonNumberOrStringText,
+  textOfNumberOrString,
 } from '../value-problem.ts';
 import {
   fullName,
@@ -39,7 +39,7 @@ import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBra
 export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => {
     const writer = new AvroWriter();
-    throwInvalidSchemaOnStackOverflow(() => writer.write(type, value));
+    withSchemaStackOverflowGuard(() => writer.write(type, value));
     return writer.out.written();
   };
 }
@@ -57,7 +57,7 @@ class AmbiguousBranch extends SchemaValueError {
 
 class AvroWriter {
   readonly out = new ByteWriter();
-  readonly #tracker = new PathTracker();
+  readonly #tracker = new ValuePathTracker();
   /**
    * True while a field's default value is being written. In a default, bytes are given as the characters 0 to 255, and
    * logical types do not apply.
@@ -121,7 +121,7 @@ class AvroWriter {
   }
 
   #variableDecimal(value: Json): void {
-    const text = getJsonNumberOrStringText(value);
+    const text = textOfNumberOrString(value);
     const { unscaled, scale } = parseDecimal(text) ?? this.#fail('a number', value);
     this.out.zigzag(scale);
     this.#bytes(encodeTwosComplement(unscaled));
@@ -234,7 +234,7 @@ class AvroWriter {
   #integer(kind: 'int' | 'long', logical: LogicalType | null, value: Json): bigint {
     const time = logical !== null && typeof value === 'string' ? this.#parseLogicalTime(logical, value) : null;
     // Accept an integer in quotes too. Other tools quote large integers so that JavaScript does not round them.
-    const text = getJsonNumberOrStringText(value);
+    const text = textOfNumberOrString(value);
     const integer = time ?? parseInteger(text) ?? this.#fail(describeExpectedValue(logical), value);
     const bits = kind === 'int' ? 32 : 64;
     if (BigInt.asIntN(bits, integer) !== integer) this.#tracker.fail(`${integer} does not fit into ${bits} bits`);
@@ -268,7 +268,7 @@ class AvroWriter {
   }
 
   #decimal(logical: LogicalType & { readonly kind: 'decimal' }, value: Json): bigint {
-    const text = getJsonNumberOrStringText(value);
+    const text = textOfNumberOrString(value);
     const { precision, scale } = logical;
     const decimal = parseDecimal(text) ?? this.#fail('a number', value);
     const unscaled = rescaleDecimal(decimal, scale);

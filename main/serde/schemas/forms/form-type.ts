@@ -4,9 +4,9 @@
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 
 export type InputFormDescription = { readonly words: string } & (
-  | RecordForm
+  | NestedFieldsForm
   | { readonly kind: 'list' | 'map'; readonly items: () => InputFormDescription }
-  | ChoiceForm
+  | TypeChoiceForm
   | { readonly kind: 'enum'; readonly symbols: readonly Json[] }
   | { readonly kind: 'number' | 'truth' | 'null' | 'any' }
   /**
@@ -16,7 +16,7 @@ export type InputFormDescription = { readonly words: string } & (
   | { readonly kind: 'text'; readonly isFree?: boolean }
 );
 
-export type RecordForm = {
+export type NestedFieldsForm = {
   readonly kind: 'record';
   /** Returns the record's fields. They are built on demand, because a record type can contain itself. */
   readonly fields: () => readonly FormField[];
@@ -38,7 +38,7 @@ export type FormField = {
 };
 
 /** A choice between several types, such as a union. */
-export type ChoiceForm = {
+export type TypeChoiceForm = {
   readonly kind: 'choice';
   readonly options: () => readonly InputFormDescription[];
   /**
@@ -131,7 +131,7 @@ export function findFieldValue(value: Json | undefined, { name, alias }: FormFie
 }
 
 /** Returns the members of a JSON object that are not fields of the schema. */
-export function findUnknownMembers(
+export function findUnknownProperties(
   value: JsonObject,
   fields: readonly FormField[],
 ): readonly (readonly [string, Json])[] {

@@ -3,7 +3,7 @@
 import { Validator, type OutputUnit, type Schema, type SchemaDraft } from '@cfworker/json-schema';
 import { errorMessage } from '../../../core/error-message.ts';
 import { printJson, type Json } from '../../json/json-tree.ts';
-import { InvalidSchema, throwInvalidSchemaOnStackOverflow } from '../invalid-schema.ts';
+import { InvalidSchema, withSchemaStackOverflowGuard } from '../invalid-schema.ts';
 import { SchemaValueError, type ValuePath } from '../value-problem.ts';
 import { parseJsonSchemaDocument } from './json-document.ts';
 
@@ -35,7 +35,7 @@ export function detectSchemaDraft(schema: Schema | boolean): SchemaDraft {
  */
 function asInvalidSchema<Result>(run: () => Result): Result {
   try {
-    return throwInvalidSchemaOnStackOverflow(run);
+    return withSchemaStackOverflowGuard(run);
   } catch (error) {
     const [cause = ''] = errorMessage(error).split(/\n|  Absolute URI/);
     throw new InvalidSchema(cause, { cause: error });

@@ -10,7 +10,7 @@ import { DecimalValue, TimeValue } from '../typed-values.ts';
 import type { DecodedObject } from '../value-json.ts';
 import type { MessageType } from './message-types.ts';
 
-export type ConnectTextConverter = {
+export type ProtoMessageTextConverter = {
   readonly kind: 'decimal' | 'date' | 'time';
   readonly fields: readonly string[];
   /** A description of the text format in which a value is entered. */
@@ -31,7 +31,7 @@ function numberFields(fields: Readonly<Record<string, number | bigint>>): Map<st
   return new Map(Object.entries(fields).map(([name, value]) => [name, new JsonNumber(String(value))]));
 }
 
-const decimal: ConnectTextConverter = {
+const decimal: ProtoMessageTextConverter = {
   kind: 'decimal',
   fields: ['value', 'precision', 'scale'],
   words: 'decimal, like 19.99',
@@ -50,7 +50,7 @@ const decimal: ConnectTextConverter = {
   },
 };
 
-const date: ConnectTextConverter = {
+const date: ProtoMessageTextConverter = {
   kind: 'date',
   fields: ['year', 'month', 'day'],
   words: 'date, like 2026-01-31',
@@ -65,7 +65,7 @@ const date: ConnectTextConverter = {
   },
 };
 
-const time: ConnectTextConverter = {
+const time: ProtoMessageTextConverter = {
   kind: 'time',
   fields: ['hours', 'minutes', 'seconds', 'nanos'],
   words: 'time of day, like 12:30:00',
@@ -83,7 +83,7 @@ const time: ConnectTextConverter = {
   },
 };
 
-const byName: ReadonlyMap<string, ConnectTextConverter> = new Map([
+const byName: ReadonlyMap<string, ProtoMessageTextConverter> = new Map([
   ['confluent.type.Decimal', decimal],
   ['google.type.Date', date],
   ['google.type.TimeOfDay', time],
@@ -93,7 +93,7 @@ const byName: ReadonlyMap<string, ConnectTextConverter> = new Map([
  * Returns the text converter for a decimal, date or time message type, or null for any other type. Both the type's name
  * and its field names must match.
  */
-export function findTextConverterForMessageType({ fullName, fields }: MessageType): ConnectTextConverter | null {
+export function findTextConverterForMessageType({ fullName, fields }: MessageType): ProtoMessageTextConverter | null {
   const found = byName.get(fullName);
   if (found === undefined) return null;
   return Array.from(fields.values(), ({ name }) => name).join() === found.fields.join() ? found : null;

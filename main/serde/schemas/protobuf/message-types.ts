@@ -3,7 +3,7 @@
 import { InvalidSchema } from '../invalid-schema.ts';
 import { extractSchemas, withReferenceNamesInErrors } from '../schema-text.ts';
 import {
-  groupToField,
+  proto2GroupToField,
   convertProto2GroupsToMessageTypes,
   optionText,
   scalarTypes,
@@ -204,7 +204,7 @@ export class ProtoMessageTypes {
     const features = resolveFileFeatures(file);
     const declaredIn = (own: Pick<MessageDeclaration, 'fields' | 'groups'>, oneof: string | null): DeclaredField[] => [
       ...own.fields.map((field) => ({ field, scope, features, oneof, isGroup: false })),
-      ...own.groups.map((group) => ({ field: groupToField(group), scope, features, oneof, isGroup: true })),
+      ...own.groups.map((group) => ({ field: proto2GroupToField(group), scope, features, oneof, isGroup: true })),
     ];
     const declared = [...declaredIn(type, null), ...type.oneofs.flatMap((oneof) => declaredIn(oneof, oneof.name))];
     const fields = declared.map((each) => this.#field(each));

@@ -116,7 +116,7 @@ export function parseMapType(type: string): MapType | null {
   return match === null ? null : { key: match[1] ?? '', value: match[2] ?? '' };
 }
 
-export function groupToField({ label, name, number }: GroupDeclaration): FieldDeclaration {
+export function proto2GroupToField({ label, name, number }: GroupDeclaration): FieldDeclaration {
   return { label, type: name, name: name.toLowerCase(), number, options: [] };
 }
 

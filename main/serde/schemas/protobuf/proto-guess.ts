@@ -8,7 +8,7 @@ import type { DecodedObject } from '../value-json.ts';
 
 const depthMax = 100;
 /** The wire types of the two tags that enclose a proto2 group. */
-export const groupWireTypes = { start: 3, end: 4 } as const;
+export const proto2GroupWireTypes = { start: 3, end: 4 } as const;
 
 type Tag = readonly [number: number, wire: number];
 
@@ -24,7 +24,7 @@ function readFields(reader: ByteReader, depth: number, group: number | null = nu
   const result: DecodedObject = new Map();
   while (group !== null || reader.left > 0) {
     const [number, wire] = readTag(reader);
-    if (wire === groupWireTypes.end && number === group) break;
+    if (wire === proto2GroupWireTypes.end && number === group) break;
     const value = readUnknownField(reader, [number, wire], depth);
     const known = result.get(`${number}`);
     result.set(`${number}`, known === undefined ? value : [...asList(known), value]);
@@ -34,7 +34,7 @@ function readFields(reader: ByteReader, depth: number, group: number | null = nu
 
 export function readUnknownField(reader: ByteReader, [number, wire]: Tag, depth = 0): unknown {
   switch (wire) {
-    case groupWireTypes.start:
+    case proto2GroupWireTypes.start:
       if (depth >= depthMax) reader.fail('groups are nested too deeply');
       return readFields(reader, depth + 1, number);
     case 0:

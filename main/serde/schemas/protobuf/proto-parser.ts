@@ -232,7 +232,7 @@ class ProtoParser {
     const number = this.#number();
     const options = this.#optionList();
     tokens.expect(';');
-    return { label, type: fullType, name, number, options: movePseudoOptionsLast(options) };
+    return { label, type: fullType, name, number, options: moveDefaultAndJsonNameLast(options) };
   }
 
   #mapType(): string {
@@ -421,7 +421,7 @@ function itemsOf(value: OptionValue): readonly OptionValue[] {
  * Moves the options `default` and `json_name` to the end of a field's options, because a formatted schema lists them
  * last.
  */
-export function movePseudoOptionsLast(options: readonly ProtoOption[]): readonly ProtoOption[] {
+export function moveDefaultAndJsonNameLast(options: readonly ProtoOption[]): readonly ProtoOption[] {
   const isSpecial = ({ name }: ProtoOption) => name === 'default' || name === 'json_name';
   const special = options.filter(isSpecial).toSorted((a, b) => (a.name < b.name ? -1 : 1));
   return special.length === 0 ? options : [...options.filter((option) => !isSpecial(option)), ...special];

@@ -14,7 +14,7 @@ import {
   type ScalarName,
   type ProtoFieldValueType,
 } from './message-types.ts';
-import { groupWireTypes, readLengthDelimited, readTag, readUnknownField } from './proto-guess.ts';
+import { proto2GroupWireTypes, readLengthDelimited, readTag, readUnknownField } from './proto-guess.ts';
 
 const depthMax = 100;
 const wireNames = ['varint', '8 bytes', 'length and bytes', 'group', 'end of group', '4 bytes'] as const;
@@ -65,7 +65,7 @@ export class ProtoReader {
     const result = isMerged ? earlier : new DecodedProtoMessage(this.#defaultsOf(type));
     while (group !== null || reader.left > 0) {
       const [number, wire] = readTag(reader);
-      if (wire === groupWireTypes.end && number === group) break;
+      if (wire === proto2GroupWireTypes.end && number === group) break;
       const field = type.fields.get(number);
       if (field === undefined) {
         append(result, `unknown ${number}`, readUnknownField(reader, [number, wire]));
@@ -100,7 +100,8 @@ export class ProtoReader {
    * because a registered schema may declare such a group as an ordinary message.
    */
   #single(reader: ByteReader, { number, type }: MessageField, wire: number, earlier?: unknown): unknown {
-    if (type.kind === 'message' && wire === groupWireTypes.start) return this.#message(reader, type, number, earlier);
+    if (type.kind === 'message' && wire === proto2GroupWireTypes.start)
+      return this.#message(reader, type, number, earlier);
     expectWire(reader, type, wire);
     return this.#value(reader, type, earlier);
   }

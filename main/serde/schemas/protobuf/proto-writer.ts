@@ -8,7 +8,7 @@ import { parseProtobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseInteger } from '../decimals.ts';
 import { parseDuration, parseDateTime, nanosecondsPerSecond } from '../date-times.ts';
-import { formatValuePreview, PathTracker, getJsonNumberOrStringText } from '../value-problem.ts';
+import { formatValuePreview, ValuePathTracker, textOfNumberOrString } from '../value-problem.ts';
 import { findTextConverterForMessageType } from './connect-types.ts';
 import {
   type EnumType,
@@ -18,7 +18,7 @@ import {
   type ScalarName,
   type ProtoFieldValueType,
 } from './message-types.ts';
-import { groupWireTypes } from './proto-guess.ts';
+import { proto2GroupWireTypes } from './proto-guess.ts';
 import { hasSpecialJsonForm, scalarOfWrapperType, wireTypeOf } from './proto-reader.ts';
 
 /**
@@ -49,7 +49,7 @@ const [timestampMin, timestampMax] = [-62_135_596_800n, 253_402_300_799n];
 
 class ProtoWriter {
   readonly #types: ProtoMessageTypes;
-  readonly #tracker = new PathTracker();
+  readonly #tracker = new ValuePathTracker();
 
   constructor(types: ProtoMessageTypes) {
     this.#types = types;
@@ -139,9 +139,9 @@ class ProtoWriter {
 
   #single(out: ByteWriter, { number, type, isGroup }: MessageField, value: Json): void {
     if (!isGroup || type.kind !== 'message') return this.#tagged(out, number, type, value);
-    out.varint(number * 8 + groupWireTypes.start);
+    out.varint(number * 8 + proto2GroupWireTypes.start);
     out.bytes(this.message(type, value));
-    out.varint(number * 8 + groupWireTypes.end);
+    out.varint(number * 8 + proto2GroupWireTypes.end);
   }
 
   #isDefault(type: ProtoFieldValueType, value: Json): boolean {
@@ -194,7 +194,7 @@ class ProtoWriter {
    * quotes 64-bit integers.
    */
   #integer(name: ScalarName, value: Json): bigint {
-    const text = getJsonNumberOrStringText(value);
+    const text = textOfNumberOrString(value);
     const integer = parseInteger(text) ?? this.#fail('a whole number', value);
     const [bits = 64, isSigned = true] = integerBits.get(name) ?? [];
     const fits = (isSigned ? BigInt.asIntN(bits, integer) : BigInt.asUintN(bits, integer)) === integer;
@@ -224,7 +224,7 @@ class ProtoWriter {
   #wellKnown(type: MessageType, value: Json): JsonObject | null {
     const connect = findTextConverterForMessageType(type);
     if (connect !== null && !isObject(value)) {
-      const text = getJsonNumberOrStringText(value);
+      const text = textOfNumberOrString(value);
       return connect.write(text) ?? this.#fail(`a ${connect.words},`, value);
     }
     if (!type.fullName.startsWith('google.protobuf.')) return null;

@@ -12,7 +12,7 @@ import type { Api } from '../../protocol/schema.ts';
 import { nodeClock } from '../../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../../runtime/node/node-network.ts';
 import type { ServerTlsSettings } from '../../../runtime/tls.ts';
-import { route } from '../route.ts';
+import { defineRoute } from '../route.ts';
 import type { ConnectionProblem } from '../server-connection.ts';
 import { RpcServer, type ServerLimits } from '../server.ts';
 import { createCertificatePrincipalMapper } from './listener-tls.ts';
@@ -65,7 +65,7 @@ async function start(
       waiting.shift()?.(problem.message);
     },
     routes: [
-      route(heartbeatApi, {}, ({ principal }) => {
+      defineRoute(heartbeatApi, {}, ({ principal }) => {
         principals.push(principal);
         return {};
       }),

@@ -3,12 +3,12 @@ import { gzipSync } from 'node:zlib';
 import type { CompressionType } from '../compression-type.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { RecordsError } from '../errors.ts';
-import { compress, decompress, isCompressionReady, prepareCompression } from './compression.ts';
+import { compress, decompress, isCompressionReady, loadCompressionCodec } from './compression.ts';
 import { getLz4BlockCodec, createPortableLz4BlockCodec } from './lz4-blocks.ts';
 import { xxhash32 } from './xxhash32.ts';
 
 // Load the compression codecs with concurrent calls, as several connections would.
-beforeAll(() => Promise.all([prepareCompression(), prepareCompression(), prepareCompression('zstd')]));
+beforeAll(() => Promise.all([loadCompressionCodec(), loadCompressionCodec(), loadCompressionCodec('zstd')]));
 
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const compressingTypes = types.filter((type) => type !== 'none');

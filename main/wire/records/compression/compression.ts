@@ -4,7 +4,7 @@
 import { errorMessage } from '../../../core/error-message.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import type { CompressionType } from '../compression-type.ts';
-import { invalidRecord, RecordsError } from '../errors.ts';
+import { createInvalidRecordError, RecordsError } from '../errors.ts';
 import { CodecNotLoadedError } from './codec-not-loaded.ts';
 import { gunzip, gzip } from './gzip.ts';
 import { lz4Compress, lz4Decompress } from './lz4.ts';
@@ -21,13 +21,13 @@ export type DecompressOptions = {
   readonly legacyLz4?: boolean;
 };
 
-/** Whether the codec can be used now. Only zstd may first need to be loaded with `prepareCompression`. */
+/** Whether the codec can be used now. Only zstd may first need to be loaded with `loadCompressionCodec`. */
 export function isCompressionReady(type: CompressionType): boolean {
   return type !== 'zstd' || isZstdReady();
 }
 
 /** Loads a codec if necessary. Repeated calls are cheap. */
-export async function prepareCompression(type: CompressionType = 'zstd'): Promise<void> {
+export async function loadCompressionCodec(type: CompressionType = 'zstd'): Promise<void> {
   if (!isCompressionReady(type)) await prepareZstd();
 }
 
@@ -63,7 +63,7 @@ export function decompress(type: CompressionType, source: Buffer, options: Decom
       );
     }
     const detail = errorMessage(cause);
-    throw invalidRecord(`Failed to decompress record stream (${type}): ${detail}`, cause);
+    throw createInvalidRecordError(`Failed to decompress record stream (${type}): ${detail}`, cause);
   }
 }
 

@@ -10,7 +10,7 @@
   import Field from '../../../ui/Field.svelte';
   import Menu, { type MenuItem } from '../../../ui/Menu.svelte';
   import { BrowsingPreferences, type SavedQuery } from './browser-memory.ts';
-  import { filterLabel, isSameQuery, startPositionLabel, withoutSelectedMessage } from './query-history.ts';
+  import { formatFilterLabel, isSameQuery, startPositionLabel, withoutSelectedMessage } from './query-history.ts';
 
   const { topic }: { topic: string } = $props();
   const { router, clusterPreferences, notices } = getPage();
@@ -51,7 +51,7 @@
         label: 'Save this query…',
         blocked: router.isChosen('where') ? null : 'apply or remove the link’s filter first',
         run() {
-          name = filterLabel(current);
+          name = formatFilterLabel(current);
           isSaving = true;
         },
       },
@@ -64,7 +64,7 @@
     }
     return [
       saved.map((one) => entry(one.name, one.query, Bookmark)),
-      recent.map((query) => entry(filterLabel(query), query, History)),
+      recent.map((query) => entry(formatFilterLabel(query), query, History)),
       commands,
     ]
       .filter((group) => group.length > 0)

@@ -7,7 +7,7 @@
   import { getModel, getPage } from '../../../state/context.ts';
   import { plural } from '../../../text/format.ts';
   import ColoredText from '../../../ui/ColoredText.svelte';
-  import { scrollTopToRevealRow, visibleRowWindow } from '../../../ui/window-of-rows.ts';
+  import { computeScrollTopForRow, visibleRowWindow } from '../../../ui/window-of-rows.ts';
   import { searchTopics } from './topic-search.ts';
 
   type Props = { topic: string; favorites: ReadonlySet<string>; onchoose: (topic: string) => void };
@@ -38,7 +38,7 @@
 
   function activate(index: number): void {
     active = Math.max(0, Math.min(found.length - 1, index));
-    const top = scrollTopToRevealRow(active, scrollTop, listHeight, rowHeight, 0);
+    const top = computeScrollTopForRow(active, scrollTop, listHeight, rowHeight, 0);
     if (top === null) return;
     scrollTop = top;
     void tick().then(() => list?.scrollTo({ top }));

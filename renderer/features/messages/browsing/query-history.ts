@@ -36,7 +36,7 @@ export function withRecentQuery(recent: readonly RouteQuery[], query: RouteQuery
 }
 
 /** Describes the filters in one line. Returns an empty string if there are none. */
-export function filterLabel({ text, where }: RouteQuery): string {
+export function formatFilterLabel({ text, where }: RouteQuery): string {
   const label = [text && `“${text}”`, where].filter(Boolean).join(' and ');
   return label.length > labelLengthMax ? `${label.slice(0, labelLengthMax - 1)}…` : label;
 }

@@ -4,7 +4,7 @@ import { compareNames } from '../../../text/name-order.ts';
 
 type Topic = { readonly topic: string; readonly internal: boolean };
 
-export type TopicSearch = {
+export type TopicSearchOptions = {
   readonly text: string;
   readonly favorites: ReadonlySet<string>;
   readonly current: string;
@@ -18,7 +18,7 @@ export type TopicSearch = {
  * Internal topics are listed if `showInternal` is set or the search contains "__". The current topic and favorites are
  * never hidden for being internal.
  */
-export function searchTopics(topics: readonly Topic[], search: TopicSearch): readonly string[] {
+export function searchTopics(topics: readonly Topic[], search: TopicSearchOptions): readonly string[] {
   const { favorites, current, showInternal } = search;
   const text = search.text.trim().toLowerCase();
   const words = text.split(/\s+/);

@@ -1,7 +1,7 @@
 // Checks the schema ids in the batches of an import, as `highwater produce` does.
 
 import type { EngineTransport } from '../../../../main/contract/contract.ts';
-import { listSubjects, SchemaIdCheck } from '../../../../main/contract/schema-id-check.ts';
+import { listSubjects, RecordSchemaIdValidator } from '../../../../main/contract/schema-id-check.ts';
 import { decodeBase64 } from '../../../../main/core/bytes.ts';
 import type { ImportBatch } from '../../../../main/serde/import/import-job.ts';
 import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
@@ -12,15 +12,15 @@ import { formatCount } from '../../../text/format.ts';
  * Returns a function that checks the schema ids in a batch. The function resolves to an error message, or to null if
  * the batch may be written.
  */
-export function createBatchSchemaCheck(
+export function createSchemaIdChecker(
   bridge: EngineTransport,
   topic: string,
 ): (batch: ImportBatch) => Promise<string | null> {
-  let check: SchemaIdCheck | null = null;
+  let check: RecordSchemaIdValidator | null = null;
   return async ({ records, lines, framed }) => {
     if (framed.size === 0) return null;
     try {
-      check ??= new SchemaIdCheck(bridge.request, topic, await listSubjects(bridge.request));
+      check ??= new RecordSchemaIdValidator(bridge.request, topic, await listSubjects(bridge.request));
       for (const [at, record] of unpackRecords(decodeBase64(records)).entries()) {
         const decoded = framed.get(at);
         if (decoded === undefined) continue;

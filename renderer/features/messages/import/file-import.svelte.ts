@@ -2,7 +2,7 @@
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import type { EngineTransport } from '../../../../main/contract/contract.ts';
-import type { RecordProduceResult } from '../../../../main/contract/endpoints/messages.ts';
+import type { PerRecordProduceResult } from '../../../../main/contract/endpoints/messages.ts';
 import { decodeBase64 } from '../../../../main/core/bytes.ts';
 import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
 import {
@@ -11,7 +11,7 @@ import {
   type ImportBatch,
   type PreviewRecord,
 } from '../../../../main/serde/import/import-job.ts';
-import { createBatchSchemaCheck } from './batch-schema-check.ts';
+import { createSchemaIdChecker } from './batch-schema-check.ts';
 import type { ImportWorkerResponse, ImportWorkerRequest } from './import-worker.ts';
 import type { FileImportChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
 import {
@@ -54,7 +54,7 @@ export class FileImport {
   /** The number of records whose write outcome is unknown, for example after a timeout. */
   unconfirmed = $state(0);
   /** The produce result of each record in the preview table, by the record's index in the file. */
-  outcomes = $state.raw<ReadonlyMap<number, RecordProduceResult>>(new Map());
+  outcomes = $state.raw<ReadonlyMap<number, PerRecordProduceResult>>(new Map());
   /**
    * Extra table rows that show the errors of failed records outside the preview. At most `refusedShownMax` are kept.
    */
@@ -114,7 +114,7 @@ export class FileImport {
     const plan = { begin: this.#resumeIndex, limits: batchLimitsForRate(rate), partitionCount };
     const job = ++this.#job;
     const startedMs = performance.now();
-    const checkSchemas = this.schemaProblem === null ? createBatchSchemaCheck(bridge, topic) : null;
+    const checkSchemas = this.schemaProblem === null ? createSchemaIdChecker(bridge, topic) : null;
     let sent = 0;
     try {
       let nextBatch = this.#next({ kind: 'write', job, source, view: found.view, plan });
@@ -170,7 +170,7 @@ export class FileImport {
     { records, indexes, lines }: ImportBatch,
     { written, refused, unconfirmed, told }: BatchOutcome,
   ): void {
-    const outcomes = new Map<number, RecordProduceResult>();
+    const outcomes = new Map<number, PerRecordProduceResult>();
     const rest: { readonly at: number; readonly index: number }[] = [];
     for (const { index: at, result } of told) {
       const index = indexes[at];

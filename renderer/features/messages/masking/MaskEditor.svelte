@@ -4,7 +4,7 @@
   import { encodeHex } from '../../../../main/core/bytes.ts';
   import {
     findMaskRulesProblem,
-    maskSecretLengthMin,
+    maskingSecretLengthMin,
     type MaskingSettings,
     type MaskRules,
   } from '../../../../main/serde/masking/mask-rules.ts';
@@ -47,7 +47,7 @@
     return { mode, paths: [...new Set(lines.filter((line) => line !== ''))] };
   });
   const rulesProblem = $derived(rules && findMaskRulesProblem(rules));
-  const isSecretShort = $derived(typedSecret !== '' && typedSecret.length < maskSecretLengthMin);
+  const isSecretShort = $derived(typedSecret !== '' && typedSecret.length < maskingSecretLengthMin);
   $effect(() => {
     const masking = rules && { rules, secret: typedSecret || randomSecret };
     onchange(masking, rules === null || (rulesProblem === null && !isSecretShort));
@@ -84,7 +84,7 @@
       <Field
         label="Secret"
         hint="never saved"
-        error={isSecretShort ? `Use at least ${maskSecretLengthMin} characters.` : null}
+        error={isSecretShort ? `Use at least ${maskingSecretLengthMin} characters.` : null}
       >
         {#snippet control(props)}
           <input {...props} type="password" autocomplete="off" placeholder="random" bind:value={typedSecret} />

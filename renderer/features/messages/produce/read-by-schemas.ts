@@ -1,7 +1,7 @@
 // Prepares an existing record for the produce form, by decoding its key and value to JSON with their schemas. An
 // unedited key or value keeps its original bytes.
 
-import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
+import type { SchemaForDecoding } from '../../../../main/contract/endpoints/schemas.ts';
 import {
   schemaGuidFromHeader,
   schemaHeaderNames,
@@ -10,10 +10,15 @@ import {
 import { schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';
-import { type HeaderDraft, type KeyOrValueDraft, type RecordDraft, decodeDraftWithSchema } from '../record-draft.ts';
+import {
+  type HeaderDraft,
+  type KeyOrValueDraft,
+  type RecordDraft,
+  decodeKeyOrValueWithSchema,
+} from '../record-draft.ts';
 import { SchemaCodec } from './schema-writer.ts';
 
-type FindSchema = (part: 'key' | 'value', reference: SchemaIdOrGuid) => Promise<SchemaForReading | null>;
+type FindSchema = (part: 'key' | 'value', reference: SchemaIdOrGuid) => Promise<SchemaForDecoding | null>;
 
 /**
  * Decodes a record's key and value to JSON that can be edited in the produce form.
@@ -55,7 +60,7 @@ async function readPart(
   if (naming !== null && guid !== null) {
     const schema = await findSchema(name, guid);
     const writer = schema && (await loadWriterOrNull(() => SchemaCodec.load({ ...schema, guid })));
-    const read = writer === null ? part : decodeDraftWithSchema(part, writer, naming);
+    const read = writer === null ? part : decodeKeyOrValueWithSchema(part, writer, naming);
     return read === part ? unread : { part: read, header };
   }
   const id = schemaIdOf(part.given.bytes);
@@ -63,12 +68,12 @@ async function readPart(
   // decode the whole payload, because its first bytes may only look like a prefix.
   for (const load of own === null ? [] : [id, null].map((one) => () => SchemaCodec.loadSaved(own, one))) {
     const writer = await loadWriterOrNull(load);
-    const read = writer === null ? part : decodeDraftWithSchema(part, writer);
+    const read = writer === null ? part : decodeKeyOrValueWithSchema(part, writer);
     if (read !== part) return { part: read, header: null };
   }
   const schema = id === null ? null : await findSchema(name, id);
   const writer = schema && (await loadWriterOrNull(() => SchemaCodec.load(schema)));
-  return writer === null ? unread : { part: decodeDraftWithSchema(part, writer), header: null };
+  return writer === null ? unread : { part: decodeKeyOrValueWithSchema(part, writer), header: null };
 }
 
 /** Returns null if the schema is invalid or unsupported. */

@@ -7,18 +7,18 @@ import {
   buildRecordHeaders,
   encodeKeyOrValue,
   type RecordDraft,
-  decodeDraftWithSchema,
+  decodeKeyOrValueWithSchema,
 } from '../record-draft.ts';
 import { decodeRecordToDraft } from './read-by-schemas.ts';
-import { SchemaCodec, type Schema } from './schema-writer.ts';
+import { SchemaCodec, type SchemaForCodec } from './schema-writer.ts';
 
 const place = { subject: 'orders-value', version: 2, id: 258 };
-const avro: Schema = {
+const avro: SchemaForCodec = {
   ...place,
   kind: 'AVRO',
   text: '{"type":"record","name":"R","fields":[{"name":"a","type":"long"},{"name":"b","type":["null","string"]}]}',
 };
-const proto: Schema = {
+const proto: SchemaForCodec = {
   ...place,
   kind: 'PROTOBUF',
   text: 'syntax = "proto3"; package s; message A { int32 n = 1; }\nmessage B { string s = 1; }',
@@ -34,7 +34,7 @@ const hexOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toS
 test('shows Avro bytes as JSON, and encodes them again only after an edit', async () => {
   const schema = await SchemaCodec.load(avro);
   const bytes = Uint8Array.from(Buffer.from('00000001020a020278', 'hex'));
-  const part = decodeDraftWithSchema(createKeyOrValueDraft(bytes, false), schema);
+  const part = decodeKeyOrValueWithSchema(createKeyOrValueDraft(bytes, false), schema);
   expect(JSON.parse(part.text)).toEqual({ a: 5, b: 'x' });
   expect(encodeKeyOrValueBytes(part)).toBe(bytes);
   part.text = '{"a": 6}';
@@ -45,7 +45,7 @@ test('keeps the union branch of an edited record when another branch has the sam
   const record = (name: string) => ({ type: 'record', name, fields: [{ name: 'id', type: ['null', 'long'] }] });
   const text = JSON.stringify([record('Placed'), record('Cancelled')]);
   const schema = await SchemaCodec.load({ ...place, kind: 'AVRO', text });
-  const edited = (hex: string) => decodeDraftWithSchema(createKeyOrValueDraft(bytesOf(hex), false), schema);
+  const edited = (hex: string) => decodeKeyOrValueWithSchema(createKeyOrValueDraft(bytesOf(hex), false), schema);
   expect(JSON.parse(edited('000000010200020a').text)).toEqual({ Placed: { id: { long: 5 } } });
   const cancelled = edited('000000010202020a');
   expect(JSON.parse(cancelled.text)).toEqual({ Cancelled: { id: { long: 5 } } });
@@ -114,7 +114,7 @@ test('a value is sent unchanged, with its schema header, if the registry does no
 
 test('decodes a Protobuf payload without message indexes (written by kafkajs) as the first message type', async () => {
   const bytes = bytesOf('00000001020805');
-  const part = decodeDraftWithSchema(createKeyOrValueDraft(bytes, false), await SchemaCodec.load(proto));
+  const part = decodeKeyOrValueWithSchema(createKeyOrValueDraft(bytes, false), await SchemaCodec.load(proto));
   expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: 's.A' });
   expect(encodeKeyOrValueBytes(part)).toBe(bytes);
 });

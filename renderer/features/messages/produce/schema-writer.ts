@@ -1,7 +1,7 @@
 // Converts between the JSON in the produce form and bytes, using an Avro, Protobuf or JSON schema. The encoding modules
 // are loaded lazily, when the first schema is chosen.
 
-import type { SchemaForReading, SchemaForWriting } from '../../../../main/contract/endpoints/schemas.ts';
+import type { SchemaForDecoding, SchemaForEncoding } from '../../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import { findJsonValueTextRange, indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
 import type { RandomSource } from '../../../../main/serde/generator/field-values.ts';
@@ -19,14 +19,14 @@ import {
 } from '../../../../main/serde/decoders/schema-decoders.ts';
 
 /** `id` is null for a saved schema that has no registry id. */
-export type Schema = Omit<SchemaForReading, 'id'> &
-  Partial<Pick<SchemaForWriting, 'guid' | 'fields'>> & {
+export type SchemaForCodec = Omit<SchemaForDecoding, 'id'> &
+  Partial<Pick<SchemaForEncoding, 'guid' | 'fields'>> & {
     readonly id: number | null;
     readonly isMainFirst?: boolean;
     /** The message type selected for a saved Protobuf schema. */
     readonly message?: string | null;
   };
-export type SchemaField = SchemaForWriting['fields'][number];
+export type SchemaField = SchemaForEncoding['fields'][number];
 /** How a message identifies its schema: with a payload prefix (`bytes`) or a header. */
 export type SchemaIdLocation = 'bytes' | 'header';
 export type EncodedKeyOrValue = { readonly bytes: Uint8Array | null; readonly header: Uint8Array | null };
@@ -46,18 +46,18 @@ type Modules = {
 };
 
 export class SchemaCodec {
-  readonly schema: Schema;
+  readonly schema: SchemaForCodec;
   readonly #modules: Modules;
   readonly #writer: MessageWriter;
 
-  private constructor(schema: Schema, modules: Modules) {
+  private constructor(schema: SchemaForCodec, modules: Modules) {
     this.schema = schema;
     this.#modules = modules;
     this.#writer = modules.writing.createMessageWriter(schema);
   }
 
   /** Creates a codec for a schema. Throws InvalidSchema if the schema cannot be used. */
-  static async load(schema: Schema): Promise<SchemaCodec> {
+  static async load(schema: SchemaForCodec): Promise<SchemaCodec> {
     const [writing, framing, generating, forms] = await Promise.all([
       import('../../../../main/serde/schemas/message-writer.ts'),
       import('../../../../main/serde/schemas/framing.ts'),

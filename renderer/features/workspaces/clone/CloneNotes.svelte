@@ -1,13 +1,13 @@
 <!-- Lists the ways in which a clone differs from its source. Long lists of names are collapsed. -->
 <script lang="ts">
-  import { headingsByCloneNoteKind, describeCloneNote } from '../../../../main/contract/clone-text.ts';
-  import type { CloneDeviation } from '../../../../main/contract/clone-views.ts';
+  import { cloneDifferenceHeadings, describeCloneDifference } from '../../../../main/contract/clone-text.ts';
+  import type { CloneDifference } from '../../../../main/contract/clone-views.ts';
 
-  const { notes }: { notes: readonly CloneDeviation[] } = $props();
+  const { notes }: { notes: readonly CloneDifference[] } = $props();
   const shownSubjects = 5;
 </script>
 
-{#each Object.entries(headingsByCloneNoteKind) as [kind, heading] (kind)}
+{#each Object.entries(cloneDifferenceHeadings) as [kind, heading] (kind)}
   {@const some = notes.filter((note) => note.kind === kind)}
   {#if some.length > 0}
     <div class="notes wide">
@@ -17,10 +17,10 @@
           <li>
             {#if note.subjects.length > shownSubjects}
               <details>
-                <summary>{describeCloneNote(note, shownSubjects)}</summary>
+                <summary>{describeCloneDifference(note, shownSubjects)}</summary>
                 {note.subjects.slice(shownSubjects).join(', ')}
               </details>
-            {:else}{describeCloneNote(note)}{/if}
+            {:else}{describeCloneDifference(note)}{/if}
           </li>
         {/each}
       </ul>

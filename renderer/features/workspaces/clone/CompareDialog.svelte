@@ -1,6 +1,6 @@
 <!-- Lists the differences between two running clusters. -->
 <script lang="ts">
-  import { describeComparison, describeCloneNote } from '../../../../main/contract/clone-text.ts';
+  import { describeComparison, describeCloneDifference } from '../../../../main/contract/clone-text.ts';
   import type { ClusterComparison, ClusterDifference } from '../../../../main/contract/comparison-views.ts';
   import type { WorkspaceView } from '../../../../main/contract/workspace-views.ts';
   import { getPage } from '../../../state/context.ts';
@@ -76,7 +76,7 @@
     {#if result !== null}
       <p class="wide" role="status">{describeComparison(result)}</p>
       {#each result.notCompared as gap, index (index)}
-        <FormWarning>Not read from {result[gap.cluster]}. {describeCloneNote(gap)}</FormWarning>
+        <FormWarning>Not read from {result[gap.cluster]}. {describeCloneDifference(gap)}</FormWarning>
       {/each}
       {#if result.differences.length > 0}
         <div class="wide differences">

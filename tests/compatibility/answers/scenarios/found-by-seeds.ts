@@ -103,7 +103,7 @@ const brokers: RequestScenario = {
 };
 
 /** A scenario that must run before all others, while no group exists. It deletes its topic afterwards. */
-export const beforeAnyGroupExistsScenario: RequestScenario = {
+export const noGroupsScenario: RequestScenario = {
   name: 'Found by seeds: before any group',
   async run(side) {
     await side.createTopic('early');

@@ -2,7 +2,7 @@
 // same order, apart from the topic ids, which each cluster assigns itself.
 
 import { pickRandom } from '../../../fuzz/fuzz-target.ts';
-import { generateRandomStruct, type KnownFieldValues } from '../../../fuzz/schema-values.ts';
+import { generateRandomStruct, type RealisticFieldValues } from '../../../fuzz/schema-values.ts';
 import { listKafkaAdvertisedVersions, ApiKey } from '../../../../main/wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-producer-id.ts';
@@ -59,7 +59,7 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
         const version = least + random.below(versions.max - least + 1);
         // Realistic field values for the request generator, such as the name and id of an existing topic.
-        const knownValues: KnownFieldValues = {
+        const knownValues: RealisticFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
           blobs: [buildSmallBatch()],

@@ -8,11 +8,11 @@ import { clusterAuthorizationScenarios } from './cluster-guests.ts';
 import { clusterScenarios } from './cluster.ts';
 import { configScenarios } from './configs.ts';
 import { controllerScenarios } from './controller.ts';
-import { beforeAnyGroupExistsScenario, randomRequestRegressionScenarios } from './found-by-seeds.ts';
+import { noGroupsScenario, randomRequestRegressionScenarios } from './found-by-seeds.ts';
 import { resourceAuthorizationScenarios } from './guests.ts';
 import { nonClassicGroupScenarios } from './newer-groups.ts';
 import { offsetScenarios } from './offsets.ts';
-import { produceScenarios } from './produce.ts';
+import { produceRequestScenarios } from './produce.ts';
 import { partitionReadScenarios } from './reading.ts';
 import { reconciliationScenarios } from './reconciliation.ts';
 import { shareFetchScenarios } from './sharing.ts';
@@ -23,9 +23,9 @@ import { transactionScenarios } from './transactions.ts';
 import { malformedFrameScenarios } from './wire.ts';
 
 export const scenarios: readonly RequestScenario[] = [
-  beforeAnyGroupExistsScenario,
+  noGroupsScenario,
   ...malformedFrameScenarios,
-  ...produceScenarios,
+  ...produceRequestScenarios,
   ...partitionReadScenarios,
   ...topicScenarios,
   ...classicGroupScenarios,

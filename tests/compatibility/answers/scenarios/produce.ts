@@ -262,4 +262,4 @@ const contents: RequestScenario = {
   },
 };
 
-export const produceScenarios: readonly RequestScenario[] = [refusals, settings, sequences, contents];
+export const produceRequestScenarios: readonly RequestScenario[] = [refusals, settings, sequences, contents];

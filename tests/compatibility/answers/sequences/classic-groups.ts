@@ -10,7 +10,7 @@ import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { ErrorCode, errorName } from '../../../../main/wire/protocol/errors.ts';
-import { defineSequence, type RandomRequestSequence } from './walk.ts';
+import { defineRandomRequestSequence, type RandomRequestSequence } from './walk.ts';
 
 type Member = {
   readonly name: string;
@@ -299,7 +299,7 @@ class Group {
   }
 }
 
-export const classicGroupSequence = defineSequence('Classic groups', async (walk) => {
+export const classicGroupRequestSequence = defineRandomRequestSequence('Classic groups', async (walk) => {
   await walk.side.createTopic(walk.mark);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, walk.mark);

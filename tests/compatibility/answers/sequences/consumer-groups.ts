@@ -14,7 +14,7 @@ import { createPartitionsApi } from '../../../../main/wire/protocol/messages/cre
 import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
-import { defineSequence, type RandomRequestSequence } from './walk.ts';
+import { defineRandomRequestSequence, type RandomRequestSequence } from './walk.ts';
 
 type Member = {
   readonly name: string;
@@ -235,7 +235,7 @@ class Group {
   }
 }
 
-export const consumerGroupSequence = defineSequence('Consumer groups', async (walk) => {
+export const consumerGroupRequestSequence = defineRandomRequestSequence('Consumer groups', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark, initialPartitionCount);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);

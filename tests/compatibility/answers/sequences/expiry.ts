@@ -12,13 +12,13 @@ import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-f
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import type { ScenarioClient } from '../side.ts';
-import { defineSequence, type RandomRequestSequence } from './walk.ts';
+import { defineRandomRequestSequence, type RandomRequestSequence } from './walk.ts';
 
 const briefMs = 1000;
 /** The time to wait for offsets to expire: the broker's offset retention of one minute, plus a margin. */
 const expiryWaitMs = 64_000;
 
-export const offsetExpiryRequestSequence = defineSequence(
+export const offsetExpiryRequestSequence = defineRandomRequestSequence(
   'Expiring offsets',
   async (walk) => {
     const { side, mark } = walk;

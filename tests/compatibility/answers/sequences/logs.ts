@@ -14,7 +14,7 @@ import { offsetForLeaderEpochApi } from '../../../../main/wire/protocol/messages
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
 import { iterateBatches } from '../../../../main/wire/records/record-batch.ts';
-import { prepareCompression } from '../../../../main/wire/records/compression/compression.ts';
+import { loadCompressionCodec } from '../../../../main/wire/records/compression/compression.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { pastTimestampMs } from '../scenarios/records.ts';
 import { initProducer, untilMarkersWritten, type TransactionalProducerIdentity } from '../scenarios/transactions.ts';
@@ -22,11 +22,11 @@ import type { ScenarioClient } from '../side.ts';
 import {
   readLogAsLines,
   describeBatch,
-  recordLogContentsForComparison,
-  recordActiveProducersForComparison,
+  saveLogContentsForComparison,
+  saveActiveProducersForComparison,
   type PartitionRef,
 } from './reading.ts';
-import { defineSequence, type RandomRequestSequence } from './walk.ts';
+import { defineRandomRequestSequence, type RandomRequestSequence } from './walk.ts';
 
 const hourMs = 3_600_000;
 
@@ -208,9 +208,9 @@ class Log {
   }
 
   async recordState(): Promise<void> {
-    await recordLogContentsForComparison(this.#walk.side, this.#walk.stepName('what it holds'), this.#partitionRef);
+    await saveLogContentsForComparison(this.#walk.side, this.#walk.stepName('what it holds'), this.#partitionRef);
     const asked = { topics: [{ name: this.#partitionRef.name, partitionIndexes: [0] }] };
-    await recordActiveProducersForComparison(this.#walk.side, this.#walk.stepName('who writes'), asked);
+    await saveActiveProducersForComparison(this.#walk.side, this.#walk.stepName('who writes'), asked);
   }
 
   /** Compacts every segment except the active one, which holds only the last record. */
@@ -266,9 +266,9 @@ async function untilConfigsApplied(
   await pause(100);
 }
 
-export const partitionRequestSequence = defineSequence('Logs', async (walk) => {
+export const partitionRequestSequence = defineRandomRequestSequence('Logs', async (walk) => {
   const { side } = walk;
-  await prepareCompression('zstd');
+  await loadCompressionCodec('zstd');
   // Prevent compaction until `log.compact()` is called at the end of the test.
   const topicId = await side.createTopic(walk.mark, 1, { 'min.compaction.lag.ms': String(2n ** 63n - 1n) });
   const transactional = await initProducer(side, walk.mark);

@@ -7,7 +7,7 @@ import { fetchApi } from '../../../../main/wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { buildSmallBatch } from '../scenarios/records.ts';
-import { defineSequence } from './walk.ts';
+import { defineRandomRequestSequence } from './walk.ts';
 
 type Entity = readonly (readonly [entityType: string, entityName: string | null])[];
 
@@ -43,7 +43,7 @@ const rates = [1e12, 2000] as const;
 const valueBytes = 30_000;
 const keys = ['producer_byte_rate', 'consumer_byte_rate'] as const;
 
-export const quotaSequence = defineSequence('Quotas', async (walk) => {
+export const quotaRequestSequence = defineRandomRequestSequence('Quotas', async (walk) => {
   const { side, mark } = walk;
   const topicId = await side.createTopic(mark);
   const set = async (): Promise<void> => {

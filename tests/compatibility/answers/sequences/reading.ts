@@ -18,7 +18,7 @@ const committedOnly = 1;
  * Records the log's contents, its start and end offsets, and its read_committed view as the result of one scenario
  * step.
  */
-export async function recordLogContentsForComparison(
+export async function saveLogContentsForComparison(
   side: ScenarioClient,
   step: string,
   place: PartitionRef,
@@ -32,7 +32,7 @@ export async function recordLogContentsForComparison(
  * Saves the partition's active producers as a step result, without their ids and timestamps, which differ between
  * clusters.
  */
-export async function recordActiveProducersForComparison(
+export async function saveActiveProducersForComparison(
   side: ScenarioClient,
   step: string,
   asked: { readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] },

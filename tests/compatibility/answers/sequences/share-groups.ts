@@ -11,7 +11,7 @@ import { shareFetchApi } from '../../../../main/wire/protocol/messages/share-fet
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { buildSmallBatch } from '../scenarios/records.ts';
-import { defineSequence, type RandomRequestSequence } from './walk.ts';
+import { defineRandomRequestSequence, type RandomRequestSequence } from './walk.ts';
 
 const accept = 1;
 const release = 2;
@@ -220,7 +220,7 @@ class Group {
 const formatAcknowledgements = (rows: Rows): string =>
   rows.map((row) => ` (${row.firstOffset}–${row.lastOffset}: ${row.acknowledgeTypes.join()})`).join('');
 
-export const shareGroupRequestSequence = defineSequence('Share groups', async (walk) => {
+export const shareGroupRequestSequence = defineRandomRequestSequence('Share groups', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);

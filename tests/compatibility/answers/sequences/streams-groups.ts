@@ -10,7 +10,7 @@ import {
   type StreamsGroupHeartbeatRequest,
 } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Encodable } from '../../../../main/wire/protocol/schema.ts';
-import { defineSequence, type RandomRequestSequence } from './walk.ts';
+import { defineRandomRequestSequence, type RandomRequestSequence } from './walk.ts';
 
 type Tasks = readonly { readonly subtopologyId: string; readonly partitions: readonly number[] }[];
 type Member = {
@@ -175,7 +175,7 @@ class Group {
   }
 }
 
-export const streamsGroupRequestSequence = defineSequence('Streams groups', async (walk) => {
+export const streamsGroupRequestSequence = defineRandomRequestSequence('Streams groups', async (walk) => {
   await walk.side.createTopic(walk.mark, 6);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk);

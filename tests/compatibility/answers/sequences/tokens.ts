@@ -8,7 +8,7 @@ import { expireDelegationTokenApi } from '../../../../main/wire/protocol/message
 import { renewDelegationTokenApi } from '../../../../main/wire/protocol/messages/renew-delegation-token.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { guestCredentials } from '../settings.ts';
-import { defineSequence } from './walk.ts';
+import { defineRandomRequestSequence } from './walk.ts';
 
 type Token = { readonly name: string; readonly tokenId: string; readonly hmac: Buffer };
 
@@ -20,7 +20,7 @@ const briefMs = 2000;
 const fromNow = (timeMs: number): number | string =>
   timeMs < Date.now() + 10_000 ? 'over' : Math.ceil((timeMs - Date.now()) / 120_000) * 2;
 
-export const delegationTokenRequestSequence = defineSequence(
+export const delegationTokenRequestSequence = defineRandomRequestSequence(
   'Delegation tokens',
   async (walk) => {
     const { side } = walk;

@@ -16,8 +16,8 @@ import { writeTxnMarkersApi } from '../../../../main/wire/protocol/messages/writ
 import { createStableGroup } from '../scenarios/classic-groups.ts';
 import { buildSmallBatch } from '../scenarios/records.ts';
 import { untilMarkersWritten } from '../scenarios/transactions.ts';
-import { recordLogContentsForComparison, recordActiveProducersForComparison } from './reading.ts';
-import { defineSequence, type RandomRequestSequence } from './walk.ts';
+import { saveLogContentsForComparison, saveActiveProducersForComparison } from './reading.ts';
+import { defineRandomRequestSequence, type RandomRequestSequence } from './walk.ts';
 
 type Producer = {
   readonly name: string;
@@ -205,10 +205,10 @@ class Producers {
     await this.settled();
     for (const partition of partitions) {
       const place = { name: this.#topic, topicId: this.#topicId, partition };
-      await recordLogContentsForComparison(side, this.#walk.stepName(`what ${partition} holds`), place);
+      await saveLogContentsForComparison(side, this.#walk.stepName(`what ${partition} holds`), place);
     }
     const asked = { topics: [{ name: this.#topic, partitionIndexes: partitions }] };
-    await recordActiveProducersForComparison(side, this.#walk.stepName('who writes'), asked);
+    await saveActiveProducersForComparison(side, this.#walk.stepName('who writes'), asked);
     await side.ask(this.#walk.stepName('transactions'), describeTransactionsApi, 0, { transactionalIds: this.#ids });
     for (const requireStable of [false, true]) {
       const groups = [{ groupId: this.#group, topics: null }];
@@ -231,7 +231,7 @@ class Producers {
   }
 }
 
-export const transactionRequestSequence = defineSequence('Transactions', async (walk) => {
+export const transactionRequestSequence = defineRandomRequestSequence('Transactions', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark, partitions.length);
   await createStableGroup(walk.side, `${walk.mark}-warm`);
   await walk.side.coordinator(walk.mark, 1);

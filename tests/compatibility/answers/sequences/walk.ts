@@ -54,7 +54,7 @@ export type SeededScenarioFactory = (seed: number) => RequestScenario;
  * Defines a test that sends a seeded, random sequence of requests. By default it runs on one node with short timeouts
  * (see settings.ts).
  */
-export function defineSequence(
+export function defineRandomRequestSequence(
   name: string,
   run: (walk: RandomRequestSequence) => Promise<void>,
   place: ClusterSetup = 'one node in a hurry',

@@ -24,7 +24,7 @@ const updateCount = 1_000_000;
 const patienceMs = 180_000;
 const broker = 1;
 
-export const compactionProgram: ThirdPartyProgram = {
+export const compactionTestProgram: ThirdPartyProgram = {
   name: 'compaction',
   prepare: async (setting: InstallOptions) => {
     await requireJava();

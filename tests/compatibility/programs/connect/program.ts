@@ -18,7 +18,7 @@ import {
 const linesEach = 500;
 const patienceMs = 120_000;
 
-export const connectProgram: ThirdPartyProgram = {
+export const kafkaConnectProgram: ThirdPartyProgram = {
   name: 'connect',
   prepare: async (setting: InstallOptions) => {
     await requireJava();

@@ -10,7 +10,7 @@ import { createGroupProtocolMigrationCase } from './migration.ts';
 import { createShareConsumerCase } from './share.ts';
 import { createKafkaStreamsCases } from './streams.ts';
 
-export const javaClientsProgram: ThirdPartyProgram = {
+export const javaClientTestProgram: ThirdPartyProgram = {
   name: 'java-programs',
   prepare: async (setting: InstallOptions) => {
     await requireJava();

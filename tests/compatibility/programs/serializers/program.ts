@@ -27,7 +27,7 @@ const versions = {
  */
 type Serializer = { readonly name: string; readonly formats: readonly string[] } & Command;
 
-export const serializersProgram: ThirdPartyProgram = {
+export const serializerTestProgram: ThirdPartyProgram = {
   name: 'serializers',
   prepare: async (setting) => {
     const all = [await preparePython(setting), await prepareNode(setting, 'confluent')];

@@ -44,7 +44,7 @@ export function createGroupCliTestCases(tools: KafkaCliTools): readonly ProgramT
         const members = await ok('consumer-groups', '--describe --group readers --members --verbose');
         const list = keepMatchingLines(await ok('consumer-groups', '--list --state --type'), /^(?:GROUP|readers )/);
         const all = keepMatchingLines(await ok('groups', '--list'), /^(?:GROUP|readers )/);
-        return [sortedRows(described), maskCoordinator(state), members, list, all].join('\n');
+        return [sortedRows(described), maskCoordinatorInOutput(state), members, list, all].join('\n');
       },
     },
     { name: 'consumer groups: reset in every way', run: () => resets(tools) },
@@ -162,7 +162,9 @@ async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consum
   const consumer = tools.start('console-consumer', `--topic timed --group ${group} --from-beginning ${command}`);
   try {
     await pollUntil(`${group} to be stable`, 60_000, async () =>
-      / Stable 1$/m.test(maskCoordinator(await tools.any('consumer-groups', `--describe --group ${group} --state`)))
+      / Stable 1$/m.test(
+        maskCoordinatorInOutput(await tools.any('consumer-groups', `--describe --group ${group} --state`)),
+      )
         ? true
         : null,
     );
@@ -184,7 +186,7 @@ async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consum
     expectMatch(remove, /GroupNotEmptyException/);
     const deleteOffsets = await tools.any('consumer-groups', `--delete-offsets --group ${group} --topic timed`);
     expectMatch(deleteOffsets, /GroupSubscribedToTopicException|subscribed/i);
-    const state = maskCoordinator(await describe('--state --verbose'));
+    const state = maskCoordinatorInOutput(await describe('--state --verbose'));
     const list = keepMatchingLines(
       await tools.ok('consumer-groups', '--list --state stable'),
       new RegExp(`^${group} `),
@@ -209,7 +211,7 @@ async function shareGroups(tools: KafkaCliTools): Promise<string> {
     const described = await tools.ok('share-groups', '--describe --group sharers --offsets');
     return [...described.matchAll(/^sharers timed \d \d+ 0$/gm)].length === 2 ? described : null;
   });
-  const state = maskCoordinator(await tools.ok('share-groups', '--describe --group sharers --state'));
+  const state = maskCoordinatorInOutput(await tools.ok('share-groups', '--describe --group sharers --state'));
   const members = await tools.any('share-groups', '--describe --group sharers --members');
   const reset = await tools.ok('share-groups', '--reset-offsets --group sharers --topic timed --to-earliest --execute');
   const late = await tools.ok('share-groups', '--reset-offsets --group sharers --topic timed --to-latest --dry-run');
@@ -229,7 +231,7 @@ function sortedRows(table: string): string {
 }
 
 /** Hides the coordinator, which depends on the random placement of the __consumer_offsets partitions. */
-export function maskCoordinator(text: string): string {
+export function maskCoordinatorInOutput(text: string): string {
   return text.replaceAll(/127\.0\.0\.1:PORT-\d \(\d\)/g, 'COORDINATOR');
 }
 

@@ -3,7 +3,7 @@
 
 import { keepMatchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
-import { maskCoordinator } from './groups.ts';
+import { maskCoordinatorInOutput } from './groups.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
 export function createPerformanceToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
@@ -88,7 +88,7 @@ export function createPerformanceToolCases(tools: KafkaCliTools): readonly Progr
         const heads = (text: string): string => sortLines(keepMatchingLines(text, /^[A-Z]/));
         return [
           anonymous(list),
-          anonymous(maskCoordinator(described)),
+          anonymous(maskCoordinatorInOutput(described)),
           missing,
           heads(producers),
           hanging,

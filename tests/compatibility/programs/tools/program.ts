@@ -11,7 +11,7 @@ import { createPartitionCliTestCases } from './partitions.ts';
 import { createQuorumToolCases } from './quorum.ts';
 import { createTopicCliTestCases } from './topics.ts';
 
-export const kafkaCliToolsProgram: ThirdPartyProgram = {
+export const kafkaCliTestProgram: ThirdPartyProgram = {
   name: 'kafka-tools',
   prepare: async (setting: InstallOptions) => {
     await requireJava();

@@ -4,7 +4,7 @@
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../../metadata/settings-image.ts';
-import { type BoundedSetting, createSettingWithBoundsReader, createGroupSettingReader } from '../group-limits.ts';
+import { type BoundedSetting, createBoundedSettingReader, createGroupSettingReader } from '../group-limits.ts';
 
 export type ShareGroupConfig = {
   readonly sessionTimeoutMs: BoundedSetting;
@@ -22,7 +22,7 @@ export type ShareGroupConfig = {
 /** Reads the broker's share group settings. Pass `image` to include dynamic config changes. */
 export function readShareGroupConfig(settings: BrokerSettings, image?: MetadataImage): ShareGroupConfig {
   const number = (name: string): number => settings.number(`group.share.${name}`, image);
-  const limited = createSettingWithBoundsReader(number);
+  const limited = createBoundedSettingReader(number);
   return {
     sessionTimeoutMs: limited('session.timeout.ms'),
     heartbeatIntervalMs: limited('heartbeat.interval.ms'),

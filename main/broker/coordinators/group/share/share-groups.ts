@@ -34,7 +34,7 @@ import type { GroupCoordinatorResult } from '../group-records.ts';
 import { describeShareGroup } from './share-group-description.ts';
 import { isValidShareMemberId } from './share-group-member.ts';
 import { validateShareHeartbeat, type ShareHeartbeatOutcome } from './share-heartbeat.ts';
-import { unknownTopicMessage } from './share-offsets.ts';
+import { unknownTopicErrorMessage } from './share-offsets.ts';
 import type { PartitionIndexesByTopic } from './share-topics.ts';
 
 type DescribedOffsets = NonNullable<Encodable<DescribeShareGroupOffsetsResponse>['groups']>[number];
@@ -228,7 +228,7 @@ export class ShareGroupService {
             const outcome = outcomes?.find(({ partition }) => partition === partitionIndex);
             if (outcome === undefined) {
               const errorCode = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-              return { partitionIndex, errorCode, errorMessage: unknownTopicMessage };
+              return { partitionIndex, errorCode, errorMessage: unknownTopicErrorMessage };
             }
             const { errorCode, errorMessage } = outcome;
             return { partitionIndex, errorCode, errorMessage };

@@ -2,7 +2,7 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { createMemberTimers, withMemberRemovalRetry } from '../consumer-timers.ts';
+import { createMemberTimers, withRetryOnFailedRemoval } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { type TopicMetadataHasher, computeGroupSubscription } from '../group-subscription.ts';
@@ -67,7 +67,7 @@ export class ShareMembership {
       const member = group instanceof ShareGroup ? group.members.get(memberId) : undefined;
       if (!(group instanceof ShareGroup) || member === undefined) return noOpResult;
       const removal = this.remove(group, member, `no heartbeat within ${timeoutMs} ms`);
-      return withMemberRemovalRetry(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
+      return withRetryOnFailedRemoval(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
     });
   }
 

@@ -10,15 +10,15 @@ import type { GroupContext } from '../group-context.ts';
 import type { GroupCoordinatorResult } from '../group-records.ts';
 import { ShareGroup } from './share-group.ts';
 import {
-  markAllTopicsDeleting,
+  markShareStateForDeletion,
   hasAnyTopic,
   type PartitionIndexesByTopic,
-  type ShareTopicPartitions,
+  type ShareGroupTopicPartitions,
   type ShareStatePartitionMetadata,
   shareStateMetadataRecord,
   markPartitionsInitialized,
   markPartitionsInitializing,
-  removePartitionsFromInitializing,
+  clearInitializingPartitions,
   removeShareTopics,
 } from './share-topics.ts';
 
@@ -35,13 +35,13 @@ export type PendingOffsetAlteration = {
  * A pending DeleteShareGroupOffsets: the partitions whose share state must be deleted, and the requested topics that do
  * not exist or have no state.
  */
-export type PendingStateDeletion = {
+export type PendingShareStateDeletion = {
   readonly partitions: PartitionIndexesByTopic;
   readonly unknownTopics: readonly TopicWithoutShareState[];
 };
 export type TopicWithoutShareState = { readonly topicName: string; readonly errorMessage: string };
 
-export const unknownTopicMessage = 'This server does not host this topic-partition.';
+export const unknownTopicErrorMessage = 'This server does not host this topic-partition.';
 const nonEmptyMessage = 'The group is not empty.';
 
 export class ShareStateOperations {
@@ -61,7 +61,7 @@ export class ShareStateOperations {
   initializationFailed(groupId: string, failed: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null || group.topics.initializing.size === 0) return { records: [], response: null };
-    return { records: [this.#record(groupId, removePartitionsFromInitializing(group.topics, failed))], response: null };
+    return { records: [this.#record(groupId, clearInitializingPartitions(group.topics, failed))], response: null };
   }
 
   beginAlteration(
@@ -72,7 +72,7 @@ export class ShareStateOperations {
     const group = known === null ? new ShareGroup(groupId) : this.#share(groupId);
     requireEmptyGroup(group);
     const nowMs = this.#context.clock.monotonicMs();
-    const initializing = new Map<string, ShareTopicPartitions>();
+    const initializing = new Map<string, ShareGroupTopicPartitions>();
     const offsets = new Map<string, ReadonlyMap<number, number>>();
     for (const { topicName: name, partitions } of topics) {
       const topic = this.#image.topics.byName.get(name);
@@ -88,7 +88,7 @@ export class ShareStateOperations {
     return { records: [this.#record(groupId, markPartitionsInitializing(group.topics, initializing))], response };
   }
 
-  beginDeletion(groupId: string, topicNames: readonly string[]): GroupCoordinatorResult<PendingStateDeletion> {
+  beginDeletion(groupId: string, topicNames: readonly string[]): GroupCoordinatorResult<PendingShareStateDeletion> {
     const group = this.#share(groupId);
     requireEmptyGroup(group);
     const { topics } = group;
@@ -97,7 +97,7 @@ export class ShareStateOperations {
     for (const topicName of topicNames) {
       const topic = this.#image.topics.byName.get(topicName);
       const initialized = topic === undefined ? undefined : topics.initialized.get(topic.id);
-      if (topic === undefined) unknownTopics.push({ topicName, errorMessage: unknownTopicMessage });
+      if (topic === undefined) unknownTopics.push({ topicName, errorMessage: unknownTopicErrorMessage });
       else if (initialized !== undefined) partitions.set(topic.id, initialized.partitions);
       else if (topics.deleting.has(topic.id)) partitions.set(topic.id, new Set(topic.partitions.keys()));
       else unknownTopics.push({ topicName, errorMessage: 'There is no offset information to delete.' });
@@ -124,7 +124,7 @@ export class ShareStateOperations {
     const group = this.#find(groupId);
     if (group === null) return { records: [], response: null };
     requireEmptyGroup(group);
-    const { topics, partitions } = markAllTopicsDeleting(group.topics, this.#image);
+    const { topics, partitions } = markShareStateForDeletion(group.topics, this.#image);
     if (partitions.size === 0) return { records: [], response: null };
     return { records: [this.#record(groupId, topics)], response: partitions };
   }

@@ -5,7 +5,7 @@ import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { ShareGroupStatePartitionMetadataValue } from '../../../../wire/protocol/messages/share-group-records.ts';
 
-export type ShareTopicPartitions = {
+export type ShareGroupTopicPartitions = {
   readonly name: string;
   readonly partitions: ReadonlySet<number>;
   /**
@@ -17,8 +17,8 @@ export type ShareTopicPartitions = {
 
 export type ShareStatePartitionMetadata = {
   /** The partitions whose share state is being initialized, keyed by topic id. */
-  readonly initializing: ReadonlyMap<string, ShareTopicPartitions>;
-  readonly initialized: ReadonlyMap<string, ShareTopicPartitions>;
+  readonly initializing: ReadonlyMap<string, ShareGroupTopicPartitions>;
+  readonly initialized: ReadonlyMap<string, ShareGroupTopicPartitions>;
   readonly deleting: ReadonlySet<string>;
 };
 
@@ -38,7 +38,7 @@ export function shareStateMetadataFromRecord(
 ): ShareStatePartitionMetadata {
   const read = (
     stored: ShareGroupStatePartitionMetadataValue['initializedTopics'],
-  ): ReadonlyMap<string, ShareTopicPartitions> =>
+  ): ReadonlyMap<string, ShareGroupTopicPartitions> =>
     new Map(
       stored.map(({ topicId, topicName, partitions }) => [
         topicId,
@@ -57,7 +57,7 @@ export function shareStateMetadataRecord(
   topics: ShareStatePartitionMetadata,
   image: MetadataImage,
 ): GroupCoordinatorRecord {
-  const stored = (each: ReadonlyMap<string, ShareTopicPartitions>) =>
+  const stored = (each: ReadonlyMap<string, ShareGroupTopicPartitions>) =>
     [...each].map(([topicId, { name, partitions }]) => ({
       topicId,
       topicName: name,
@@ -87,8 +87,8 @@ export function findUninitializedPartitions(
   subscribedNames: Iterable<string>,
   image: MetadataImage,
   { nowMs, retryIntervalMs }: { readonly nowMs: number; readonly retryIntervalMs: number },
-): ReadonlyMap<string, ShareTopicPartitions> {
-  const found = new Map<string, ShareTopicPartitions>();
+): ReadonlyMap<string, ShareGroupTopicPartitions> {
+  const found = new Map<string, ShareGroupTopicPartitions>();
   for (const name of subscribedNames) {
     const topic = image.topics.byName.get(name);
     if (topic === undefined) continue;
@@ -106,7 +106,7 @@ export function findUninitializedPartitions(
 
 export function markPartitionsInitializing(
   topics: ShareStatePartitionMetadata,
-  added: ReadonlyMap<string, ShareTopicPartitions>,
+  added: ReadonlyMap<string, ShareGroupTopicPartitions>,
 ): ShareStatePartitionMetadata {
   const initializing = mergeTopicPartitions(topics.initializing, added);
   return { ...topics, initializing, deleting: without(topics.deleting, initializing.keys()) };
@@ -133,7 +133,7 @@ export function markPartitionsInitialized(
 }
 
 /** Removes the `failed` partitions from `initializing`, so that the next heartbeat initializes them again. */
-export function removePartitionsFromInitializing(
+export function clearInitializingPartitions(
   topics: ShareStatePartitionMetadata,
   failed: PartitionIndexesByTopic,
 ): ShareStatePartitionMetadata {
@@ -165,7 +165,7 @@ export function hasAnyTopic(topics: ShareStatePartitionMetadata, topicIds: Reado
  * Marks all of the group's share state as being deleted, and returns the partitions to delete. Topics whose earlier
  * deletion did not finish are included if they still exist.
  */
-export function markAllTopicsDeleting(
+export function markShareStateForDeletion(
   topics: ShareStatePartitionMetadata,
   image: MetadataImage,
 ): { readonly topics: ShareStatePartitionMetadata; readonly partitions: PartitionIndexesByTopic } {
@@ -180,14 +180,16 @@ export function markAllTopicsDeleting(
   return { topics: { ...emptyShareStateMetadata, deleting: new Set(partitions.keys()) }, partitions };
 }
 
-export function toPartitionIndexesByTopic(topics: ReadonlyMap<string, ShareTopicPartitions>): PartitionIndexesByTopic {
+export function toPartitionIndexesByTopic(
+  topics: ReadonlyMap<string, ShareGroupTopicPartitions>,
+): PartitionIndexesByTopic {
   return new Map([...topics].map(([topicId, { partitions }]) => [topicId, partitions]));
 }
 
 function mergeTopicPartitions(
-  a: ReadonlyMap<string, ShareTopicPartitions>,
-  b: ReadonlyMap<string, ShareTopicPartitions>,
-): ReadonlyMap<string, ShareTopicPartitions> {
+  a: ReadonlyMap<string, ShareGroupTopicPartitions>,
+  b: ReadonlyMap<string, ShareGroupTopicPartitions>,
+): ReadonlyMap<string, ShareGroupTopicPartitions> {
   const result = new Map(a);
   for (const [topicId, topic] of b) {
     const partitions = new Set([...(a.get(topicId)?.partitions ?? []), ...topic.partitions]);
@@ -197,10 +199,10 @@ function mergeTopicPartitions(
 }
 
 function subtractPartitions(
-  topics: ReadonlyMap<string, ShareTopicPartitions>,
+  topics: ReadonlyMap<string, ShareGroupTopicPartitions>,
   gone: PartitionIndexesByTopic,
-): ReadonlyMap<string, ShareTopicPartitions> {
-  const result = new Map<string, ShareTopicPartitions>();
+): ReadonlyMap<string, ShareGroupTopicPartitions> {
+  const result = new Map<string, ShareGroupTopicPartitions>();
   for (const [topicId, topic] of topics) {
     const removed = gone.get(topicId);
     const partitions = removed === undefined ? topic.partitions : without(topic.partitions, removed);

@@ -4,7 +4,7 @@
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../../metadata/settings-image.ts';
-import { type BoundedSetting, createSettingWithBoundsReader, createGroupSettingReader } from '../group-limits.ts';
+import { type BoundedSetting, createBoundedSettingReader, createGroupSettingReader } from '../group-limits.ts';
 
 export type StreamsGroupConfig = {
   readonly sessionTimeoutMs: BoundedSetting;
@@ -26,7 +26,7 @@ export type StreamsGroupSettings = {
 /** Reads the broker's streams group settings. Pass `image` to include dynamic config changes. */
 export function readStreamsGroupConfig(settings: BrokerSettings, image?: MetadataImage): StreamsGroupConfig {
   const number = (name: string): number => settings.number(`group.streams.${name}`, image);
-  const limited = createSettingWithBoundsReader(number);
+  const limited = createBoundedSettingReader(number);
   return {
     sessionTimeoutMs: limited('session.timeout.ms'),
     heartbeatIntervalMs: limited('heartbeat.interval.ms'),

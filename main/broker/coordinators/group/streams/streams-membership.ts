@@ -3,7 +3,7 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { createMemberTimers, withMemberRemovalRetry } from '../consumer-timers.ts';
+import { createMemberTimers, withRetryOnFailedRemoval } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { resolveStreamsGroupSettings } from './streams-group-config.ts';
@@ -87,7 +87,7 @@ export class StreamsMembership {
       const member = group instanceof StreamsGroup ? group.members.get(memberId) : undefined;
       if (!(group instanceof StreamsGroup) || member === undefined) return noOpResult;
       const removal = this.remove(group, member, reason);
-      return withMemberRemovalRetry(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
+      return withRetryOnFailedRemoval(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
     });
   }
 

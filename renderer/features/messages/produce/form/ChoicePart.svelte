@@ -1,13 +1,13 @@
 <!-- Edits a union value: a type selector and the field for the chosen type. -->
 <script lang="ts">
   import type { Json } from '../../../../../main/serde/json/json-tree.ts';
-  import { initialFormValue, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { initialFormValue, type TypeChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import type { NestedFieldSnippet } from './part-props.ts';
   import { narrowErrorPathToField } from './problem-path.ts';
 
   type Props = {
-    type: ChoiceForm;
+    type: TypeChoiceForm;
     value: Json | undefined;
     label: string;
     absent: string | null;

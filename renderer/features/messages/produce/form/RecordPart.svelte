@@ -8,8 +8,8 @@
     type FormField,
     needsWideLayout,
     findFieldValue,
-    findUnknownMembers,
-    type RecordForm,
+    findUnknownProperties,
+    type NestedFieldsForm,
     withFieldValue,
   } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
@@ -18,7 +18,7 @@
   import { narrowErrorPathToField } from './problem-path.ts';
 
   type Props = {
-    type: RecordForm;
+    type: NestedFieldsForm;
     value: JsonObject;
     label: string;
     problem: ValuePath | null;
@@ -27,7 +27,7 @@
   };
   const { type, value, label, problem, onchange, inner }: Props = $props();
   const fields = $derived(type.fields());
-  const unknownMembers = $derived(findUnknownMembers(value, fields));
+  const unknownMembers = $derived(findUnknownProperties(value, fields));
 
   const set = (field: FormField, next: Json | undefined): void => onchange(withFieldValue(value, fields, field, next));
   const without = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
