@@ -37,7 +37,7 @@ test('finds a link among other command-line arguments', () => {
   expect(findDeepLink(['/usr/bin/highwater'])).toBeNull();
 });
 
-test("drillFileRoute encodes the file's name and text, and isDrillFile accepts only YAML files", () => {
+test("buildRouteForDrillFile encodes the file's name and text, and isDrillFile accepts only YAML files", () => {
   const text = 'name: mine\ntitle: "Half & half"\n';
   const hash = buildRouteForDrillFile('my drill.yaml', text);
   expect(parseRouteHash(hash)).toMatchObject({ screen: 'drills', query: { file: 'my drill.yaml', source: text } });

@@ -6,7 +6,7 @@ let cluster;
 beforeAll(async () => (cluster = await startCluster({ topics: ['orders'] })), 60_000);
 afterAll(() => cluster.stop());
 
-test('an order is stored', async () => {
+test('producing an order to an empty topic stores it at offset 0', async () => {
   const producer = new Kafka({ brokers: cluster.bootstrap.split(',') }).producer();
   await producer.connect();
   const [stored] = await producer.send({ topic: 'orders', messages: [{ value: 'first' }] });

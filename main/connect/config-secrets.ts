@@ -1,6 +1,6 @@
 // Masks the secrets in a connector's config, and redacts them from traces and error messages, because Connect returns
 // passwords in clear text. A setting is secret if its type is PASSWORD or its name suggests a secret. Other values,
-// such as a JDBC URL, can contain a secret, and only that part is masked. Pure.
+// such as a JDBC URL, can contain a secret, and only that part is masked. The module does no I/O.
 
 import type { ConnectorConfig } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';

@@ -1,4 +1,4 @@
-// Converts Connect's validation response into the fields of a form. Pure.
+// Converts Connect's validation response into the fields of a form. The module does no I/O.
 //
 // The config values in the response are never shown to the user: Connect resolves placeholders such as `${env:X}`
 // before it validates, and returns the resolved secret for every setting whose type is not PASSWORD.

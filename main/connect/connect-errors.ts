@@ -1,5 +1,6 @@
 // Classifies failed Connect requests. The HTTP status alone does not identify the error: a 500 can mean a rebalance, a
-// timeout or an invalid request, and a 409 can mean a rebalance or a connector name that is already taken. Pure.
+// timeout or an invalid request, and a 409 can mean a rebalance or a connector name that is already taken. The module
+// does no I/O.
 
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { systemErrorCode } from '../runtime/node/disk-errors.ts';

@@ -1,4 +1,4 @@
-// Reads and writes the body of Connect's offset requests without rounding its numbers. Pure.
+// Reads and writes the body of Connect's offset requests without rounding its numbers. The module does no I/O.
 
 import type { ConnectorOffset } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';

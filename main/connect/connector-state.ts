@@ -1,5 +1,5 @@
 // Derives one overall state for each connector. Connect's own state is not enough: it stays RUNNING when the
-// connector's tasks have failed, when it has no tasks, and when its worker is dead. Pure.
+// connector's tasks have failed, when it has no tasks, and when its worker is dead. The module does no I/O.
 
 import type {
   ConnectorState,

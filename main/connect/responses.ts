@@ -1,4 +1,4 @@
-// The parts of Connect's responses that Highwater reads. Pure.
+// The parts of Connect's responses that Highwater reads. The module does no I/O.
 
 import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';

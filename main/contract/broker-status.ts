@@ -1,4 +1,4 @@
-// Defines when a broker counts as "up", so that every screen and list agrees. Pure.
+// Defines when a broker counts as "up", so that every screen and list agrees. The module does no I/O.
 
 import type { BrokerView } from './views.ts';
 

@@ -1,5 +1,5 @@
 // Classifies every cluster endpoint by its effect on the cluster: `none` (read-only), `change`, or `loss` (may lose
-// data, offsets, access or availability). Pure.
+// data, offsets, access or availability). The module does no I/O.
 //
 // Safeguards depend on this table. For example, a read-only connection serves only requests whose effect is `none`, and
 // the UI asks for confirmation before a `loss` on a production cluster. Understating an endpoint's effect can disable

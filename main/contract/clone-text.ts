@@ -1,4 +1,5 @@
-// Formats the summaries that the UI and the command line show after cloning a cluster or comparing two clusters. Pure.
+// Formats the summaries that the UI and the command line show after cloning a cluster or comparing two clusters. The
+// module does no I/O.
 
 import type { CloneDifference, CloneSummary } from './clone-views.ts';
 import type { ClusterComparison } from './comparison-views.ts';

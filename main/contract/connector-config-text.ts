@@ -1,4 +1,4 @@
-// Reads a connector's config from JSON, for the editor and for `highwater connector create`. Pure.
+// Reads a connector's config from JSON, for the editor and for `highwater connector create`. The module does no I/O.
 
 import { jsonMembers } from '../serde/json/exact-json.ts';
 import type { ConnectorConfig } from './connect-views.ts';

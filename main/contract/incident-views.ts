@@ -1,5 +1,5 @@
 // Types for incidents, which are drills in which the user diagnoses and repairs a hidden fault. Every incident offers
-// the same causes and repairs, so the choices do not give away the actual cause. Pure.
+// the same causes and repairs, so the choices do not give away the actual cause. The module does no I/O.
 
 /**
  * The kind of component that the user can diagnose as faulty, or repair, in a simulated incident. `client` is a

@@ -1,5 +1,5 @@
 // Collects the latest value of each key from successive `messages.latest` responses, up to a limited number of keys.
-// Pure.
+// The module does no I/O.
 
 import type { MessageEndpointOutputs, MessageView, PartitionBounds, PartitionOffset } from './endpoints/messages.ts';
 

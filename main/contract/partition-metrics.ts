@@ -1,5 +1,5 @@
 // Packs a partition's offsets, sizes and message rate into an array of numbers for the UI. With 10,000 partitions under
-// load, sending a whole `PartitionView` for every change would be too expensive. Pure.
+// load, sending a whole `PartitionView` for every change would be too expensive. The module does no I/O.
 
 import type { PackedPartitionMetrics, PartitionView } from './views.ts';
 

@@ -1,5 +1,5 @@
 // Accumulates the offset gaps and throttle times of successive `messages.read` responses, and formats them as warnings.
-// Pure.
+// The module does no I/O.
 
 import type { MessageEndpointOutputs, RemovedOffsetRange } from './endpoints/messages.ts';
 

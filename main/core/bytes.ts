@@ -1,4 +1,5 @@
-// Conversions between bytes and text: Base64, UTF-8, hex and UUIDs. Fast enough for records of many megabytes. Pure.
+// Conversions between bytes and text: Base64, UTF-8, hex and UUIDs. Fast enough for records of many megabytes. The
+// module does no I/O.
 
 /** The number of arguments per String.fromCharCode call. Passing too many would overflow the stack. */
 const charactersPerCall = 8192;

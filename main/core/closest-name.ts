@@ -1,4 +1,4 @@
-// Finds the known name that is closest to a misspelled one. Pure.
+// Finds the known name that is closest to a misspelled one. The module does no I/O.
 
 /**
  * Returns the name with the smallest edit distance, ignoring letter case. Returns null if that distance exceeds about a

@@ -1,5 +1,5 @@
 // Defines each kind of fault and its parameters. Validation schemas, command-line options, help, drill steps, limits,
-// descriptions and the list in docs/FAULTS.md are all derived from these definitions. Pure.
+// descriptions and the list in docs/FAULTS.md are all derived from these definitions. The module does no I/O.
 
 import type {
   ErrorResponseFault,

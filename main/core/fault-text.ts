@@ -1,4 +1,4 @@
-// Describes a fault in one line, for the command line, the screens and the cluster's event log. Pure.
+// Describes a fault in one line, for the command line, the screens and the cluster's event log. The module does no I/O.
 
 import { faultKinds, faultKindDefinition } from './fault-kinds.ts';
 import type { ActiveFault, Fault, FaultPeer, HeldMessage, MessageHold } from './faults.ts';

@@ -1,6 +1,6 @@
 // Header names are UTF-8 by convention, but can be arbitrary bytes. To preserve such names as strings, each invalid
 // byte is mapped to a lone surrogate from U+DC80 to U+DCFF, as in Python's "surrogateescape". Valid UTF-8 never decodes
-// to these. Pure.
+// to these. The module does no I/O.
 
 import { encodeUtf8, decodeUtf8 } from './bytes.ts';
 

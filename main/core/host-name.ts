@@ -1,4 +1,4 @@
-// Validates a host name or IP address without a port. Pure.
+// Validates a host name or IP address without a port. The module does no I/O.
 
 const form = /^[A-Za-z0-9](?:[A-Za-z0-9.:-]*[A-Za-z0-9])?$|^::1$/;
 

@@ -1,5 +1,5 @@
 // Converts between epoch milliseconds and text, mainly ISO 8601. Using Date is allowed here, because this module never
-// reads the clock. Pure.
+// reads the clock. The module does no I/O.
 
 /** Formats a time as ISO 8601, or returns null if it is outside the range of dates. */
 export function formatIsoTime(wallMs: number): string | null {

@@ -1,4 +1,4 @@
-// Interleaves the records of several partitions. Pure.
+// Interleaves the records of several partitions. The module does no I/O.
 
 type TimedRecord = { readonly partition: number; readonly timestamp: number };
 

@@ -1,4 +1,4 @@
-// Plans replica moves that balance brokers or change the replication factor. Pure.
+// Plans replica moves that balance brokers or change the replication factor. The module does no I/O.
 
 import {
   canMoveReplica,

@@ -1,4 +1,5 @@
-// Plans the replica moves for adding or removing a broker, aiming for an even share on every broker. Pure.
+// Plans the replica moves for adding or removing a broker, aiming for an even share on every broker. The module does no
+// I/O.
 
 import { groupBy } from './group-by.ts';
 

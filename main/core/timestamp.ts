@@ -1,4 +1,5 @@
-// A record timestamp. By convention it is epoch milliseconds, but producers can write any 64-bit value. Pure.
+// A record timestamp. By convention it is epoch milliseconds, but producers can write any 64-bit value. The module does
+// no I/O.
 
 /** A timestamp is a decimal string if it is beyond 2^53, where a number would lose precision. */
 export type Timestamp = number | string;

@@ -1,5 +1,5 @@
 // Registry errors with the numeric codes that clients rely on. The first three digits of a code are its HTTP status.
-// Pure.
+// The module does no I/O.
 
 import { InvalidSchema } from '../serde/schemas/invalid-schema.ts';
 

@@ -1,5 +1,5 @@
 // Splits and joins subject names that include a registry context. For example, `:.staging:orders-value` is the subject
-// `orders-value` in the context `.staging`. The default context, `.`, has no prefix. Pure.
+// `orders-value` in the context `.staging`. The default context, `.`, has no prefix. The module does no I/O.
 
 import { RegistryError } from './registry-error.ts';
 

@@ -1,5 +1,5 @@
 // Decodes text files in the encodings that common programs write: UTF-8 with or without a byte-order mark, UTF-16 from
-// Excel and PowerShell, and Windows-1252. Pure.
+// Excel and PowerShell, and Windows-1252. The module does no I/O.
 
 export const textEncodings = ['utf-8', 'utf-16le', 'utf-16be', 'windows-1252'] as const;
 export type TextEncoding = (typeof textEncodings)[number];

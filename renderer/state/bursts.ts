@@ -67,7 +67,10 @@ export function groupEventsIntoBursts(
   return bursts;
 }
 
-/** Returns the time from `fault` to `event`, or null if the event is not within `faultAttributionWindowMs` after a fault. */
+/**
+ * Returns the time from `fault` to `event`, or null if the event is not within `faultAttributionWindowMs` after a
+ * fault.
+ */
 export function msSinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
   if (fault === null) return null;
   const since = eventTimeMs(event) - eventTimeMs(fault);

@@ -62,8 +62,8 @@ export function applyDelta(model: ClusterModel, delta: ClusterDelta): ClusterMod
 }
 
 /**
- * Merges new events in time order and keeps the newest `maxRetainedJournalEvents`. Each process reports separately, so a
- * new event can be older than a known one.
+ * Merges new events in time order and keeps the newest `maxRetainedJournalEvents`. Each process reports separately, so
+ * a new event can be older than a known one.
  */
 function mergeEvents(known: readonly JournalEvent[], added: readonly JournalEvent[]): readonly JournalEvent[] {
   const earliest = Math.min(...added.map(eventTimeMs));

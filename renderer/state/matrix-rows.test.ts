@@ -71,7 +71,7 @@ test('treats a partition as leaderless if the leader named in the metadata is of
   expect(isLeaderless(buildTestPartitionView('orders', 0, { replicas: [dead, ...followers] }))).toBe(true);
 });
 
-test('matrixStructureKey changes with the partition count, but not with partition state', () => {
+test('topicLayoutCacheKey changes with the partition count, but not with partition state', () => {
   const moved = new Map(partitions).set('orders', [
     buildTestPartitionView('orders', 0, { leader: 2 }),
     buildTestPartitionView('orders', 1),
@@ -93,7 +93,7 @@ test("replicaLag returns a replica's lag in records, or null if its log end offs
   expect(replicaLag(buildTestPartitionView('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
 });
 
-test('partitionsWithoutPreferredLeader finds partitions whose preferred leader is in sync but not leading', () => {
+test('findPreferredLeaderElectionCandidates finds partitions whose preferred leader is in sync but not leading', () => {
   const moved = { leader: 2, inSyncReplicas: [2, 1, 3] };
   const some = [
     buildTestPartitionView('orders', 0),

@@ -11,7 +11,7 @@ test.each([
   expect(formatRateSum(sumKnownRates(rates))).toBe(text);
 });
 
-test('combineRateSums gives a lower bound if some rates are unknown, and no total if all are unknown', () => {
+test('sumTotalRecordRates gives a lower bound if some rates are unknown, and no total if all are unknown', () => {
   expect(formatRateSum(sumTotalRecordRates([sumKnownRates([30, null]), sumKnownRates([12])]))).toBe('≥ 42');
   expect(formatRateSum(sumTotalRecordRates([sumKnownRates([null]), sumKnownRates([null])]))).toBe('—');
 });

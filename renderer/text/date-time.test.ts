@@ -22,7 +22,7 @@ test('includes the date for times that are not today', () => {
   }
 });
 
-test('formatDateTimeSeconds omits milliseconds, shows a missing timestamp as a dash and an out-of-range one as a number', () => {
+test('formatDateTimeWithoutMillis omits milliseconds, shows a missing timestamp as a dash and an out-of-range one as a number', () => {
   expect(formatDateTimeWithoutMillis(new Date(2026, 0, 1, 10, 0, 0, 7).getTime())).toBe('2026-01-01 10:00:00');
   expect(formatDateTimeWithoutMillis(-1)).toBe('—');
   expect(formatDateTimeWithoutMillis(1_767_225_600_000_000_000)).toBe('1767225600000000000');

@@ -57,7 +57,7 @@ duplicate or a gap, commits and aborts transactions, and deletes the topic.
 
 ${formatClientMatrixTable(rows)}
 
-\`–\` not supported by the client; \`…\` not reached, because an earlier step failed.
+\`–\` not supported by the client, or not tested with it; \`…\` not reached, because an earlier step failed.
 
 ## Programs
 

@@ -1,5 +1,5 @@
-// Builds the cluster of an `OutageScenario` on simulated brokers, and checks through the Kafka protocol which operations
-// still work after the outage.
+// Builds the cluster of an `OutageScenario` on simulated brokers, and checks through the Kafka protocol which
+// operations still work after the outage.
 
 import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import type { ClusterBeforeOutage } from '../../main/contract/outage/outage-cluster.ts';

@@ -139,8 +139,8 @@ class Recovery {
   }
 
   /**
-   * Updates the hidden files that flag unsynced segment rolls and truncations (see UnsyncedChangeMarkers) to match the
-   * recovered log.
+   * Updates the hidden files that flag unsynced segment rolls and truncations (see UnsyncedChangeMarkerFiles) to match
+   * the recovered log.
    */
   #updateMarkers(active: Segment): void {
     const { environment, directory, recoveryPoint } = this.#options;

@@ -1,5 +1,5 @@
 // The metadata log on disk: a partition log plus the snapshots that replace its deleted prefix. The QuorumStateMachine
-// reads the log through the LogView interface.
+// reads the log through the ReadonlyMetadataLog interface.
 //
 // The latest snapshot and the log must together cover every offset from 0 to the log end, without gaps. Metadata
 // records are deltas, so replaying across a gap would silently produce a wrong cluster state. After a crash, `open`

@@ -1,4 +1,4 @@
-// Builds the progress totals, result and warnings of a copy from its checkpoint. Pure.
+// Builds the progress totals, result and warnings of a copy from its checkpoint. The module does no I/O.
 
 import { findMaskPathsForTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import type { CopyCheckpoint, PartitionCopyState, TopicCopyState } from './checkpoint.ts';

@@ -1,5 +1,5 @@
 // Determines which configs of a target topic must change so that it does not reject, alter or delete the copied
-// records. Pure.
+// records. The module does no I/O.
 
 import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
 

@@ -1,5 +1,5 @@
 // Explains a failed stage of the connection test (DNS, TCP, TLS, login and so on) with a message and advice for the
-// user. Pure.
+// user. The module does no I/O.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';

@@ -1,5 +1,5 @@
 // Turns the differences between two polls of a cluster into events. A change that is reverted between polls usually
-// goes undetected. Pure.
+// goes undetected. The module does no I/O.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';

@@ -1,5 +1,5 @@
 // Derives a quorum node's role from a DescribeQuorum response. The response also lists dead voters, so their last fetch
-// time is used to recognize them. Pure.
+// time is used to recognize them. The module does no I/O.
 
 import type { QuorumDescription } from '../../contract/quorum-views.ts';
 

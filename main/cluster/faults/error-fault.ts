@@ -1,4 +1,4 @@
-// Validates an `error` fault, which makes a broker fail requests with a chosen error code. Pure.
+// Validates an `error` fault, which makes a broker fail requests with a chosen error code. The module does no I/O.
 
 import { findClosestName } from '../../core/closest-name.ts';
 import { apisWithInjectableErrors, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';

@@ -1,4 +1,4 @@
-// Validates injected faults, and works out which of them each broker must enforce. Pure.
+// Validates injected faults, and works out which of them each broker must enforce. The module does no I/O.
 
 import { findFaultParameterError } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';

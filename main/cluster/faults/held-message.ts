@@ -1,4 +1,5 @@
-// Decodes a request or response that a `hold` fault has paused, from the bytes that the broker reported. Pure.
+// Decodes a request or response that a `hold` fault has paused, from the bytes that the broker reported. The module
+// does no I/O.
 
 import type { DecodedProtocolMessage } from '../../contract/request-views.ts';
 import type { BrokerReport } from '../../broker/contract.ts';

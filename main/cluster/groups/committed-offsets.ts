@@ -1,4 +1,4 @@
-// Builds OffsetFetch requests for any version, and normalizes their responses. Pure.
+// Builds OffsetFetch requests for any version, and normalizes their responses. The module does no I/O.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { OffsetFetchRequest, OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';

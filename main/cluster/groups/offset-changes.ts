@@ -1,5 +1,5 @@
 // Keeps a history of the offset changes made through Highwater, with the previous offsets, and plans how to undo a
-// change. Pure.
+// change. The module does no I/O.
 
 import * as v from 'valibot';
 import type { CommittedOffset } from './committed-offsets.ts';

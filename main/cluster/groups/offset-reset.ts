@@ -1,4 +1,5 @@
-// Computes the new offset of each partition in a reset, and how many records are skipped or consumed again. Pure.
+// Computes the new offset of each partition in a reset, and how many records are skipped or consumed again. The module
+// does no I/O.
 
 import type { OffsetResetTarget } from '../../contract/endpoints/groups.ts';
 import type { OffsetResetPlan, OffsetResetRow } from '../../contract/group-views.ts';

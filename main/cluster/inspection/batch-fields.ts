@@ -1,4 +1,4 @@
-// Explains each field of a record batch and a record, for the annotated hex view. Pure.
+// Explains each field of a record batch and a record, for the annotated hex view. The module does no I/O.
 
 import { int64At } from '../../core/big-endian.ts';
 import type { BinaryFieldView } from '../../contract/endpoints/segments.ts';

@@ -187,8 +187,8 @@ export class SegmentInspector {
 }
 
 /**
- * Lists up to `maxRecordsShownPerBatch` records of a batch with their byte positions. The positions refer to the returned
- * `bytes`, which are the decompressed records if the batch is compressed.
+ * Lists up to `maxRecordsShownPerBatch` records of a batch with their byte positions. The positions refer to the
+ * returned `bytes`, which are the decompressed records if the batch is compressed.
  */
 function listRecords(batch: RecordBatch): {
   readonly list: readonly StoredRecordView[];

@@ -1,5 +1,5 @@
 // Stores the peak lag of each group for each minute of the last 24 hours. With many groups, adjacent minutes are merged
-// to bound the memory use. Pure.
+// to bound the memory use. The module does no I/O.
 
 import * as v from 'valibot';
 import { lagHistoryIntervalMs, lagHistorySpanMs, type LagHistoryView } from '../../contract/lag-views.ts';

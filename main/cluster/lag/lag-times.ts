@@ -1,5 +1,5 @@
 // Computes the age of a group's oldest unread record, and the time left until `retention.ms` lets the broker delete an
-// unread record. Pure.
+// unread record. The module does no I/O.
 
 import { hasUnknownLag, type GroupLagTimes, type PartitionLagTimes } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';

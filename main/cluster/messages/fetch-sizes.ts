@@ -1,4 +1,5 @@
-// Decides how many bytes to fetch, from the record and batch sizes seen so far and from the speed of the link. Pure.
+// Decides how many bytes to fetch, from the record and batch sizes seen so far and from the speed of the link. The
+// module does no I/O.
 
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 

@@ -1,4 +1,4 @@
-// The arithmetic operators of filter expressions. Instants and durations count as milliseconds. Pure.
+// The arithmetic operators of filter expressions. Instants and durations count as milliseconds. The module does no I/O.
 
 import { parseExactNumber } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';

@@ -1,5 +1,5 @@
 // Exact arithmetic for filter expressions. Operands are calculated as fractions of big integers, so that 19.99 * 100 is
-// 1999 and 64-bit ids keep their last digits. Pure.
+// 1999 and 64-bit ids keep their last digits. The module does no I/O.
 
 import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';

@@ -1,5 +1,5 @@
 // Comparison operators and functions of filter expressions. Numbers and decimals are compared exactly, times as points
-// in time, and strings by character. Pure.
+// in time, and strings by character. The module does no I/O.
 
 import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';

@@ -1,5 +1,5 @@
 // Decodes the records of `__consumer_offsets` and `__transaction_state` to JSON, using the coordinators' record
-// schemas. Pure.
+// schemas. The module does no I/O.
 
 import {
   consumerProtocolAssignment,

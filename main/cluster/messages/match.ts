@@ -1,4 +1,5 @@
-// Decides whether a record matches a search: it must contain the search text and satisfy the filter expression. Pure.
+// Decides whether a record matches a search: it must contain the search text and satisfy the filter expression. The
+// module does no I/O.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { compileFilter } from './filter-expression.ts';

@@ -1,4 +1,5 @@
-// Converts a record to the form sent to the page, with bytes truncated to a preview and encoded as Base64. Pure.
+// Converts a record to the form sent to the page, with bytes truncated to a preview and encoded as Base64. The module
+// does no I/O.
 
 import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import { readControlRecord } from '../../wire/records/control-records.ts';

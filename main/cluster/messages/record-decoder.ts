@@ -1,5 +1,5 @@
 // Decodes the keys and values of one topic, using the decoders that the user chose and any cached registry schemas.
-// Search and the message list share this code, so a search finds the text that the list shows. Pure.
+// Search and the message list share this code, so a search finds the text that the list shows. The module does no I/O.
 
 import type { DecodedKeyOrValue, DecoderChoices, MessageView } from '../../contract/endpoints/messages.ts';
 import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';

@@ -1,5 +1,5 @@
 // Exposes a record to text search and filter expressions. A filter decodes the key or value on first use, and reuses
-// the result. Pure.
+// the result. The module does no I/O.
 
 import { decodeAs, type DecodeResult } from '../../serde/decoders/decoders.ts';
 import type { RecordPart } from '../../serde/decoders/schema-reference.ts';

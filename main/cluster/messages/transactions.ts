@@ -1,6 +1,6 @@
 // Determines the transaction state of fetched batches as a consumer does. An aborted transaction extends from its first
 // offset to its abort marker. Other transactional records count as open if they are at or after the last stable offset.
-// Pure.
+// The module does no I/O.
 
 import type { MessageView } from '../../contract/endpoints/messages.ts';
 import type { FetchResponse } from '../../wire/protocol/messages/fetch.ts';

@@ -1,5 +1,5 @@
 // Converts metadata log records to readable entries. It tracks topic names and each partition's leader and ISR, so that
-// a change can be shown with the previous state. Pure.
+// a change can be shown with the previous state. The module does no I/O.
 
 import type { MetadataLogEntry } from '../../contract/quorum-views.ts';
 import { partitionName } from '../../core/ids.ts';

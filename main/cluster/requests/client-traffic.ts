@@ -1,4 +1,4 @@
-// Aggregates the connections that brokers report into per-client statistics. Pure.
+// Aggregates the connections that brokers report into per-client statistics. The module does no I/O.
 
 import { maxListedClients, type ClientView } from '../../contract/request-views.ts';
 import type { ConnectionReport } from '../../broker/contract.ts';

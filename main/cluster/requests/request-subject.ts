@@ -1,4 +1,4 @@
-// Summarizes which partitions, group or topics a request concerns. Pure.
+// Summarizes which partitions, group or topics a request concerns. The module does no I/O.
 
 import type { MessageField } from '../../contract/request-views.ts';
 

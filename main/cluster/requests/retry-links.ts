@@ -1,4 +1,5 @@
-// Links a retry to the failed request that it repeats, by matching the client and the request's content. Pure.
+// Links a retry to the failed request that it repeats, by matching the client and the request's content. The module
+// does no I/O.
 
 /** A request that matches a failed request counts as a retry only if it arrives within this time. */
 const retryWithinMs = 30_000;

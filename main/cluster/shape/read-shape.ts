@@ -18,8 +18,8 @@ import { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const metadataTimeoutMs = 30_000;
 /**
- * The kinds of data that `refreshClusterSnapshot` reads again. It drops the previous snapshot's read errors (`gaps`) for these
- * kinds, and keeps the others.
+ * The kinds of data that `refreshClusterSnapshot` reads again. It drops the previous snapshot's read errors (`gaps`)
+ * for these kinds, and keeps the others.
  */
 const sampledParts: ReadonlySet<ClusterDataKind> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
 

@@ -1,5 +1,6 @@
 // Runs the brokers of a cluster: starts and stops them, injects faults, and collects their telemetry in a
-// `ClusterViewBuilder`. The supervisor communicates with brokers only through broker/contract.ts and the Kafka protocol.
+// `ClusterViewBuilder`. The supervisor communicates with brokers only through broker/contract.ts and the Kafka
+// protocol.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';

@@ -1,4 +1,4 @@
-// Computes per-second rates of increasing counters over a sliding window. Pure.
+// Computes per-second rates of increasing counters over a sliding window. The module does no I/O.
 
 const windowMs = 2000;
 const samplesMax = 64;

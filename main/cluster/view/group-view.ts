@@ -1,4 +1,4 @@
-// Builds a group's view: each partition's assigned member and lag. Pure.
+// Builds a group's view: each partition's assigned member and lag. The module does no I/O.
 
 import { hasUnknownLag, sumKnownLag } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';

@@ -1,4 +1,4 @@
-// Counts the replicas and leaders on each broker. Pure.
+// Counts the replicas and leaders on each broker. The module does no I/O.
 
 import type { TopicReport } from '../../broker/contract.ts';
 

@@ -1,6 +1,6 @@
 // Computes the rate of a value that grows in steps, such as offsets that are committed every 5 s or polled every few
 // seconds. Measuring from one increase to another gives a steady rate, whereas a fixed window would make the rate jump
-// at every increase. Pure.
+// at every increase. The module does no I/O.
 
 /**
  * The rate is computed from the steps (increases of the counter) within this time window. The last `stepsKept` steps

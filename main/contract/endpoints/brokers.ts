@@ -37,7 +37,10 @@ export type LogDirView = {
   readonly totalBytes: number | null;
   readonly usableBytes: number | null;
   readonly usedBytes: number;
-  /** The largest replicas in the directory, in descending order of size. At most `replicasListedPerLogDirMax` are listed. */
+  /**
+   * The largest replicas in the directory, in descending order of size. At most `replicasListedPerLogDirMax` are
+   * listed.
+   */
   readonly replicas: readonly {
     readonly topic: string;
     readonly partition: number;

@@ -176,7 +176,7 @@ describe('groups and transactions', () => {
   });
 });
 
-describe('predictEachOutage', () => {
+describe('buildOutageTable', () => {
   const verdicts = (of: ClusterBeforeOutage) =>
     Object.fromEntries(buildOutageTable(of).map(({ target, verdict }) => [formatOutageTarget(target), verdict]));
 

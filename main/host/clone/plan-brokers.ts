@@ -1,6 +1,6 @@
 // Chooses a clone's brokers and quorum voters. If the source has too many brokers, some are left out and their replicas
 // move to the others. Replicas stay in their rack where possible, so that losing a rack has the same effect as in the
-// source. Pure.
+// source. The module does no I/O.
 
 import type { PlannedCloneBroker } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker } from '../../contract/cluster-shape.ts';

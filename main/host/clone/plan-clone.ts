@@ -1,4 +1,4 @@
-// Plans a local clone of a cluster from its ClusterShape (its brokers, topics and groups). Pure.
+// Plans a local clone of a cluster from its ClusterShape (its brokers, topics and groups). The module does no I/O.
 
 import type { PlannedCloneGroup, ClonePlan, PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../../contract/cluster-shape.ts';

@@ -1,5 +1,5 @@
 // Chooses the broker and topic configs for a local clone of a cluster, and records the configs that cannot be copied
-// from the original. Pure.
+// from the original. The module does no I/O.
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import {

@@ -1,4 +1,4 @@
-// Reduces a cluster that is too large to clone to a representative sample of its topics. Pure.
+// Reduces a cluster that is too large to clone to a representative sample of its topics. The module does no I/O.
 //
 // The sample keeps at least one partition for every distinct way in which a partition can fail, such as "goes offline
 // when broker 2 stops, with these durability settings". The code calls each such way a risk.

@@ -1,5 +1,5 @@
 // Finds structural mistakes in a project file that schema validation would either accept or report with a confusing
-// message. Pure.
+// message. The module does no I/O.
 
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
 

@@ -1,5 +1,5 @@
 // Computes a cluster's brokers, topics and settings (a ClusterShape) as they would be after the health check's
-// suggested fixes. No real cluster is changed. Pure.
+// suggested fixes. No real cluster is changed. The module does no I/O.
 
 import { isBooleanSettingTrue } from '../../core/boolean-setting.ts';
 import type {

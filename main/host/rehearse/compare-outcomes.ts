@@ -1,5 +1,5 @@
 // Compares the predicted effects of an outage with the effects observed when the outage was rehearsed on a local clone
-// of the cluster. Pure.
+// of the cluster. The module does no I/O.
 
 import type {
   OutageOutcome,

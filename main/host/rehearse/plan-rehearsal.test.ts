@@ -45,7 +45,7 @@ function reportOf(shape: ClusterShape, ...findings: HealthFinding[]): HealthChec
   return { shape, findings, notChecked: [], passed: [] };
 }
 
-describe('planRehearsal', () => {
+describe('planOutageRehearsal', () => {
   it('stops the brokers named by a health check finding, and lists the affected topics first for test traffic', () => {
     const plan = planOutageRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
     expect(plan).toMatchObject({ stoppedIds: [2], downIds: [], availableFixes: ['Add replicas.'] });
@@ -105,7 +105,7 @@ describe('planRehearsal', () => {
   });
 });
 
-describe('compareOutcomes', () => {
+describe('compareOutageOutcomes', () => {
   const plan = planOutageRehearsal(reportOf(weakShape), withoutBroker2, false);
 
   it('counts a group as stopped when it consumes an offline partition', () => {

@@ -1,5 +1,5 @@
 // Plans an outage rehearsal: it chooses the topics to clone and the brokers to stop on the clone, and predicts the
-// outcome. Pure.
+// outcome. The module does no I/O.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { CloneDifference, ClonePlan } from '../../contract/clone-views.ts';

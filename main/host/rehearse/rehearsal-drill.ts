@@ -1,5 +1,5 @@
 // Builds the scripted scenario (a DrillPlan) that tests an outage on a clone of a cluster. The scenario runs producers
-// and consumer groups on a few topics, and then kills the brokers that the outage takes down. Pure.
+// and consumer groups on a few topics, and then kills the brokers that the outage takes down. The module does no I/O.
 
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { assertDefined } from '../../core/assert.ts';

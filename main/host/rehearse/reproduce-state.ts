@@ -1,4 +1,5 @@
-// Adjusts a ClusterShape so that a clone built from it can be put into the original cluster's current state. Pure.
+// Adjusts a ClusterShape so that a clone built from it can be put into the original cluster's current state. The module
+// does no I/O.
 //
 // In a new clone, all brokers are up, all replicas are in sync and the preferred replicas lead. The original may differ
 // in each respect, which changes the outcome of an outage. So the nodes that are down in the original are stopped in

@@ -1,4 +1,5 @@
-// Runs every health check on the data that was read from a cluster, and lists what could not be checked. Pure.
+// Runs every health check on the data that was read from a cluster, and lists what could not be checked. The module
+// does no I/O.
 
 import type { ClusterShape, MissingClusterData, ClusterDataKind } from '../../contract/cluster-shape.ts';
 import {

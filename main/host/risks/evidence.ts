@@ -49,8 +49,8 @@ export type HealthCheckInput = ClusterSnapshot & {
   readonly waitingBelow: ReadonlyMap<string, number>;
   /**
    * The offset of the next record that a group would receive, or Infinity if only transaction markers and aborted
-   * records remain. Keyed by {@link positionKey}. Each lookup costs a fetch, so the map covers only a few partitions in
-   * which a group has a small lag.
+   * records remain. Keyed by {@link groupPositionKey}. Each lookup costs a fetch, so the map covers only a few
+   * partitions in which a group has a small lag.
    */
   readonly nextRecords: ReadonlyMap<string, number>;
   /**

@@ -203,8 +203,8 @@ function checkProgress(
       (each.group.memberCount ?? 0) > 0 &&
       (isLongEnough || hasUnreadRecordsBeforeOffset(evidence, each, evidence.waitingBelow.get(each.name))),
   );
-  // A group is certainly stalled on a partition if its offset did not move for `groupStallThresholdMs`, or if it committed
-  // other partitions in the meantime. Otherwise the group may just have a long commit interval.
+  // A group is certainly stalled on a partition if its offset did not move for `groupStallThresholdMs`, or if it
+  // committed other partitions in the meantime. Otherwise the group may just have a long commit interval.
   const isCertain = ({ group }: GroupPosition): boolean => isLongEnough || committing.has(group);
   const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];
   const observed = formatDuration(timeBetweenSamplesMs(evidence));

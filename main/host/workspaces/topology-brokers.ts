@@ -1,4 +1,5 @@
-// Derives the ids, ports and racks of a local cluster's brokers from the settings chosen in the app. Pure.
+// Derives the ids, ports and racks of a local cluster's brokers from the settings chosen in the app. The module does no
+// I/O.
 
 import type { LocalClusterSettings } from '../../contract/workspace-views.ts';
 import {

@@ -1,5 +1,5 @@
 // The workspace file format, used both in a workspace's directory and for exports. It holds the name and settings, but
-// no topic data. Exports omit secrets by default, so that they are safe to share. Pure.
+// no topic data. Exports omit secrets by default, so that they are safe to share. The module does no I/O.
 
 import * as v from 'valibot';
 import type { ConnectSettingsWithSecrets } from '../../contract/connect-views.ts';

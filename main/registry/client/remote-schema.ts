@@ -1,5 +1,5 @@
 // Parses a schema from a registry response. Tolerates fields that older and third-party registries omit, such as the
-// registration time. Pure.
+// registration time. The module does no I/O.
 
 import type { SchemaKind, SchemaReferenceView } from '../../contract/endpoints/schemas.ts';
 import { isJsonObject, type Json } from './registry-client.ts';

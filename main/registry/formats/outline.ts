@@ -1,5 +1,5 @@
 // Describes the changes between two schemas. Also warns about changes that pass every compatibility check but alter the
-// meaning of values, such as a decimal's scale or a time unit. Pure.
+// meaning of values, such as a decimal's scale or a time unit. The module does no I/O.
 
 /** One field or type in a flattened schema. */
 export type FlattenedSchemaEntry = {

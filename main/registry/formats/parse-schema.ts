@@ -1,4 +1,4 @@
-// Parses an Avro, Protobuf or JSON schema. Pure.
+// Parses an Avro, Protobuf or JSON schema. The module does no I/O.
 
 import { JsonParseError } from '../../serde/json/json-tree.ts';
 import { withSchemaStackOverflowGuard } from '../../serde/schemas/invalid-schema.ts';

@@ -366,7 +366,7 @@ describe('deleted records, compaction and group ownership', () => {
   });
 });
 
-it("parseRecordName reads the producer name and record number that formatRecordName puts in a record's value", () => {
+it("parseRecordIdPrefix reads the producer name and record number that formatRecordIdPrefix puts in a record's value", () => {
   expect(parseRecordIdPrefix(`${formatRecordIdPrefix({ producer: 'p', number: 12 })}padding`)).toEqual({
     producer: 'p',
     number: 12,

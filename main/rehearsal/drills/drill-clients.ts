@@ -56,7 +56,7 @@ export class DrillClients {
 
   /**
    * Returns the timeline events that are new or were repeated since the last call. A repeat increases the `count` of
-   * the existing event. See `mergeClientMarks`.
+   * the existing event. See `mergeClientTimelineEvents`.
    */
   newMarks(): readonly ClientTimelineEvent[] {
     const again = [...this.#updatedMarks].flatMap((index) => this.#marks[index] ?? []);

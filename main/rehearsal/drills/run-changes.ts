@@ -15,8 +15,8 @@ type Cluster = { readonly control: ClusterControlOperations; view(): { readonly 
 
 export class DrillChangeTracker {
   /**
-   * A ClusterControl that records the faults that the drill injects and the brokers that it stops. Its `listFaults` and
-   * `clearFaults` ignore all other faults.
+   * A ClusterControlOperations that records the faults that the drill injects and the brokers that it stops. Its
+   * `listFaults` and `clearFaults` ignore all other faults.
    */
   readonly control: ClusterControlOperations;
   readonly #cluster: ClusterControlOperations;

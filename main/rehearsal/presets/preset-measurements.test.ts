@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { rotateOrderForBenchmarkRound } from './preset-measurements.ts';
 import { medianOf } from './preset-trial.ts';
 
-test('rotateOrderForRound starts each benchmark round with the next producer preset', () => {
+test('rotateOrderForBenchmarkRound starts each benchmark round with the next producer preset', () => {
   const presets = ['a', 'b', 'c'];
   expect([1, 2, 3, 4].map((round) => rotateOrderForBenchmarkRound(presets, round).join(''))).toEqual([
     'abc',

@@ -78,7 +78,7 @@ test.each([
   expect(findCommitsBeforeOutput(written, commits)).toEqual([]);
 });
 
-test('commitsOutOfOrder detects committed offsets that repeatedly move backwards', () => {
+test('hasOutOfOrderCommits detects committed offsets that repeatedly move backwards', () => {
   const commits = (...offsets: number[]) => offsets.map((offset, index) => buildObservedCommit(index, offset));
   expect(hasOutOfOrderCommits(commits(2, 1, 4, 3))).toBe(true);
   expect(hasOutOfOrderCommits(commits(1, 2, 2, 4))).toBe(false);

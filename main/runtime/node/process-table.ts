@@ -88,7 +88,10 @@ const cachedStartsMax = 100;
  */
 const cachedStartMaxAgeMs = 10_000;
 
-/** A cached version of `getProcessStartTimeMs` for callers that poll, because each lookup takes half a second on Windows. */
+/**
+ * A cached version of `getProcessStartTimeMs` for callers that poll, because each lookup takes half a second on
+ * Windows.
+ */
 export function cachedProcessStartMs(pid: number): number | null {
   const cached = cachedStarts.get(pid);
   if (cached !== undefined && performance.now() < cached.expiresMs) return cached.startMs;
@@ -116,8 +119,8 @@ function startedMsByPowerShell(pid: number): number | null {
 
 /** Returns a process's start time from `ps`, with one-second resolution, or null if it is unknown. */
 export function readProcessStartTimeWithPs(pid: number): number | null {
-  const getProcessStartTimeMs = Date.parse(ps(pid, 'lstart=') ?? '');
-  return Number.isNaN(getProcessStartTimeMs) ? null : getProcessStartTimeMs;
+  const startMs = Date.parse(ps(pid, 'lstart=') ?? '');
+  return Number.isNaN(startMs) ? null : startMs;
 }
 
 function ps(pid: number, columns: string): string | null {

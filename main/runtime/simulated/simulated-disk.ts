@@ -1,5 +1,5 @@
 // An in-memory disk that models power loss by tracking which file contents and directory entries are synced. It
-// survives its node's crashes. Each run of the node accesses it through a `SimulatedDiskView`.
+// survives its node's crashes. Each run of the node accesses it through a `SimulatedNodeDiskAccess`.
 
 import type { Random } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';

@@ -1,5 +1,6 @@
 // Extracts connection settings from a Kafka client's or an application's configuration, including the snippets that
-// AWS, Azure, Confluent and Aiven provide. The result also lists unused and unsupported settings. Pure.
+// AWS, Azure, Confluent and Aiven provide. The result also lists unused and unsupported settings. The module does no
+// I/O.
 
 import type { ConfigProfile } from './config-entry.ts';
 import { readLoginModule, type LoginModule } from './login-module.ts';

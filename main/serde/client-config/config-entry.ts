@@ -1,4 +1,4 @@
-// Every configuration file format is parsed into a flat list of the entries defined here. Pure.
+// Every configuration file format is parsed into a flat list of the entries defined here. The module does no I/O.
 
 export type ConfigEntry = {
   /**

@@ -3,7 +3,7 @@
 // `kafka.test.brokers`. Settings of other components, such as `server.ssl.key-store`, are ignored.
 //
 // This keeps one cluster's password from being sent to another, and a web server's key store from being mistaken for
-// Kafka's. Pure.
+// Kafka's. The module does no I/O.
 
 import type { ConfigEntry } from './config-entry.ts';
 import { createPlaceholderResolver, type ResolvedValue } from './placeholders.ts';

@@ -1,4 +1,4 @@
-// Parses the JAAS entry in `sasl.jaas.config`. Pure.
+// Parses the JAAS entry in `sasl.jaas.config`. The module does no I/O.
 
 export type LoginModule = { readonly name: string; readonly options: ReadonlyMap<string, string> };
 

@@ -1,4 +1,5 @@
-// Detects the format of a configuration, and flattens YAML and JSON, including Compose and Kubernetes files. Pure.
+// Detects the format of a configuration, and flattens YAML and JSON, including Compose and Kubernetes files. The module
+// does no I/O.
 
 import { LineCounter, parseAllDocuments } from 'yaml';
 import { decodeBase64 } from '../../core/bytes.ts';

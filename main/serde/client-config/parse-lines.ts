@@ -1,5 +1,5 @@
 // Parses the formats with one setting per line: Java and librdkafka properties, INI files, environment variables, and
-// dictionaries in source code. They differ mainly in what a backslash means. Pure.
+// dictionaries in source code. They differ mainly in what a backslash means. The module does no I/O.
 
 import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 import { recognizeSetting } from './setting-names.ts';

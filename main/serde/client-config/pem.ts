@@ -1,5 +1,5 @@
 // Normalizes certificates and keys to plain PEM. Accepts DER files and PEM that was indented, joined into one line,
-// escaped for JSON or Base64-encoded for a Kubernetes secret. Does not validate certificates. Pure.
+// escaped for JSON or Base64-encoded for a Kubernetes secret. Does not validate certificates. The module does no I/O.
 
 import { encodeBase64, decodeBase64 } from '../../core/bytes.ts';
 import { decodeTextFile } from '../file-text.ts';

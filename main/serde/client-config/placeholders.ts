@@ -1,5 +1,5 @@
 // Resolves `${…}` placeholders as written for Spring, Quarkus, Compose and the shell. A value comes from another entry
-// of the file or from the placeholder's default, never from this process's environment. Pure.
+// of the file or from the placeholder's default, never from this process's environment. The module does no I/O.
 
 import type { ConfigEntry } from './config-entry.ts';
 import { splitIntoWords } from './setting-names.ts';

@@ -1,4 +1,5 @@
-// Applies Spring's and Quarkus's profiles. A profile's entries come after the common ones, which they override. Pure.
+// Applies Spring's and Quarkus's profiles. A profile's entries come after the common ones, which they override. The
+// module does no I/O.
 
 import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 

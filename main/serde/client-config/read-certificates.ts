@@ -1,5 +1,5 @@
 // Reads the trusted authorities and the client certificate from a client configuration, as PEM text or file paths.
-// Pure.
+// The module does no I/O.
 
 import { normalizePemText } from './pem.ts';
 

@@ -1,4 +1,4 @@
-// Reads the schema registry connection settings of Confluent's serializers. Pure.
+// Reads the schema registry connection settings of Confluent's serializers. The module does no I/O.
 
 import { readCertificates, type ConfiguredCertificates, type SettingLookup } from './read-certificates.ts';
 

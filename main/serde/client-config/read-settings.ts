@@ -1,4 +1,5 @@
-// Selects one connection from a configuration file of any supported format, and returns its settings. Pure.
+// Selects one connection from a configuration file of any supported format, and returns its settings. The module does
+// no I/O.
 
 import { ClientConfigError, type ConfigEntry, type ConfigProfile } from './config-entry.ts';
 import {

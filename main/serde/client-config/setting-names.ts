@@ -1,5 +1,6 @@
 // Recognizes Kafka's connection settings under the names that frameworks give them, whatever the prefix, the case and
-// the separator: `spring.kafka.ssl.trust-store-location`, `KAFKA_SASL_USERNAME` or `Kafka.BootstrapServers`. Pure.
+// the separator: `spring.kafka.ssl.trust-store-location`, `KAFKA_SASL_USERNAME` or `Kafka.BootstrapServers`. The module
+// does no I/O.
 
 const kafkaNames = [
   'bootstrap.servers',

@@ -1,5 +1,5 @@
 // Converts client settings that were pasted from source code, such as Java's `props.put(…)` calls, to one `name: value`
-// pair per line for parse-lines.ts. The code is never evaluated. Pure.
+// pair per line for parse-lines.ts. The code is never evaluated. The module does no I/O.
 
 const stringLiteral = String.raw`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`;
 const blockComment = /^[ \t]*\/\*[\s\S]*?\*\//gm;

@@ -1,4 +1,5 @@
-// Converts a value read from a binary format to the `DecodeResult` form that the message list and filters use. Pure.
+// Converts a value read from a binary format to the `DecodeResult` form that the message list and filters use. The
+// module does no I/O.
 
 import { encodeHex } from '../../core/bytes.ts';
 import { SchemaDecodeError } from '../schemas/byte-reader.ts';

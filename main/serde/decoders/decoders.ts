@@ -1,5 +1,5 @@
 // Built-in decoders that turn bytes into readable text, and encoders for the opposite direction. A decoder that fails
-// reports the reason. Pure.
+// reports the reason. The module does no I/O.
 
 import {
   encodeBase64,

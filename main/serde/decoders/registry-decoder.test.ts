@@ -77,7 +77,7 @@ test('uses the last of several schema headers, as Confluent’s deserializers do
   expect(findSchemaHeader('value', [])).toBeNull();
 });
 
-test('schemaReferenceOf returns null for a malformed schema header, and does not mistake the int64 42 for Confluent framing', () => {
+test('findSchemaIdOrGuid returns null for a malformed schema header, and does not mistake the int64 42 for Confluent framing', () => {
   expect(findSchemaIdOrGuid(Buffer.from('0a', 'hex'), Buffer.from('01ff', 'hex'))).toBeNull();
   expect(findSchemaIdOrGuid(Buffer.from('000000000000002a', 'hex'), null)).toBeNull();
 });

@@ -1,6 +1,6 @@
 // Looks up a decoder by its id: a built-in decoder or a saved schema. Schema decoders accept the framing of both the
 // Confluent and the AWS Glue registry. Confluent's framing is a zero byte, the schema id and, for Protobuf, the message
-// indexes. Pure.
+// indexes. The module does no I/O.
 
 import { encodeHex } from '../../core/bytes.ts';
 import {

@@ -1,5 +1,5 @@
 // Finds the registry schema that a key or value refers to, either in Confluent's framing or in a record header (the
-// schema header). Pure.
+// schema header). The module does no I/O.
 
 import { formatUuid } from '../../core/bytes.ts';
 import { confluentFramingBytes, schemaIdOf } from './decoders.ts';

@@ -1,4 +1,4 @@
-// Generates a value for an Avro schema, in the JSON form that the Avro decoder produces. Pure.
+// Generates a value for an Avro schema, in the JSON form that the Avro decoder produces. The module does no I/O.
 
 import { JsonNumber, type Json } from '../json/json-tree.ts';
 import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';

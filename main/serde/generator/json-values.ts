@@ -1,5 +1,5 @@
 // Generates a candidate value for a JSON Schema. The value may not satisfy every constraint at once, so the caller
-// validates it and retries. Pure.
+// validates it and retries. The module does no I/O.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../schemas/json/json-parts.ts';

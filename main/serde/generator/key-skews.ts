@@ -1,5 +1,5 @@
 // The key distributions of generated messages. `even` is uniform, `some` has a few hot keys, and `one` has a single hot
-// key. Pure.
+// key. The module does no I/O.
 
 export const keyDistributions = ['even', 'some', 'one'] as const;
 export type KeySkew = (typeof keyDistributions)[number];

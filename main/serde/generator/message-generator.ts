@@ -1,5 +1,5 @@
 // Generates messages from a plan that describes keys, values and the key distribution. The same plan and sequence
-// number always give the same message, so that a run can be repeated or resumed. Pure.
+// number always give the same message, so that a run can be repeated or resumed. The module does no I/O.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isObject, JsonParseError, parseJson, printJson, type Json } from '../json/json-tree.ts';

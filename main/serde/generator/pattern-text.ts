@@ -1,5 +1,5 @@
 // Generates a string that matches a regular expression. Supports literals, classes, groups, alternatives and
-// quantifiers. Pure.
+// quantifiers. The module does no I/O.
 
 import type { RandomSource } from './field-values.ts';
 

@@ -1,4 +1,4 @@
-// Sample names, places and words for generated messages. Pure.
+// Sample names, places and words for generated messages. The module does no I/O.
 
 const words = (text: string): readonly string[] => text.split(/\s+/);
 

@@ -1,4 +1,4 @@
-// Generates a Protobuf message, in the JSON form that the Protobuf decoder produces. Pure.
+// Generates a Protobuf message, in the JSON form that the Protobuf decoder produces. The module does no I/O.
 
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { formatPrefixedHex } from '../schemas/byte-reader.ts';

@@ -1,5 +1,5 @@
 // Limits the size of a generated value. A short recursive schema can expand to billions of nested values. A value that
-// exceeds its budget is therefore generated again with less optional nesting. Pure.
+// exceeds its budget is therefore generated again with less optional nesting. The module does no I/O.
 
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 

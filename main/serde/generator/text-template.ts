@@ -1,6 +1,6 @@
 // Generates messages from a text template instead of a schema. A placeholder such as {{email}} gets a value that suits
 // its name. In addition, {{1..100}} is a number in that range, {{a|b|c}} is one of the choices, and {{key}} is the
-// message key. Pure.
+// message key. The module does no I/O.
 
 import { FieldValueGenerator, type RandomSource } from './field-values.ts';
 

@@ -1,5 +1,5 @@
 // Generates values that conform to a schema and suit its field names. The same random sequence produces the same
-// values. Pure.
+// values. The module does no I/O.
 
 import type { Json } from '../json/json-tree.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';

@@ -1,5 +1,5 @@
 // Infers a file's format and columns from the start of the file, and lists the ambiguities that the user must resolve.
-// The user's choices override the guesses. Pure.
+// The user's choices override the guesses. The module does no I/O.
 
 import {
   detectImportFormatDetails,

@@ -1,6 +1,6 @@
 // Detects a file's format from its beginning: JSON, a table, the output of Kafka's command-line tools, or plain lines.
 // A table's first line is treated as a header only if there is evidence for that. In ambiguous cases, the user decides.
-// Pure.
+// The module does no I/O.
 
 import { isExportCsvHeader } from '../records/record-text.ts';
 import { JsonRowReader, jsonToRow, startsWithComment } from './json-rows.ts';

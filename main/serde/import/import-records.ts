@@ -1,5 +1,5 @@
 // Maps file rows to Kafka records. The columns for key, value and other parts are guessed, and the user can override
-// them. Pure.
+// them. The module does no I/O.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';

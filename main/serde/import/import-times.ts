@@ -1,5 +1,5 @@
 // Parses times in imported files: epoch numbers in seconds or finer units, and dates. The parser is stricter than
-// `Date.parse`, which reads "order-5" as a day in May. Pure.
+// `Date.parse`, which reads "order-5" as a day in May. The module does no I/O.
 
 export type DateOrder = 'day-first' | 'month-first';
 

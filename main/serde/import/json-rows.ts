@@ -1,5 +1,5 @@
 // Reads a sequence of JSON values, as jq, rpk and REST APIs write them. The values may be concatenated or in one array,
-// and may span lines. They keep their source text, so that no digits are lost. Pure.
+// and may span lines. They keep their source text, so that no digits are lost. The module does no I/O.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { jsonMembers } from '../json/exact-json.ts';

@@ -1,5 +1,5 @@
 // Splits an import file into rows, which are later mapped to records. A row is one line, one JSON value or one table
-// row. Readers consume text in chunks and buffer only the last, incomplete row. Pure.
+// row. Readers consume text in chunks and buffer only the last, incomplete row. The module does no I/O.
 
 export type ImportRow = {
   /** The one-based line on which the row starts. */

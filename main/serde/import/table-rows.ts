@@ -1,5 +1,6 @@
 // Parses RFC 4180 CSV with any separator. An unclosed quote invalidates only its own line. No library is used, because
-// an import must distinguish `""` from an empty cell (null) and report the line number of each error. Pure.
+// an import must distinguish `""` from an empty cell (null) and report the line number of each error. The module does
+// no I/O.
 
 import { countLines, emptyCells, rowCharactersMax, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
 

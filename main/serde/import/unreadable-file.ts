@@ -1,5 +1,5 @@
 // Detects binary files that cannot be imported. Without this check, their bytes would be split into lines and written
-// to the topic as records. Pure.
+// to the topic as records. The module does no I/O.
 
 import { detectUtf16 } from '../file-text.ts';
 

@@ -1,5 +1,5 @@
 // Slices and indents JSON text without reserializing it. Reserializing would round long numbers, shorten 1.10 to 1.1
-// and reorder numeric keys. Pure.
+// and reorder numeric keys. The module does no I/O.
 
 import { parseExactNumber } from './exact-number.ts';
 import { findJsonValueEnd } from './json-extent.ts';

@@ -1,5 +1,5 @@
 // Parses and compares numbers without losing digits. JavaScript rounds 1669859068457630241 and drops the zero of 1.10,
-// so such numbers keep their text and are compared digit by digit. Pure.
+// so such numbers keep their text and are compared digit by digit. The module does no I/O.
 
 import { JsonNumber } from './json-tree.ts';
 

@@ -1,5 +1,6 @@
 // A JSON tree that preserves exact numbers and key order. JSON.parse loses both: it rounds 9007199254740993 and moves
-// the key "1" before "b". Both matter, because a schema registry compares schemas by their text. Pure.
+// the key "1" before "b". Both matter, because a schema registry compares schemas by their text. The module does no
+// I/O.
 
 import { endOfString } from './json-extent.ts';
 
@@ -15,7 +16,7 @@ export type Json = null | boolean | string | JsonNumber | readonly Json[] | Json
 export type JsonObject = ReadonlyMap<string, Json>;
 
 export class JsonParseError extends Error {
-  override readonly name = 'JsonProblem';
+  override readonly name = 'JsonParseError';
 }
 
 /** The default nesting limit, which prevents a stack overflow in the parser. No real schema is this deep. */

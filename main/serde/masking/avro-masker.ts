@@ -1,5 +1,5 @@
 // Masks Avro binary data. It walks the bytes with the writer's schema and replaces only the masked scalars, so other
-// fields keep their values and unions keep their branch. Pure.
+// fields keep their values and unions keep their branch. The module does no I/O.
 
 import { encodeUtf8, formatUuid } from '../../core/bytes.ts';
 import { resolveType, type AvroCollectionType, type AvroType, type AvroFixedType } from '../schemas/avro/avro-types.ts';

@@ -1,5 +1,5 @@
 // Tracks which masking paths, such as `value.customer.email`, still match while a masker descends into a record. A
-// cursor represents one position in the record, and reports whether the field there is masked. Pure.
+// cursor represents one position in the record, and reports whether the field there is masked. The module does no I/O.
 
 import type { MaskPath, MaskRules } from './mask-rules.ts';
 

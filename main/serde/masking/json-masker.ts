@@ -1,5 +1,5 @@
 // Masks JSON by replacing scalars in its text. Everything that is not masked keeps its exact characters, including long
-// numbers, white space, the order of members and duplicate names. Pure.
+// numbers, white space, the order of members and duplicate names. The module does no I/O.
 
 import { encodeUtf8, decodeUtf8 } from '../../core/bytes.ts';
 import { isJson } from '../json/exact-json.ts';

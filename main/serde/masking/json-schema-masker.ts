@@ -1,5 +1,6 @@
 // Masks JSON so that it stays valid for its JSON Schema. A scalar is normally masked as it would be without a schema.
-// Where the schema restricts it, the masked value is derived from the schema's enum, range, pattern or format. Pure.
+// Where the schema restricts it, the masked value is derived from the schema's enum, range, pattern or format. The
+// module does no I/O.
 
 import { dereference, validate, type Schema } from '@cfworker/json-schema';
 import { generateMatchingText } from '../generator/pattern-text.ts';

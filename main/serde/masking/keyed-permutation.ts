@@ -1,5 +1,5 @@
 // Shuffles a range of integers in a way that depends on a secret. Masked values are derived from this permutation.
-// Pure.
+// The module does no I/O.
 //
 // A hash would often map two short record keys to the same output. Compaction would then delete unrelated records, and
 // a join would match the wrong ones. A permutation has no collisions.

@@ -1,4 +1,5 @@
-// The rules that select the fields to mask, and the syntax of their paths. See docs/CLONE.md, "Masking". Pure.
+// The rules that select the fields to mask, and the syntax of their paths. See docs/CLONE.md, "Masking". The module
+// does no I/O.
 
 export type MaskRules = {
   /**

@@ -1,5 +1,5 @@
 // Suggests fields to mask, by their names and by what their values look like. It is a heuristic: it cannot recognize a
-// name in a free-text field, for example. Pure.
+// name in a free-text field, for example. The module does no I/O.
 
 import { normalizeFieldName } from '../generator/field-values.ts';
 import { isJson } from '../json/exact-json.ts';

@@ -1,5 +1,5 @@
 // Masks Protobuf binary data. It walks the bytes with the message type and re-encodes only the masked fields, so every
-// other field keeps its exact bytes. Pure.
+// other field keeps its exact bytes. The module does no I/O.
 //
 // Wrapper types, Struct, Value and Any add no segment to a masking path, because the Messages screen shows only their
 // contents. For example, a StringValue field is selected as `email`, not `email.value`.

@@ -1,4 +1,5 @@
-// Masks Protobuf scalars and enums, and the well-known message types for dates, times and durations. Pure.
+// Masks Protobuf scalars and enums, and the well-known message types for dates, times and durations. The module does no
+// I/O.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
 import type { ByteReader } from '../schemas/byte-reader.ts';

@@ -1,4 +1,4 @@
-// Masks numbers, times, bytes and enums. Pure.
+// Masks numbers, times, bytes and enums. The module does no I/O.
 //
 // The result depends on the secret and the value, but not on the field, the topic or the format. The id 4711 is
 // therefore masked identically as a JSON number, an Avro long and a text key, and joins keep working.

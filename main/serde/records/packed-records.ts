@@ -1,5 +1,5 @@
 // Packs thousands of records into one buffer. Sending them to another process as one object per record would freeze the
-// UI. Pure.
+// UI. The module does no I/O.
 //
 // A packed record consists of its partition, a flag for whether it has a timestamp, the timestamp, the key, the value,
 // the header count and the headers. Numbers are big-endian. A partition or length of −1 means null.

@@ -1,4 +1,4 @@
-// Converts a record to a JSON line or a CSV line and back, byte for byte. Pure.
+// Converts a record to a JSON line or a CSV line and back, byte for byte. The module does no I/O.
 //
 // A JSON line has the members partition, offset, timestamp, key, value and headers. A key or value has one of these
 // forms:

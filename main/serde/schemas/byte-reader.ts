@@ -1,4 +1,5 @@
-// A sequential byte reader for the Avro and Protobuf decoders. Errors include the byte offset and the field path. Pure.
+// A sequential byte reader for the Avro and Protobuf decoders. Errors include the byte offset and the field path. The
+// module does no I/O.
 
 import { readVarint64 } from '../../core/base-128.ts';
 import { decodeUtf8, encodeHex } from '../../core/bytes.ts';

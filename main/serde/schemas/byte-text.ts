@@ -1,5 +1,5 @@
 // Converts text to the value of an Avro or Protobuf bytes field. Accepts hex such as "0x00ff", and each format's own
-// JSON encoding of bytes. Pure.
+// JSON encoding of bytes. The module does no I/O.
 
 import { decodeBase64 } from '../../core/bytes.ts';
 

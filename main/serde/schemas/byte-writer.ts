@@ -1,4 +1,5 @@
-// A growable byte buffer for the Avro and Protobuf writers, and the counterpart of byte-reader.ts. Pure.
+// A growable byte buffer for the Avro and Protobuf writers, and the counterpart of byte-reader.ts. The module does no
+// I/O.
 
 import { encodeVarint } from '../../core/base-128.ts';
 

@@ -1,4 +1,4 @@
-// Parses and formats dates, times and durations. Values are represented in nanoseconds. Pure.
+// Parses and formats dates, times and durations. Values are represented in nanoseconds. The module does no I/O.
 
 import { formatIsoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
 

@@ -1,4 +1,4 @@
-// Arbitrary-precision decimal numbers. Pure.
+// Arbitrary-precision decimal numbers. The module does no I/O.
 
 /** A decimal number with the value unscaled / 10^scale. */
 export type Decimal = { readonly unscaled: bigint; readonly scale: number };

@@ -1,5 +1,5 @@
 // Writes the schema id of a message as Confluent's serializers do, either as a payload prefix or as a record header.
-// Pure.
+// The module does no I/O.
 
 import { parseHexText } from './byte-text.ts';
 import { ByteWriter } from './byte-writer.ts';

@@ -1,4 +1,5 @@
-// Formats numbers as Java does, so that schema text matches the text that Java-based registries print. Pure.
+// Formats numbers as Java does, so that schema text matches the text that Java-based registries print. The module does
+// no I/O.
 
 import { JsonNumber } from '../json/json-tree.ts';
 

@@ -1,4 +1,4 @@
-// Encodes JSON values with an Avro, Protobuf or JSON schema. Pure.
+// Encodes JSON values with an Avro, Protobuf or JSON schema. The module does no I/O.
 
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { parseJson, printJson, type Json } from '../json/json-tree.ts';

@@ -1,5 +1,5 @@
 // Extracts schemas from pasted text. The text can hold several schemas that refer to each other. Each is either a bare
-// schema or a schema registry response. Pure.
+// schema or a schema registry response. The module does no I/O.
 
 import { findJsonValueEnd } from '../json/json-extent.ts';
 import { InvalidSchema } from './invalid-schema.ts';

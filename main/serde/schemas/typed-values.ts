@@ -1,6 +1,6 @@
 // Classes for decoded values that have no JSON type, such as decimals and times. They are displayed and exported as
 // strings, but message filters compare them as numbers or times. Decoders can return them anywhere inside
-// `DecodeResult.value`. Pure.
+// `DecodeResult.value`. The module does no I/O.
 
 import { formatDecimal } from './decimals.ts';
 

@@ -1,4 +1,5 @@
-// Prints decoded values as JSON, keeping all digits of 64-bit integers and the order of members. Pure.
+// Prints decoded values as JSON, keeping all digits of 64-bit integers and the order of members. The module does no
+// I/O.
 
 import { DecodedProtoMessage } from './typed-values.ts';
 

@@ -1,4 +1,4 @@
-// The error for a value that does not match its schema, including the path within the value. Pure.
+// The error for a value that does not match its schema, including the path within the value. The module does no I/O.
 
 import { printJson, type Json, JsonNumber } from '../json/json-tree.ts';
 

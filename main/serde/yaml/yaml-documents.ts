@@ -1,4 +1,4 @@
-// Parses YAML text into plain values, and finds the line of each value for error messages. Pure.
+// Parses YAML text into plain values, and finds the line of each value for error messages. The module does no I/O.
 
 import { isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments, visit, type Document } from 'yaml';
 import { errorMessage } from '../../core/error-message.ts';

@@ -1,5 +1,5 @@
 // Validates a YAML file against a valibot schema, and describes each problem with its line number in plain English.
-// Pure.
+// The module does no I/O.
 
 import * as v from 'valibot';
 import { findClosestName } from '../../core/closest-name.ts';

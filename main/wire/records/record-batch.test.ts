@@ -26,7 +26,7 @@ test('forEachBatch stops after the batch for which the visitor returns false', (
   expect(forEachBatch(buffer, (batch) => batch.baseOffset < 1)).toBe((buffer.length / 3) * 2);
 });
 
-test('completeBatchSize reports an invalid magic or length as corruption, not truncation', () => {
+test('sizeOfCompleteBatch reports an invalid magic or length as corruption, not truncation', () => {
   const buffer = threeBatches();
   buffer.writeInt8(3, 16);
   expect(() => sizeOfCompleteBatch(buffer, 0)).toThrow(RecordsError);

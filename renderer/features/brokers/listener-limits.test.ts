@@ -14,7 +14,7 @@ test('finds the non-controller listeners and builds their Kafka config names', (
   expect(listenerLimitConfigName('PUBLIC', 'newPerSecond')).toBe('listener.name.public.max.connection.creation.rate');
 });
 
-test("planLimitChanges deletes the broker's own value when a limit is changed to apply to all brokers", () => {
+test("planListenerLimitChanges deletes the broker's own value when a limit is changed to apply to all brokers", () => {
   const onBroker: ConfigView = { ...config('limit', '10'), source: 'broker' };
   const onCluster: ConfigView = { ...onBroker, source: 'cluster' };
   const edit = { brokerId: 1, value: 10, forAllBrokers: false, isScopeChanged: false };

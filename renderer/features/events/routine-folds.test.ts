@@ -8,8 +8,8 @@ const frozen: JournalEntry = { kind: 'process.paused', brokerId: 1, pid: 7 };
 const minor: JournalEntry = { kind: 'broker.registered', brokerId: 1, brokerEpoch: 4 };
 
 /**
- * Returns the keys of the rows that `collapseRoutineEvents` builds, newest first. The event for `entries[i]` has key `i`
- * and timestamp `i`.
+ * Returns the keys of the rows that `collapseRoutineEvents` builds, newest first. The event for `entries[i]` has key
+ * `i` and timestamp `i`.
  */
 function rowsOf(entries: readonly JournalEntry[], readyWallMs = -1, opened: string[] = []): string[] {
   const bursts = entries.map((entry, at): EventBurst => {

@@ -17,7 +17,7 @@ it('lagText shows a lower bound when the lag of some partitions is unknown', () 
   expect(lagText({ totalLag: null, partitions: [partition(null)] })).toBe('—');
 });
 
-it('timeToDrainText estimates a time only if the group is catching up', () => {
+it('formatTimeToDrain estimates a time only if the group is catching up', () => {
   const sample = { lag: 900, consumedPerSecond: 200, producedPerSecond: 100, timeToDrainMs: 9_000, partitionLags: {} };
   expect(formatTimeToDrain(sample, 1)).toBe('≈ 9.0 s');
   expect(formatTimeToDrain({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('not draining');

@@ -35,7 +35,7 @@ test('the hash of the replication state changes with the ISR or min.insync.repli
   expect(new Set([of({}), of({ inSyncReplicas: [1, 2] }), of({ inSyncMin: 3 })]).size).toBe(3);
 });
 
-test('listAffectedByOutage lists the affected partitions and groups, and marks the ones that were already failing', () => {
+test('listResourcesAffectedByOutage lists the affected partitions and groups, and marks the ones that were already failing', () => {
   const topic = buildTestTopic('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
   const shape = buildTestClusterShape({ topics: [topic], groups: [buildTestGroup('billing', [topic])] });
   const rows = listResourcesAffectedByOutage(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatMinutesAndSeconds, formatLogRepeatCount } from './incident-words.ts';
 
-test('logRepetitionText indicates whether a repeated log line is still recurring', () => {
+test('formatLogRepeatCount indicates whether a repeated log line is still recurring', () => {
   const mark = {
     atMs: 1000,
     client: 'checkout',

@@ -29,8 +29,8 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const model = getModel();
-  // `chooseBrokersForKeySkew` returns a new array after every cluster update. Its JSON text changes only when the ids do, which
-  // avoids needless recomputation.
+  // `chooseBrokersForKeySkew` returns a new array after every cluster update. Its JSON text changes only when the ids
+  // do, which avoids needless recomputation.
   const brokerIdsText = $derived(JSON.stringify(chooseBrokersForKeySkew(model.current)));
   const setup = $derived(readKeySkewSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
   const streamText = $derived(JSON.stringify(setup.stream));

@@ -29,7 +29,7 @@ test('describeConsumerLoad reports how fast an overloaded consumer falls behind'
   );
 });
 
-test('describeLayoutDrawbacks explains the cost of each fix for key skew', () => {
+test('describeDrawbacksOfSkewFix explains the cost of each fix for key skew', () => {
   const { layout } = setup;
   expect(describeDrawbacksOfSkewFix(setup, keys, layout)).toBeNull();
   expect(describeDrawbacksOfSkewFix(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
@@ -55,7 +55,7 @@ test('suggests adding consumers when more consumers alone would remove the overl
   expect(findRequiredConsumerCount(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 
-test('describeKeyLabRun reports whether the lag drained after the key skew was fixed', () => {
+test('describeKeySkewRun reports whether the lag drained after the key skew was fixed', () => {
   const run: KeySkewLabRunView = {
     state: 'running',
     topic: 'lab',

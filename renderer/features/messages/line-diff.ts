@@ -1,4 +1,4 @@
-// A line diff of two texts. Pure.
+// A line diff of two texts. The module does no I/O.
 
 export type DiffLine = { readonly side: 'both' | 'left' | 'right'; readonly text: string };
 

@@ -1,5 +1,5 @@
 // Orders messages for export or copying: by timestamp, but always in offset order within a partition, because that
-// order determines the latest value of a key. Pure.
+// order determines the latest value of a key. The module does no I/O.
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 

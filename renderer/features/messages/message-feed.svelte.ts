@@ -277,8 +277,8 @@ export class MessageFeed {
   }
 
   /**
-   * Reads further pages, up to about `retainedMessagesMax` messages, to reach the given offset. This restores the selection
-   * and scroll position when the user returns to the list.
+   * Reads further pages, up to about `retainedMessagesMax` messages, to reach the given offset. This restores the
+   * selection and scroll position when the user returns to the list.
    */
   async #moreUntil({ partition, offset }: PartitionOffset): Promise<void> {
     const number = this.#generation;

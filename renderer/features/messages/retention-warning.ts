@@ -1,4 +1,5 @@
-// Warns about records whose timestamps are already past the retention of the topic that they are written to. Pure.
+// Warns about records whose timestamps are already past the retention of the topic that they are written to. The module
+// does no I/O.
 
 import { formatPeriod } from '../../text/format.ts';
 import { findExceededRetentionMs } from '../../../main/contract/retention-configs.ts';

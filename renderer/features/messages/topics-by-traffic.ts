@@ -1,4 +1,4 @@
-// Orders topics by traffic, so that the busiest ones are suggested first. Pure.
+// Orders topics by traffic, so that the busiest ones are suggested first. The module does no I/O.
 
 import type { TopicView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';

@@ -42,7 +42,7 @@ export const topicCommandsMax = 250;
 /**
  * Returns the palette's commands, except message searches and help. If `model` is null, commands that need a running
  * cluster are omitted. The `named` argument holds the topics and groups that match the typed text (see
- * `filterModelByName`).
+ * `filterTopicsAndGroups`).
  */
 export function buildPaletteCommands(
   page: ClusterPageState,

@@ -60,7 +60,7 @@ test('deletes whole segments as long as the remaining size is at least retention
   expect(over('0')).toEqual([true, true, true]);
 });
 
-test('countSegmentOffsets returns null for the active segment if the log end offset is stale', () => {
+test('countOffsetsInSegment returns null for the active segment if the log end offset is stale', () => {
   expect(segments.map((one) => countOffsetsInSegment(one, 40))).toEqual([10, 20, 10]);
   expect(segments.map((one) => countOffsetsInSegment(one, 30))).toEqual([10, 20, null]);
   expect(segments.map((one) => countOffsetsInSegment(one, 20))).toEqual([10, 20, null]);

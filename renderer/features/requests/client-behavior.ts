@@ -19,8 +19,8 @@ export type RequestSummaryLine = {
   readonly isFailed: boolean;
   readonly count: number;
   /**
-   * In `ClientBehavior.steps`, the duration of the slowest request on this line. In the result of `summarizeRequests`,
-   * the duration of the first one.
+   * In `ClientRequestAnalysis.steps`, the duration of the slowest request on this line. In the result of
+   * `summarizeRequests`, the duration of the first one.
    */
   readonly tookMs: number;
 };

@@ -3,7 +3,7 @@ import { endpointInputSchemas } from '../../../main/contract/contract.ts';
 import { classifyImpactOnCluster } from '../../../main/contract/changes.ts';
 import { describeRequestEffect } from './change-words.ts';
 
-test('describeChange has a specific description for every endpoint that can lose data', () => {
+test('describeRequestEffect has a specific description for every endpoint that can lose data', () => {
   const losses = Object.keys(endpointInputSchemas).filter(
     (endpoint) => classifyImpactOnCluster(endpoint, {}) === 'loss',
   );

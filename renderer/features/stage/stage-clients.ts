@@ -103,8 +103,8 @@ export function findDrillClients({
 }
 
 /**
- * Finds a topic's producers and consumer groups in the cluster model. `before` is the model from about `consumptionRateWindowMs`
- * ago, for computing consumption rates.
+ * Finds a topic's producers and consumer groups in the cluster model. `before` is the model from about
+ * `consumptionRateWindowMs` ago, for computing consumption rates.
  */
 export function findClusterClients(cluster: ClusterModel, before: ClusterModel | null, topic: string): Clients {
   const { workload } = cluster.facts;

@@ -1,5 +1,5 @@
 // Computes the layout of the cluster diagram. Brokers are stacked in the middle, so that the replica logs of one
-// partition line up and their ends can be compared. Pure.
+// partition line up and their ends can be compared. The module does no I/O.
 
 import type { DiagramNetworkLink, ClusterDiagramState } from './stage-state.ts';
 

@@ -24,8 +24,8 @@
   const { workspaceActions } = getPage();
   const { id, name, connect, figures } = untrack(() => workspace);
 
-  // Kafka Connect has the same login settings as a schema registry, so this form reuses `RegistryConnectionDraft`. This table
-  // maps Connect's secret names to the registry's.
+  // Kafka Connect has the same login settings as a schema registry, so this form reuses `RegistryConnectionDraft`. This
+  // table maps Connect's secret names to the registry's.
   const secretNames = { password: 'registryPassword', privateKey: 'registryKey' } as const;
   const service = new RegistryConnectionDraft(
     connect?.settings,

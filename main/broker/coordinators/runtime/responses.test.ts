@@ -16,7 +16,7 @@ test('returns the response directly if the completion callback runs synchronousl
   expect(await later).toBe('done');
 });
 
-test('responseFromReplyCallback ignores every reply after the first', () => {
+test('captureFirstReply ignores every reply after the first', () => {
   const response = captureFirstReply<number>((reply) => {
     reply(1);
     reply(2);

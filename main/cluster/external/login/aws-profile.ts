@@ -1,5 +1,5 @@
 // Reads one profile from an AWS credentials file. A profile without keys of its own, such as an SSO or role profile, is
-// rejected with an explanation. Pure.
+// rejected with an explanation. The module does no I/O.
 
 import { ClusterError } from '../../cluster-error.ts';
 import type { AwsCredentials } from './sigv4.ts';

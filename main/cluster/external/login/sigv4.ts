@@ -1,4 +1,5 @@
-// Presigns URLs with AWS Signature Version 4. The secret key is used only for signing and is never sent. Pure.
+// Presigns URLs with AWS Signature Version 4. The secret key is used only for signing and is never sent. The module
+// does no I/O.
 
 import { createHash, createHmac } from 'node:crypto';
 

@@ -1,5 +1,5 @@
 // Checks whether a reader schema can read data written with a writer schema. Follows Avro's schema resolution rules,
-// with the error types and paths of the Java library. Pure.
+// with the error types and paths of the Java library. The module does no I/O.
 
 import type { Incompatibility } from '../parsed-schema.ts';
 import {

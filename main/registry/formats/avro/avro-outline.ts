@@ -1,4 +1,4 @@
-// Flattens an Avro schema into a list of fields, for describing changes. Pure.
+// Flattens an Avro schema into a list of fields, for describing changes. The module does no I/O.
 
 import { JsonNumber, printJson } from '../../../serde/json/json-tree.ts';
 import { mergeFlattenedSchemaEntries, TypeExpansionLimiter, type FlattenedSchemaEntry } from '../outline.ts';

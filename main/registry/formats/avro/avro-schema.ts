@@ -1,4 +1,4 @@
-// Parses an Avro schema and its references into a ParsedSchema. Pure.
+// Parses an Avro schema and its references into a ParsedSchema. The module does no I/O.
 
 import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
 import { findAvroIncompatibilities } from './avro-compatibility.ts';
@@ -50,7 +50,7 @@ class AvroSchema implements ParsedSchema {
   }
 }
 
-/** Parses an Avro schema. Throws InvalidSchema, or JsonProblem if the text is not JSON. */
+/** Parses an Avro schema. Throws InvalidSchema, or JsonParseError if the text is not JSON. */
 export function parseAvro(text: string, options: ParseOptions): ParsedSchema {
   return new AvroSchema(text, options);
 }

@@ -1,5 +1,5 @@
 // Prints Avro schemas as the Java library's `Schema.toString()` does, or in normalized form, with sorted properties and
-// aliases. Pure.
+// aliases. The module does no I/O.
 
 import { JsonNumber, printJson, type Json, type JsonSerializable } from '../../../serde/json/json-tree.ts';
 import { normalizeAsJavaDouble, formatJavaDouble } from '../../../serde/schemas/java-numbers.ts';

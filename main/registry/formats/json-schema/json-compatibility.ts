@@ -2,7 +2,7 @@
 // registry does.
 //
 // By default, adding a property is usually incompatible if the object allowed additional properties. Old data may
-// already have that property, with any value. Pure.
+// already have that property, with any value. The module does no I/O.
 
 import {
   findIncompatiblePatternChange,

@@ -1,4 +1,4 @@
-// Parses a JSON Schema and its references into a ParsedSchema. Pure.
+// Parses a JSON Schema and its references into a ParsedSchema. The module does no I/O.
 
 import { isArray, isObject, JsonNumber, parseJson, printJson, type Json } from '../../../serde/json/json-tree.ts';
 import { normalizeAsBigDecimal } from '../../../serde/schemas/java-numbers.ts';
@@ -50,7 +50,7 @@ class JsonSchema implements ParsedSchema {
   }
 }
 
-/** Parses a JSON Schema. Throws InvalidSchema, or JsonProblem if the text is not JSON. */
+/** Parses a JSON Schema. Throws InvalidSchema, or JsonParseError if the text is not JSON. */
 export function parseJsonSchema(text: string, options: ParseOptions): ParsedSchema {
   return new JsonSchema(text, options);
 }

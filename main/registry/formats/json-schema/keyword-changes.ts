@@ -1,5 +1,5 @@
 // Detects where a new JSON Schema is stricter than the old one in simple keywords, such as `maxLength`, `pattern` and
-// `enum`. Pure.
+// `enum`. The module does no I/O.
 
 import type { Incompatibility } from '../parsed-schema.ts';
 import type { LimitsByKeyword, NumberNode } from './schema-node.ts';

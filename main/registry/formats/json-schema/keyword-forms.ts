@@ -1,5 +1,5 @@
 // Validates the values of JSON Schema keywords. For example, `title` must be a string. Each JSON Schema version has its
-// own rules, which skip the keywords that Confluent's registry ignores for that version. Pure.
+// own rules, which skip the keywords that Confluent's registry ignores for that version. The module does no I/O.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema } from '../parsed-schema.ts';

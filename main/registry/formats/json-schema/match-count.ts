@@ -1,4 +1,5 @@
-// Pairs the subschemas of an old `anyOf`, `oneOf` or `allOf` with compatible subschemas of the new one. Pure.
+// Pairs the subschemas of an old `anyOf`, `oneOf` or `allOf` with compatible subschemas of the new one. The module does
+// no I/O.
 
 /**
  * Returns the size of a maximum bipartite matching between the old and the new subschemas of an `anyOf`, `oneOf` or

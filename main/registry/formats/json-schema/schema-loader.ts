@@ -1,5 +1,5 @@
 // Converts a JSON Schema (drafts 4 to 2020-12) to the SchemaNode tree that compatibility checks compare, and validates
-// its keywords. Pure.
+// its keywords. The module does no I/O.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';

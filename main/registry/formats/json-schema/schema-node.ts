@@ -1,5 +1,5 @@
 // Represents a JSON Schema as a tree of nodes, for compatibility checking. Each node has one kind of constraint. A
-// schema with several kinds, such as `type` and `enum`, becomes an `allOf` of several nodes. Pure.
+// schema with several kinds, such as `type` and `enum`, becomes an `allOf` of several nodes. The module does no I/O.
 
 export type SchemaNode =
   | { readonly kind: 'any' }

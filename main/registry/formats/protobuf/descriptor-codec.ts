@@ -1,5 +1,5 @@
 // Encodes and decodes compiled descriptors (FileDescriptorProto), using a table of the few descriptor.proto messages
-// that are needed. A full Protobuf library would slow down every start. Pure.
+// that are needed. A full Protobuf library would slow down every start. The module does no I/O.
 
 import { encodeVarint } from '../../../core/base-128.ts';
 import { ByteReader } from '../../../serde/schemas/byte-reader.ts';

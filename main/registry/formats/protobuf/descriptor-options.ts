@@ -1,5 +1,5 @@
 // Converts options to and from descriptors. Custom options are dropped, because a descriptor has only their numbers and
-// not their names. Pure.
+// not their names. The module does no I/O.
 
 import { standardOptionFields, type DescriptorToEncode, type OptionsMessageName } from './descriptor-codec.ts';
 import { findFeatureOption } from '../../../serde/schemas/protobuf/proto-features.ts';

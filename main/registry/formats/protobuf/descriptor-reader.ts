@@ -1,4 +1,5 @@
-// Converts a compiled descriptor (FileDescriptorProto), which Python clients register, to a .proto syntax tree. Pure.
+// Converts a compiled descriptor (FileDescriptorProto), which Python clients register, to a .proto syntax tree. The
+// module does no I/O.
 
 import { SchemaDecodeError } from '../../../serde/schemas/byte-reader.ts';
 import { protoFieldTypes, protoFieldLabels, decodeFileDescriptor, type Descriptor } from './descriptor-codec.ts';

@@ -1,4 +1,4 @@
-// Compiles a .proto file to a descriptor (FileDescriptorProto), so that clients need no parser. Pure.
+// Compiles a .proto file to a descriptor (FileDescriptorProto), so that clients need no parser. The module does no I/O.
 
 import {
   protoFieldTypes,

@@ -1,5 +1,5 @@
 // Checks whether data written with one .proto file can be read with another. Fields are matched by number and messages
-// by name. Pure.
+// by name. The module does no I/O.
 
 import type { Incompatibility } from '../parsed-schema.ts';
 import {

@@ -1,5 +1,5 @@
 // Normalizes a .proto file: sorts the fields and the imports, and fully qualifies type names. Message order is kept,
-// because message indexes in payloads depend on it. Also detects unresolved types. Pure.
+// because message indexes in payloads depend on it. Also detects unresolved types. The module does no I/O.
 
 import {
   scalarTypes,

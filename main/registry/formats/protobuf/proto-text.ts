@@ -1,4 +1,5 @@
-// Prints a .proto file as Confluent's registry does. This is the text that is stored, hashed and compared. Pure.
+// Prints a .proto file as Confluent's registry does. This is the text that is stored, hashed and compared. The module
+// does no I/O.
 
 import {
   fieldNumberMax,

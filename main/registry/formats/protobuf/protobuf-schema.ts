@@ -1,4 +1,4 @@
-// Parses a .proto text or a Base64 descriptor, and its references, into a ParsedSchema. Pure.
+// Parses a .proto text or a Base64 descriptor, and its references, into a ParsedSchema. The module does no I/O.
 
 import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
 import { descriptorToProtoFile } from './descriptor-reader.ts';

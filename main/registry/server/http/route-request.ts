@@ -1,4 +1,4 @@
-// An HTTP request as routes see it, with parsed and validated parameters. Pure.
+// An HTTP request as routes see it, with parsed and validated parameters. The module does no I/O.
 
 import {
   isArray,

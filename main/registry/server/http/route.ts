@@ -1,4 +1,4 @@
-// Route definitions and path matching. Pure.
+// Route definitions and path matching. The module does no I/O.
 
 import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
 import type { PlannedRegistryWrite } from '../operations/settings.ts';

@@ -1,4 +1,4 @@
-// Filters subjects by the `subjectPrefix` parameter. Pure.
+// Filters subjects by the `subjectPrefix` parameter. The module does no I/O.
 
 import { subjectContext, allContextsPrefix, splitSubject } from '../../subjects.ts';
 

@@ -1,4 +1,5 @@
-// Response bodies for schemas and settings, with the same fields in the same order as Confluent's registry. Pure.
+// Response bodies for schemas and settings, with the same fields in the same order as Confluent's registry. The module
+// does no I/O.
 
 import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
 import type { RegisteredSchema } from '../operations/registration.ts';

@@ -1,4 +1,4 @@
-// Checks a new schema against earlier versions according to a compatibility level. Pure.
+// Checks a new schema against earlier versions according to a compatibility level. The module does no I/O.
 
 import { findIncompatibilities } from '../../formats/incompatibilities.ts';
 import type { Incompatibility, ParsedSchema } from '../../formats/parsed-schema.ts';

@@ -1,5 +1,5 @@
 // Two-step deletion, as in Confluent's registry. A soft delete hides a schema but keeps its id resolvable. Only
-// soft-deleted schemas can be deleted permanently. Pure.
+// soft-deleted schemas can be deleted permanently. The module does no I/O.
 
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord } from '../state/records.ts';

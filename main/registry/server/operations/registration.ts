@@ -1,4 +1,4 @@
-// Finds and registers schemas: detects duplicates and assigns ids and versions. Pure.
+// Finds and registers schemas: detects duplicates and assigns ids and versions. The module does no I/O.
 
 import type { ParsedSchema, SchemaReference, SchemaType } from '../../formats/parsed-schema.ts';
 import { printJson } from '../../../serde/json/json-tree.ts';

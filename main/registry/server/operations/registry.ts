@@ -1,5 +1,5 @@
 // The registry's logic, independent of the `_schemas` topic and of HTTP. A write operation changes nothing itself: it
-// returns the records to store and the response to send afterwards. Pure.
+// returns the records to store and the response to send afterwards. The module does no I/O.
 
 import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';

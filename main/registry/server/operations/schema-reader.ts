@@ -1,4 +1,4 @@
-// Parses stored and submitted schemas, resolving their references transitively. Pure.
+// Parses stored and submitted schemas, resolving their references transitively. The module does no I/O.
 
 import {
   InvalidSchema,

@@ -1,4 +1,4 @@
-// Resolves and updates compatibility settings and modes. Pure.
+// Resolves and updates compatibility settings and modes. The module does no I/O.
 
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord, StoredConfig } from '../state/records.ts';

@@ -1,6 +1,6 @@
 // Encodes and decodes the records of the `_schemas` topic, byte for byte as Confluent's registry writes them. The exact
 // bytes matter because compaction compares keys as bytes, and either registry must be able to take over the other's
-// topic. Pure.
+// topic. The module does no I/O.
 
 import {
   isArray,

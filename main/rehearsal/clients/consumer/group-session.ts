@@ -5,7 +5,7 @@ import type { TimelineEventCallback } from './member-marks.ts';
 
 /** Signals that the member must rejoin its group. This is not a failure. */
 export class RejoinRequired extends Error {
-  override readonly name = 'Rejoin';
+  override readonly name = 'RejoinRequired';
 }
 
 export class GroupSession {

@@ -24,7 +24,7 @@ const shrunk = (changed: number): JournalEntry => {
   } as const;
 };
 
-test("after a leader is killed, findShortenedTimeouts reports only broker.session.timeout.ms as shorter than Kafka's default", () => {
+test("after a leader is killed, findTimeoutsBelowKafkaDefaults reports only broker.session.timeout.ms as shorter than Kafka's default", () => {
   const run = { plan: drill('leader-crash'), profile: 'laptop', events: toEvents(fenced, shrunk(2)) } as const;
   expect(findTimeoutsBelowKafkaDefaults(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
   expect(describeShortenedTimeouts(findTimeoutsBelowKafkaDefaults(run))).toBe(

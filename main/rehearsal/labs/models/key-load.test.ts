@@ -25,7 +25,7 @@ const setup: KeySkewLabSetup = { stream: blackFriday, perSecond: 400, recordByte
 const keys = listKeysByTraffic(blackFriday);
 const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
-test("expandKeyStream returns each key's share of the traffic, largest first, and the shares sum to 1", () => {
+test("listKeysByTraffic returns each key's share of the traffic, largest first, and the shares sum to 1", () => {
   const streams: KeyDistribution[] = [
     blackFriday,
     { kind: 'uniform', keys: 100 },
@@ -48,7 +48,7 @@ test("expandKeyStream returns each key's share of the traffic, largest first, an
   expect((zipf[0]?.share ?? 0) / (zipf[1]?.share ?? 1)).toBeCloseTo(2 ** 1.2, 9);
 });
 
-test('computeKeyLoad assigns each key to the partition that a producer would choose', () => {
+test('computeKeyLoadDistribution assigns each key to the partition that a producer would choose', () => {
   const load = computeKeyLoadDistribution(setup, keys);
   const expected = new Float64Array(12);
   for (const { key, share } of keys) {

@@ -1,4 +1,4 @@
-// Decodes CBOR (RFC 8949). Pure.
+// Decodes CBOR (RFC 8949). The module does no I/O.
 
 import { decode, type DecodeOptions } from 'cborg';
 import { formatEpochNanoseconds, parseDateTime } from '../../schemas/date-times.ts';

@@ -1,5 +1,5 @@
 // Decodes the `{"schema": …, "payload": …}` envelope of Kafka Connect's JSON converter, in which decimals are Base64
-// and dates are numbers. Pure.
+// and dates are numbers. The module does no I/O.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { decodeAvroDateOrTime } from '../../schemas/avro/avro-reader.ts';

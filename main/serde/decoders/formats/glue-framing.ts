@@ -1,5 +1,5 @@
 // Parses the framing of the AWS Glue Schema Registry: the byte 3, a compression byte and the UUID of the schema
-// version. Pure.
+// version. The module does no I/O.
 
 import { Unzlib } from 'fflate';
 import { formatUuid } from '../../../core/bytes.ts';

@@ -1,4 +1,5 @@
-// Converts the output of the MessagePack and CBOR libraries to the value types that Highwater's decoders use. Pure.
+// Converts the output of the MessagePack and CBOR libraries to the value types that Highwater's decoders use. The
+// module does no I/O.
 
 import { errorMessage } from '../../../core/error-message.ts';
 import { formatPrefixedHex, SchemaDecodeError, toNumberIfSafe } from '../../schemas/byte-reader.ts';

@@ -1,4 +1,4 @@
-// Decodes MessagePack. Pure.
+// Decodes MessagePack. The module does no I/O.
 
 import { decode, decodeTimestampToTimeSpec, EXT_TIMESTAMP, type DecoderOptions } from '@msgpack/msgpack';
 import { SchemaDecodeError } from '../../schemas/byte-reader.ts';

@@ -1,4 +1,5 @@
-// Splits the windowed keys of Kafka Streams, which append big-endian timestamps to the serialized key. Pure.
+// Splits the windowed keys of Kafka Streams, which append big-endian timestamps to the serialized key. The module does
+// no I/O.
 
 import { formatEpochNanoseconds } from '../../schemas/date-times.ts';
 import { TimeValue } from '../../schemas/typed-values.ts';

@@ -1,5 +1,5 @@
 // Checks that a default value in an Avro schema has the right JSON form for its type. Enum symbols and the sizes of
-// fixed types are not checked. Pure.
+// fixed types are not checked. The module does no I/O.
 
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { resolveType, type AvroType } from './avro-types.ts';

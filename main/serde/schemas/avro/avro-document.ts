@@ -1,4 +1,5 @@
-// Finds the main Avro schema in pasted text or a registry response, which may also contain referenced schemas. Pure.
+// Finds the main Avro schema in pasted text or a registry response, which may also contain referenced schemas. The
+// module does no I/O.
 
 import { JsonParseError } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';

@@ -1,6 +1,6 @@
 // Converts Avro bytes to JSON that a user can edit and produce again. Union values are printed without their branch
 // names, unless encoding that JSON would select a different branch. This can happen when two branches look the same in
-// JSON, such as a string and an enum. Pure.
+// JSON, such as a string and an enum. The module does no I/O.
 
 import { parseJson } from '../../json/json-tree.ts';
 import { SchemaDecodeError } from '../byte-reader.ts';

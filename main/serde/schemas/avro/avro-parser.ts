@@ -1,4 +1,4 @@
-// Parses Avro schemas with the rules of the Java library (1.12) for names, unions and defaults. Pure.
+// Parses Avro schemas with the rules of the Java library (1.12) for names, unions and defaults. The module does no I/O.
 
 import {
   isArray,

@@ -1,5 +1,5 @@
 // Decodes Avro binary data (1.12) with the writer's schema, without resolving against a reader's schema. Logical types
-// are formatted for display. Pure.
+// are formatted for display. The module does no I/O.
 
 import { formatUuid } from '../../../core/bytes.ts';
 import { ByteReader, toNumberIfSafe, formatPrefixedHex } from '../byte-reader.ts';

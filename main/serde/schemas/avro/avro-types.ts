@@ -1,4 +1,4 @@
-// The parsed form of an Avro schema, modeled on Avro's Java library. Pure.
+// The parsed form of an Avro schema, modeled on Avro's Java library. The module does no I/O.
 
 import type { Json } from '../../json/json-tree.ts';
 

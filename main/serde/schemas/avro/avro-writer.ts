@@ -1,5 +1,5 @@
 // Encodes JSON as Avro binary data. Accepts the forms that the Avro decoder displays: formatted decimals, dates and
-// times, and union values without a branch name. Pure.
+// times, and union values without a branch name. The module does no I/O.
 
 import { encodeUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';

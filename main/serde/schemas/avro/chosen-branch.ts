@@ -1,5 +1,5 @@
 // Connects the union selector of the input form with the Avro encoder: finds the branch of a JSON value, and builds
-// JSON that selects a given branch. Pure.
+// JSON that selects a given branch. The module does no I/O.
 
 import type { Json } from '../../json/json-tree.ts';
 import { SchemaValueError } from '../value-problem.ts';

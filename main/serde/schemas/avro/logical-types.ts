@@ -1,5 +1,5 @@
 // Avro's logical types, and those of Kafka Connect and Debezium. A logical type that does not match its underlying type
-// is ignored. Pure.
+// is ignored. The module does no I/O.
 
 import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { nanosecondsPerDay } from '../date-times.ts';

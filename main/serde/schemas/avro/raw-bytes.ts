@@ -1,5 +1,5 @@
 // When a value's whole Avro schema is `bytes`, Confluent's serializers write the raw bytes without Avro's length
-// prefix. These functions add and remove that prefix. Pure.
+// prefix. These functions add and remove that prefix. The module does no I/O.
 
 import { ByteReader } from '../byte-reader.ts';
 import { ByteWriter } from '../byte-writer.ts';

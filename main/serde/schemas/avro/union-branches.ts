@@ -1,5 +1,5 @@
 // Determines the union branch of a JSON value. Users write the bare value, while Avro's JSON encoding wraps it in the
-// branch name: {"string": "text"}. Pure.
+// branch name: {"string": "text"}. The module does no I/O.
 
 import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { fullName, resolveType, type AvroType } from './avro-types.ts';

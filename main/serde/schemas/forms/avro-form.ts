@@ -1,4 +1,4 @@
-// Builds the input form description for an Avro schema. Pure.
+// Builds the input form description for an Avro schema. The module does no I/O.
 
 import { printJson } from '../../json/json-tree.ts';
 import { resolveType, type AvroType, type AvroField, type AvroPrimitiveType } from '../avro/avro-types.ts';

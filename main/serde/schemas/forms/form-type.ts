@@ -1,5 +1,6 @@
 // Describes the input form in which a user enters a value for an Avro, Protobuf or JSON schema. The description gives
-// the kind and type label of each field, and whether the field is optional. The entered value is kept as JSON. Pure.
+// the kind and type label of each field, and whether the field is optional. The entered value is kept as JSON. The
+// module does no I/O.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 

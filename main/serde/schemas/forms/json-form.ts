@@ -1,5 +1,5 @@
 // Builds the input form description for a JSON Schema. Keywords that a form cannot show (if, not, patternProperties)
-// still apply during validation. Pure.
+// still apply during validation. The module does no I/O.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../json/json-parts.ts';

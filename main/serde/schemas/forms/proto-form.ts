@@ -1,4 +1,4 @@
-// Describes the input form in which a user enters a Protobuf message. Pure.
+// Describes the input form in which a user enters a Protobuf message. The module does no I/O.
 
 import { findTextConverterForMessageType } from '../protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ProtoFieldValueType } from '../protobuf/message-types.ts';

@@ -1,4 +1,4 @@
-// Builds the input form description for an Avro, Protobuf or JSON schema. Pure.
+// Builds the input form description for an Avro, Protobuf or JSON schema. The module does no I/O.
 
 import { parseAvroDocument } from '../avro/avro-document.ts';
 import { parseJsonSchemaDocument } from '../json/json-document.ts';

@@ -1,5 +1,5 @@
 // Bundles a JSON Schema and the schemas that it refers to into one document. Each resolved `$ref` becomes `#` or a
-// pointer into `$defs`. Code that uses the bundle therefore does not have to resolve URIs. Pure.
+// pointer into `$defs`. Code that uses the bundle therefore does not have to resolve URIs. The module does no I/O.
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';

@@ -1,4 +1,5 @@
-// Validates a value against a JSON Schema (drafts 4 to 2020-12) and reports what is wrong and where. Pure.
+// Validates a value against a JSON Schema (drafts 4 to 2020-12) and reports what is wrong and where. The module does no
+// I/O.
 
 import { Validator, type OutputUnit, type Schema, type SchemaDraft } from '@cfworker/json-schema';
 import { errorMessage } from '../../../core/error-message.ts';

@@ -1,5 +1,5 @@
 // Parses a JSON Schema from pasted text or a registry response. The first schema in the text is the main one, and it
-// can refer to the following schemas by their `$id`. Pure.
+// can refer to the following schemas by their `$id`. The module does no I/O.
 
 import { isObject, JsonParseError, parseJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';

@@ -1,4 +1,5 @@
-// Resolves `$ref` within a schema and its registered references. Nothing is fetched from the network. Pure.
+// Resolves `$ref` within a schema and its registered references. Nothing is fetched from the network. The module does
+// no I/O.
 
 import { isArray, isObject, parseJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';

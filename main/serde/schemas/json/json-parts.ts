@@ -1,4 +1,5 @@
-// Resolves `$ref` in a bundled JSON Schema, and merges subschemas, such as the parts of an `allOf`. Pure.
+// Resolves `$ref` in a bundled JSON Schema, and merges subschemas, such as the parts of an `allOf`. The module does no
+// I/O.
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 

@@ -1,5 +1,5 @@
 // The Protobuf message types that Confluent's Kafka Connect converter uses for decimals, dates and times of day.
-// Highwater displays and accepts their values as text, such as "19.99". Pure.
+// Highwater displays and accepts their values as text, such as "19.99". The module does no I/O.
 
 import { JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { formatPrefixedHex } from '../byte-reader.ts';

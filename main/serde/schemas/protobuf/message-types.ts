@@ -1,4 +1,4 @@
-// Protobuf message types with their field types resolved, as the reader and writer need them. Pure.
+// Protobuf message types with their field types resolved, as the reader and writer need them. The module does no I/O.
 
 import { InvalidSchema } from '../invalid-schema.ts';
 import { extractSchemas, withReferenceNamesInErrors } from '../schema-text.ts';

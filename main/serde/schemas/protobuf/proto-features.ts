@@ -1,5 +1,5 @@
 // Resolves the Protobuf features that determine how a field is encoded, such as field presence. The defaults depend on
-// the file's syntax (proto2, proto3 or an edition), and options can override them. Pure.
+// the file's syntax (proto2, proto3 or an edition), and options can override them. The module does no I/O.
 
 import { optionText, type ProtoFile, type ProtoOption } from './proto-file.ts';
 

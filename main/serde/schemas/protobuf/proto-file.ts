@@ -1,4 +1,4 @@
-// The syntax tree of a .proto file, without comments. Pure.
+// The syntax tree of a .proto file, without comments. The module does no I/O.
 
 export type ProtoFile = {
   /** The file's `syntax`, or the year of its edition. Null if the file declares neither, which means proto2. */

@@ -1,5 +1,5 @@
 // Decodes Protobuf without a schema. Fields are listed by number, and length-delimited values are tried as text, then
-// as a message, and otherwise shown as hex. Pure.
+// as a message, and otherwise shown as hex. The module does no I/O.
 
 import { fieldNumberMax } from './proto-file.ts';
 import { decodeUtf8 } from '../../../core/bytes.ts';

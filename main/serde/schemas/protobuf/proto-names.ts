@@ -1,4 +1,5 @@
-// Resolves type names in a .proto file against the file itself, its references and the well-known types. Pure.
+// Resolves type names in a .proto file against the file itself, its references and the well-known types. The module
+// does no I/O.
 
 import { InvalidSchema } from '../invalid-schema.ts';
 import {

@@ -1,4 +1,4 @@
-// Parses .proto files: proto2, proto3 and editions. Type names are resolved later. Pure.
+// Parses .proto files: proto2, proto3 and editions. Type names are resolved later. The module does no I/O.
 
 import {
   fieldNumberMax,

@@ -1,4 +1,5 @@
-// Decodes Protobuf messages with a schema. Absent fields are omitted, and unknown fields are shown by number. Pure.
+// Decodes Protobuf messages with a schema. Absent fields are omitted, and unknown fields are shown by number. The
+// module does no I/O.
 
 import { scalarWireTypes } from './proto-file.ts';
 import { ByteReader, toNumberIfSafe, formatPrefixedHex, SchemaDecodeError } from '../byte-reader.ts';

@@ -1,4 +1,4 @@
-// Tokenizes a .proto file, skipping whitespace and comments. Pure.
+// Tokenizes a .proto file, skipping whitespace and comments. The module does no I/O.
 
 import { InvalidSchema } from '../invalid-schema.ts';
 

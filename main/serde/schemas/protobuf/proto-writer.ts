@@ -1,5 +1,5 @@
 // Encodes JSON as Protobuf. Accepts Protobuf's canonical JSON mapping, and also the form that the decoder displays
-// (original field names, bytes as hex). Fields are written in field number order. Pure.
+// (original field names, bytes as hex). Fields are written in field number order. The module does no I/O.
 
 import { formatPrefixedHex } from '../byte-reader.ts';
 import { encodeUtf8 } from '../../../core/bytes.ts';

@@ -1,5 +1,5 @@
 // Definitions of Google's and Confluent's well-known types, which schemas can import without a registry reference.
-// Pure.
+// The module does no I/O.
 
 export const wellKnownProtoSource = `
 syntax = "proto3";

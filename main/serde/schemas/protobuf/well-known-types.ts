@@ -1,4 +1,5 @@
-// The names of the well-known Protobuf types, which a schema can import without a registry reference. Pure.
+// The names of the well-known Protobuf types, which a schema can import without a registry reference. The module does
+// no I/O.
 
 const named = (packageName: string, names: string): readonly string[] =>
   names.split(/\s+/).map((name) => `${packageName}.${name}`);

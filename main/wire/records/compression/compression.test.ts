@@ -127,7 +127,7 @@ test('accepts the range of compression levels that Kafka allows', () => {
     expect(decompress('zstd', compress('zstd', text, level)).equals(text)).toBe(true);
 });
 
-test('reports every codec as ready after prepareCompression', () => {
+test('reports every codec as ready after loadCompressionCodec', () => {
   expect(types.every((type) => isCompressionReady(type))).toBe(true);
 });
 

@@ -1,5 +1,5 @@
 // Parses, suggests and evaluates the paths of message fields that can be shown as table columns. Paths are written as
-// in filter expressions, for example `value.items[0].sku` or `headers["trace-id"]`. Pure.
+// in filter expressions, for example `value.items[0].sku` or `headers["trace-id"]`. The module does no I/O.
 
 import type { DecodedKeyOrValue, MessageView } from '../../../../main/contract/endpoints/messages.ts';
 import { isJson } from '../../../../main/serde/json/exact-json.ts';

@@ -1,4 +1,4 @@
-// Filters and orders the topics of the topic picker. Pure.
+// Filters and orders the topics of the topic picker. The module does no I/O.
 
 import { compareNames } from '../../../text/name-order.ts';
 

@@ -1,5 +1,5 @@
 // Finds the registry subjects that may apply to a topic's keys or values, for the three subject name strategies:
-// `orders-value`, `orders-shop.Order` and `shop.Order`. Pure.
+// `orders-value`, `orders-shop.Order` and `shop.Order`. The module does no I/O.
 
 import type { SubjectView } from '../../../../main/contract/endpoints/schemas.ts';
 

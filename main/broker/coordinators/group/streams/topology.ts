@@ -1,5 +1,6 @@
 // Resolves a streams topology (KIP-1071) against the cluster's topics. The result is the task count of each
-// subtopology, the missing internal topics, and the reason why the topology cannot run yet, if any. Pure.
+// subtopology, the missing internal topics, and the reason why the topology cannot run yet, if any. The module does no
+// I/O.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import type { StreamsGroupTopologyValue } from '../../../../wire/protocol/messages/streams-group-records.ts';

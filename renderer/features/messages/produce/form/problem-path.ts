@@ -1,4 +1,4 @@
-// Makes the path of a validation error relative to a nested field. Pure.
+// Makes the path of a validation error relative to a nested field. The module does no I/O.
 
 import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
 
