@@ -35,7 +35,7 @@
   import { MessageGeneratorManager } from './state/generation.svelte.ts';
   import { PreferenceStore } from './state/preference-store.svelte.ts';
   import { ProbeProgressTracker } from './state/probe-feed.svelte.ts';
-  import { ProductionClusterGuard } from './state/production-guard.svelte.ts';
+  import { ProductionClusterGuard } from './state/production-cluster-guard.svelte.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
   import AddBrokerDialog from './features/brokers/AddBrokerDialog.svelte';
   import ErrorFaultDialog from './features/faults/ErrorFaultDialog.svelte';

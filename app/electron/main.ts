@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { app, BrowserWindow, dialog } from 'electron';
 import type { Engine } from '../../main/host/engine.ts';
-import type { WorkspaceManager } from '../../main/host/workspaces/workspaces.ts';
+import type { WorkspaceManager } from '../../main/host/workspaces/workspace-manager.ts';
 import { resolveWorkspacesDir } from '../cli/options.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { isAppUrl, registerAppScheme, serveRendererFiles } from './app-protocol.ts';

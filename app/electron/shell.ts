@@ -11,7 +11,7 @@ import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { decodeTextFile } from '../../main/serde/file-text.ts';
 import { drillFileCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import { isProjectFile } from '../../main/contract/project-source.ts';
-import type { WorkspaceManager } from '../../main/host/workspaces/workspaces.ts';
+import type { WorkspaceManager } from '../../main/host/workspaces/workspace-manager.ts';
 import { lastRoutePreferenceName, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';

@@ -45,7 +45,7 @@ test('areDependenciesInstalled returns false if a required package is missing', 
   expect(areDependenciesInstalled(root)).toBe(false);
 });
 
-test('keeps the installed packages and says so when updating dependencies fails because the registry is unreachable', async () => {
+test('keeps the installed packages and prints a message when updating dependencies fails because the registry is unreachable', async () => {
   // Reserve a port and close it again, so that connections to the registry are refused.
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

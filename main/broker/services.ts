@@ -28,7 +28,7 @@ import { ReplicaManager } from './replication/replica-manager.ts';
 import type { DiskError, ProcessUsage, Runtime } from '../runtime/runtime.ts';
 import { AutoTopicCreation } from './topic-creation/auto-topic-creation.ts';
 import { ClientMetrics } from './client-metrics/client-metrics.ts';
-import { StreamsTopicCreator } from './topic-creation/streams-topic-creation.ts';
+import { StreamsTopicCreator } from './topic-creation/streams-topic-creator.ts';
 import type { BrokerLoggers } from './reporting/broker-loggers.ts';
 import { readReplicationConfig } from './broker-config.ts';
 import { BrokerConnections } from './broker-connections.ts';
@@ -54,7 +54,7 @@ import { ResponseMemoryLimiter } from '../wire/net/response-memory.ts';
 import { wrapRoutesWithQuotas } from './quotas/throttled-routes.ts';
 import type { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { wrapRoutesWithRequestLog } from './reporting/request-log.ts';
-import { ShareGroupServices } from './share-services.ts';
+import { ShareGroupServices } from './share-group-services.ts';
 import type { TopicLogConfigs } from './topic-log-configs.ts';
 import { TransactionServices } from './transaction-services.ts';
 

@@ -15,7 +15,7 @@ import type { NodeConnections } from '../wire/net/node-connections.ts';
 import { addPartitionsToTxnApi } from '../wire/protocol/messages/add-partitions-to-txn.ts';
 import { writeTxnMarkersApi } from '../wire/protocol/messages/write-txn-markers.ts';
 import type { ClusterMetadata } from './replication/contract.ts';
-import { TransactionVerifier } from './transaction-verification.ts';
+import { TransactionVerifier } from './transaction-verifier.ts';
 
 export type TransactionServicesOptions = Omit<TransactionCoordinatorOptions, 'config' | 'leaderOf' | 'send'> & {
   readonly settings: BrokerSettings;

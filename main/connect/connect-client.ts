@@ -11,7 +11,7 @@ import {
   type ServiceNameInErrors,
 } from '../registry/client/registry-endpoint.ts';
 import type { HttpRequest, HttpResponse, HttpTlsCertificates } from '../runtime/node/node-http.ts';
-import { RateLimitedHttpClient } from '../runtime/node/paced-http-client.ts';
+import { RateLimitedHttpClient } from '../runtime/node/rate-limited-http-client.ts';
 import { pause } from '../runtime/pause.ts';
 import { NetworkError, type Clock } from '../runtime/runtime.ts';
 import { LoginError } from '../wire/net/sasl/sasl-client.ts';

@@ -4,7 +4,7 @@ import type { ConnectEndpointOutputs } from '../contract/endpoints/connect.ts';
 import type { InputOf, OutputOf } from '../contract/contract.ts';
 import { ConnectClient, type ConnectClientOptions } from './connect-client.ts';
 import { ConnectorReader } from './connector-reader.ts';
-import { ConnectorAdmin } from './connector-writer.ts';
+import { ConnectorAdmin } from './connector-admin.ts';
 import { PluginDefinitions } from './plugin-definitions.ts';
 
 export type ConnectEndpoint = keyof ConnectEndpointOutputs;

@@ -150,7 +150,7 @@ export type ProbeReport = {
    */
   readonly inputs?: readonly string[];
   readonly outputs?: readonly string[];
-  /** The client software that the program reported, for example `kafkajs 2.2.4`. */
+  /** The client software that the program reported, for example `librdkafka 2.16.0`. */
   readonly clients: readonly string[];
   readonly passed: boolean;
   /** Absent in older reports. Use `probeOutcome()`, which handles those too. */

@@ -8,7 +8,7 @@ import { Engine, type EngineOptions } from './engine.ts';
 import { ExternalCluster } from './external-cluster.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
-import { WorkspaceManager } from './workspaces/workspaces.ts';
+import { WorkspaceManager } from './workspaces/workspace-manager.ts';
 
 export type AppOptions = {
   readonly engine: EngineOptions;

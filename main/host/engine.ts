@@ -23,7 +23,7 @@ import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
 import { buildSchemaRegistryOptions } from './schema-registry-options.ts';
-import { DrillService } from '../rehearsal/drills/drill-host.ts';
+import { DrillService } from '../rehearsal/drills/drill-service.ts';
 import type { DrillEnvironment, ProgramSetup } from '../rehearsal/drill-environment.ts';
 import type {
   ClusterRequirements,
@@ -31,8 +31,8 @@ import type {
   TemporaryClusterFactory,
 } from '../rehearsal/drills/fresh-cluster.ts';
 import { createFaultEndpointHandlers } from '../cluster/supervisor/fault-handlers.ts';
-import { ProbeService } from '../rehearsal/probe/probe-host.ts';
-import { KeySkewLabService } from '../rehearsal/labs/key-lab.ts';
+import { ProbeService } from '../rehearsal/probe/probe-service.ts';
+import { KeySkewLabService } from '../rehearsal/labs/key-skew-lab-service.ts';
 import { nodeProgramLauncher } from '../runtime/node/node-programs.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
@@ -41,12 +41,12 @@ import type { Listener, Runtime } from '../runtime/runtime.ts';
 import { createStartupTopics, type StartupTopicOptions } from '../cluster/topics/first-topics.ts';
 import type { ProjectStartOptions } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
-import type { ProjectFileApplier } from './project/project-run.ts';
-import { OutageRehearsalService, type OutageRehearsalDependencies } from './rehearse/rehearsal-host.ts';
+import type { ProjectFileApplier } from './project/project-file-applier.ts';
+import { OutageRehearsalService, type OutageRehearsalDependencies } from './rehearse/outage-rehearsal-service.ts';
 import type { Project } from './project/project.ts';
 import { runAllSteps } from './run-all-steps.ts';
-import { LocalClusterHandlers } from './cluster-endpoint-services.ts';
-import { ClusterViewPublisher } from './cluster-publisher.ts';
+import { LocalClusterHandlers } from './local-cluster-handlers.ts';
+import { ClusterViewPublisher } from './cluster-view-publisher.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { chooseDemoNames, waitForDemoTopicPropagation } from '../rehearsal/clients/demo-names.ts';
 import { DemoWorkload } from '../rehearsal/clients/demo-workload.ts';
@@ -316,7 +316,7 @@ export class Engine implements LocalOrExternalCluster {
 
   /** Creates the `ProjectFileApplier` that applies a project file to this cluster. Its module is loaded on demand. */
   async #createProjectRun(options: ProjectStartOptions): Promise<ProjectFileApplier> {
-    const { ProjectFileApplier: ProjectFileApplier } = await import('./project/project-run.ts');
+    const { ProjectFileApplier: ProjectFileApplier } = await import('./project/project-file-applier.ts');
     return new ProjectFileApplier({
       ...options,
       runtime: this.#runtime,

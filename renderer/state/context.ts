@@ -10,7 +10,7 @@ import type { Notices, Notifier } from './notices.svelte.ts';
 import type { DrillProgressTracker } from './drill-feed.svelte.ts';
 import type { MessageGeneratorManager } from './generation.svelte.ts';
 import type { ProbeProgressTracker } from './probe-feed.svelte.ts';
-import type { ProductionClusterGuard } from './production-guard.svelte.ts';
+import type { ProductionClusterGuard } from './production-cluster-guard.svelte.ts';
 import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Preferences } from './preferences.svelte.ts';
 import type { Router } from './router.svelte.ts';

@@ -12,7 +12,7 @@ import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { checkHistory } from '../../main/rehearsal/delivery-checks/check-history.ts';
 import type { DeliveryCheckCounts } from '../../main/rehearsal/delivery-checks/history.ts';
 import { HistoryRecorder } from '../simulation/history-recorder.ts';
-import { FaultCampaignClients } from './campaign-clients.ts';
+import { FaultCampaignClients } from './fault-campaign-clients.ts';
 import { createRealClusterClientEnvironment } from './real-world.ts';
 import { describeDifferingReplicas } from './replica-files.ts';
 import { FaultInjector, type InjectedFaultKind } from './fault-injector.ts';

@@ -6,7 +6,7 @@ import { connectToCluster, type CliClusterConnection } from '../../app/cli/open-
 import { copyRecords } from '../../main/cluster/copy/copy-records.ts';
 import type { CopyOptions } from '../../main/cluster/copy/copy-types.ts';
 import type { EngineTransport } from '../../main/contract/contract.ts';
-import { SchemaIdTranslator } from '../../main/contract/schema-translator.ts';
+import { SchemaIdTranslator } from '../../main/contract/schema-id-translator.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { TestCluster } from '../support/cluster.ts';

@@ -10,7 +10,7 @@ import type { JournalEvent } from '../../main/contract/views.ts';
 import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
 import { parseSavedRun } from '../../main/rehearsal/drills/run-file.ts';
 import { LiveDiagramBuilder } from '../../renderer/features/stage/live-stage.ts';
-import { ReplayDiagramBuilder } from '../../renderer/features/stage/stage-replay.ts';
+import { ReplayDiagramBuilder } from '../../renderer/features/stage/replay-diagram-builder.ts';
 import { isDown, type ClusterDiagramState } from '../../renderer/features/stage/stage-state.ts';
 import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';
 

@@ -20,7 +20,7 @@ import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report
 import { loadReportAnimationScript } from '../../main/rehearsal/drills/report/replay.ts';
 import { parseSavedRun } from '../../main/rehearsal/drills/run-file.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { ReplayDiagramBuilder } from '../../renderer/features/stage/stage-replay.ts';
+import { ReplayDiagramBuilder } from '../../renderer/features/stage/replay-diagram-builder.ts';
 import { chromiumLaunchOptions } from '../support/chromium.ts';
 import { animatePngs, type AnimationFrame } from './small-png.ts';
 

@@ -17,7 +17,7 @@ import { formatDrillRunLog, verdictText } from '../../../main/rehearsal/drills/r
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
-import { InteractiveIncidentPrompt } from '../on-call-prompt.ts';
+import { InteractiveIncidentPrompt } from '../interactive-incident-prompt.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, drillDirectory, integerOption, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';

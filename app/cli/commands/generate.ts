@@ -21,7 +21,7 @@ import { commands } from '../command-table.ts';
 import { printResult, createStdioConsole, type CommandConsole } from '../console.ts';
 import { choiceOption, positiveIntegerOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
-import { listSubjects } from '../../../main/contract/schema-id-check.ts';
+import { listSubjects } from '../../../main/contract/record-schema-id-validator.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 

@@ -5,7 +5,7 @@
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { createMcpServer, type McpClusterConnection } from '../mcp/assistant-server.ts';
-import { ReconnectingClusterConnection } from '../mcp/reconnecting-cluster.ts';
+import { ReconnectingClusterConnection } from '../mcp/reconnecting-cluster-connection.ts';
 import { connectToCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';

@@ -13,7 +13,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Engine } from '../../../main/host/engine.ts';
 import { findFreePortRange } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import type { WorkspaceManager } from '../../../main/host/workspaces/workspaces.ts';
+import type { WorkspaceManager } from '../../../main/host/workspaces/workspace-manager.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { parseEngineOptions } from '../engine-options.ts';

@@ -18,7 +18,7 @@ import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { streamsGroupDescribeApi } from '../../wire/protocol/messages/streams-group-describe.ts';
 import { streamsGroupHeartbeatApi } from '../../wire/protocol/messages/streams-group-heartbeat.ts';
 import { syncGroupApi } from '../../wire/protocol/messages/sync-group.ts';
-import type { StreamsTopicCreator } from '../topic-creation/streams-topic-creation.ts';
+import type { StreamsTopicCreator } from '../topic-creation/streams-topic-creator.ts';
 import { createConsumerGroupDescribeHandler } from './consumer-group-describe.ts';
 import { createConsumerGroupHeartbeatHandler } from './consumer-group-heartbeat.ts';
 import { createDeleteGroupsHandler } from './delete-groups.ts';

@@ -23,7 +23,7 @@ import {
   ReplicationTestCluster,
   testTopic,
   testTopicId,
-} from '../../../tests/support/replica-cluster.ts';
+} from '../../../tests/support/replication-test-cluster.ts';
 
 type RequestedPartition = Encodable<ListOffsetsRequest['topics'][number]['partitions'][number]>;
 type Row = ListOffsetsResponse['topics'][number]['partitions'][number];

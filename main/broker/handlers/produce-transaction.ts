@@ -11,7 +11,7 @@ import {
   toProduceVerificationError,
   type TransactionVerifier,
   type PartitionVerificationResult,
-} from '../transaction-verification.ts';
+} from '../transaction-verifier.ts';
 import type { ProducePartitionEntry, ProduceTopicEntry } from './produce-parts.ts';
 
 /**

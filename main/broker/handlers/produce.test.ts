@@ -9,7 +9,7 @@ import {
   ReplicationTestCluster,
   testTopic,
   testTopicId,
-} from '../../../tests/support/replica-cluster.ts';
+} from '../../../tests/support/replication-test-cluster.ts';
 
 type Row = ProduceResponse['responses'][number]['partitionResponses'][number];
 

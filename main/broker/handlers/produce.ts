@@ -16,7 +16,7 @@ import type { Encodable } from '../../wire/protocol/schema.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import type { AppendOutcome, PartitionAppendRequest, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import type { TransactionVerifier } from '../transaction-verification.ts';
+import type { TransactionVerifier } from '../transaction-verifier.ts';
 import { ProduceRequestQueue, toInFlightAppend, type InFlightProduceRequest } from './append-order.ts';
 import { LeaderHints } from './leader-hints.ts';
 import { mustLoadZstdCodec, splitProduceRequest, type ProduceTopicEntry } from './produce-parts.ts';

@@ -11,7 +11,7 @@ import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TopicAuthorizer } from '../share-delivery/share-requests.ts';
-import type { ShareGroupServices } from '../share-services.ts';
+import type { ShareGroupServices } from '../share-group-services.ts';
 import { servesShareGroups } from './group-protocols.ts';
 import { needsLeaderHint, LeaderHints } from './leader-hints.ts';
 

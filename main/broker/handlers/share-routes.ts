@@ -20,7 +20,7 @@ import { shareGroupDescribeApi } from '../../wire/protocol/messages/share-group-
 import { shareGroupHeartbeatApi } from '../../wire/protocol/messages/share-group-heartbeat.ts';
 import { writeShareGroupStateApi } from '../../wire/protocol/messages/write-share-group-state.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import type { ShareGroupServices } from '../share-services.ts';
+import type { ShareGroupServices } from '../share-group-services.ts';
 import { getClientIdentity } from './client-identity.ts';
 import { servesShareGroups } from './group-protocols.ts';
 import { createShareAcknowledgeHandler } from './share-acknowledge.ts';

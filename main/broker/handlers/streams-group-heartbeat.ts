@@ -14,7 +14,7 @@ import type {
   StreamsGroupHeartbeatResponse,
 } from '../../wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
-import type { StreamsTopicCreator } from '../topic-creation/streams-topic-creation.ts';
+import type { StreamsTopicCreator } from '../topic-creation/streams-topic-creator.ts';
 import { getClientIdentity } from './client-identity.ts';
 import { servesStreamsGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';

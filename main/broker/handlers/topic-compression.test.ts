@@ -7,7 +7,7 @@ import {
   ReplicationTestCluster,
   testTopic,
   testTopicId,
-} from '../../../tests/support/replica-cluster.ts';
+} from '../../../tests/support/replication-test-cluster.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { NetworkError } from '../../runtime/runtime.ts';

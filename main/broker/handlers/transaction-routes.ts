@@ -13,7 +13,7 @@ import { txnOffsetCommitApi } from '../../wire/protocol/messages/txn-offset-comm
 import { writeTxnMarkersApi } from '../../wire/protocol/messages/write-txn-markers.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { TransactionVerifier } from '../transaction-verification.ts';
+import type { TransactionVerifier } from '../transaction-verifier.ts';
 import { createAddOffsetsToTxnHandler } from './add-offsets-to-txn.ts';
 import { createAddPartitionsToTxnHandler } from './add-partitions-to-txn.ts';
 import { createDescribeTransactionsHandler } from './describe-transactions.ts';

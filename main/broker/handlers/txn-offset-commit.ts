@@ -16,7 +16,7 @@ import type {
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import { mergeOffsetCommitResults } from './offset-commit.ts';
-import type { TransactionVerificationMode, TransactionVerifier } from '../transaction-verification.ts';
+import type { TransactionVerificationMode, TransactionVerifier } from '../transaction-verifier.ts';
 
 export type TxnOffsetCommitDependencies = {
   readonly groups: GroupCoordinator;

@@ -7,7 +7,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { resolveQuota, type QuotaClientIdentity, type QuotaLimit } from '../metadata/client-quota-limits.ts';
 import type { ClientQuotasImage } from '../metadata/settings-image.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { QuotaRateMeter } from '../../wire/net/quota-rate.ts';
+import { QuotaRateMeter } from '../../wire/net/quota-rate-meter.ts';
 
 export type QuotaKind = 'producer_byte_rate' | 'consumer_byte_rate' | 'request_percentage';
 

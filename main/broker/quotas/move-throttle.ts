@@ -5,7 +5,7 @@
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseNumberSetting } from '../metadata/configs/config-definition.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { QuotaRateMeter } from '../../wire/net/quota-rate.ts';
+import { QuotaRateMeter } from '../../wire/net/quota-rate-meter.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 const settingName = 'replica.alter.log.dirs.io.max.bytes.per.second';

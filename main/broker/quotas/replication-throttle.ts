@@ -8,7 +8,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType, configValues } from '../metadata/settings-image.ts';
 import type { ReplicationThrottle } from '../replication/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { QuotaRateMeter } from '../../wire/net/quota-rate.ts';
+import { QuotaRateMeter } from '../../wire/net/quota-rate-meter.ts';
 
 type Side = 'leader' | 'follower';
 

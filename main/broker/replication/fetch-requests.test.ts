@@ -11,7 +11,7 @@ import {
   ReplicationTestCluster,
   testTopic,
   testTopicId,
-} from '../../../tests/support/replica-cluster.ts';
+} from '../../../tests/support/replication-test-cluster.ts';
 
 type Position = Encodable<FetchRequest['topics'][number]['partitions'][number]>;
 type Row = FetchResponse['responses'][number]['partitions'][number];

@@ -9,7 +9,7 @@ import {
   testTopic,
   testTopicId,
   type ProducePartitionResult,
-} from '../../../tests/support/replica-cluster.ts';
+} from '../../../tests/support/replication-test-cluster.ts';
 import { ReplicationError } from './contract.ts';
 
 async function threeNodes(seed: number): Promise<ReplicationTestCluster> {

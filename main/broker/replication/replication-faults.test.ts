@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
-import { ReplicationTestCluster, readLogValues } from '../../../tests/support/replica-cluster.ts';
+import { ReplicationTestCluster, readLogValues } from '../../../tests/support/replication-test-cluster.ts';
 
 const nodeIds = [1, 2, 3];
 const seedCount = 15;

@@ -1,7 +1,7 @@
 // Tests SharePartitionManager on a real partition log, with a stub share coordinator that accepts every request.
 
 import { expect, it } from 'vitest';
-import { ReplicationTestCluster, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import { ReplicationTestCluster, testTopicId } from '../../../tests/support/replication-test-cluster.ts';
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';

@@ -12,9 +12,12 @@ import { startBroker, type RunningBroker } from '../broker.ts';
 import type { BrokerReport } from '../contract.ts';
 import type { InjectedErrorRegistry } from '../error-faults/error-faults.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
-import { SimulatedTransactionalCopier, type SimulatedTransactionalCopierOptions } from './simulated-copier.test-kit.ts';
+import {
+  SimulatedTransactionalCopier,
+  type SimulatedTransactionalCopierOptions,
+} from './simulated-transactional-copier.test-kit.ts';
 import { SimulatedShareMember } from './simulated-share-member.test-kit.ts';
-import { SimulatedAcksAllProducer } from './simulated-writer.test-kit.ts';
+import { SimulatedAcksAllProducer } from './simulated-acks-all-producer.test-kit.ts';
 
 const clientNodeId = 100;
 const clientPort = (id: number): number => 19091 + id;

@@ -13,7 +13,7 @@ import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock, Random } from '../../runtime/runtime.ts';
-import { nullOnNetworkError } from './simulated-writer.test-kit.ts';
+import { nullOnNetworkError } from './simulated-acks-all-producer.test-kit.ts';
 
 const attemptTimeoutMs = 3000;
 const pauseMs = 30;

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { fetchMinInSyncReplicas } from './min-in-sync-replicas.ts';
-import { MissingDataReasons } from './missing-poll-data.ts';
+import { MissingDataReasons } from './missing-data-reasons.ts';
 
 test.each([
   [500, undefined],

@@ -5,7 +5,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { configResourceType } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import type { MissingDataReasons } from './missing-poll-data.ts';
+import type { MissingDataReasons } from './missing-data-reasons.ts';
 import type { ClusterObservation } from './observation.ts';
 
 const setting = 'min.insync.replicas';

@@ -3,7 +3,7 @@
 import type { QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';
-import type { MissingDataReasons } from './missing-poll-data.ts';
+import type { MissingDataReasons } from './missing-data-reasons.ts';
 
 export type ObservedBroker = {
   readonly id: number;

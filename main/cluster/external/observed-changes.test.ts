@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { deriveEventsBetweenPolls } from './observed-changes.ts';
 import { buildBrokerReports } from './observed-reports.ts';
-import { MissingDataReasons } from './missing-poll-data.ts';
+import { MissingDataReasons } from './missing-data-reasons.ts';
 import type { ClusterObservation } from './observation.ts';
 
 type ObservationOptions = {

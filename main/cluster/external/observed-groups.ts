@@ -18,7 +18,7 @@ import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { isTransientCoordinatorError } from '../cluster-error.ts';
-import type { MissingDataReasons } from './missing-poll-data.ts';
+import type { MissingDataReasons } from './missing-data-reasons.ts';
 import type { ClusterObservation } from './observation.ts';
 
 /** The maximum number of groups that a poll describes, or fetches offsets for, in one request. */

@@ -7,7 +7,7 @@ import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listReassignments } from '../topics/reassignments.ts';
-import type { MissingDataReasons } from './missing-poll-data.ts';
+import type { MissingDataReasons } from './missing-data-reasons.ts';
 import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];

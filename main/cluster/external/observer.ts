@@ -20,7 +20,7 @@ import { listOffsetsApi, listOffsetsSpecialTimestamps } from '../../wire/protoco
 import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
-import { MissingDataReasons } from './missing-poll-data.ts';
+import { MissingDataReasons } from './missing-data-reasons.ts';
 import { UnauthorizedTopicDetector } from './hidden-topics.ts';
 import { fetchMinInSyncReplicas } from './min-in-sync-replicas.ts';
 import { GroupObserver } from './observed-groups.ts';

@@ -13,7 +13,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { GroupCoordinatorClient, requireGroupOk, type CommittedOffsets } from './group-coordinator.ts';
 import { describeGroup } from './group-description.ts';
 import { planOffsetReset, type PartitionOffsetsForReset } from './offset-reset.ts';
-import { OffsetUndoHistory, type OffsetChangeStore } from './offset-undo.ts';
+import { OffsetUndoHistory, type OffsetChangeStore } from './offset-undo-history.ts';
 import { listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
 
 type GroupHandlers = Pick<

@@ -32,7 +32,7 @@ import {
   createTopicsInClone,
   type CloneTarget,
 } from './apply-plan.ts';
-import { CloneDifferenceCollector } from './clone-notes.ts';
+import { CloneDifferenceCollector } from './clone-difference-collector.ts';
 import {
   createInProcessRequestFunction,
   summarizeClone,

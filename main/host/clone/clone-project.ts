@@ -7,7 +7,7 @@ import { isInternalOrSchemasTopic, isInternalTopic } from '../../core/internal-t
 import { parseConfigValues } from '../project/convert/conversion.ts';
 import type { ProjectConversionResult } from '../project/convert/project-text.ts';
 import { trimAssignmentToUniformSize } from './apply-plan.ts';
-import { CloneDifferenceCollector } from './clone-notes.ts';
+import { CloneDifferenceCollector } from './clone-difference-collector.ts';
 import type { PreparedClone } from './read-source.ts';
 
 /** For each internal topic, the prefix of the broker settings that control its creation. */

@@ -5,7 +5,7 @@
 import type { PlannedCloneBroker } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapeBroker } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
-import type { CloneDifferenceCollector } from './clone-notes.ts';
+import type { CloneDifferenceCollector } from './clone-difference-collector.ts';
 
 export type PlanBrokersForCloneOptions = {
   readonly brokersMax: number;

@@ -3,7 +3,7 @@
 import type { PlannedCloneGroup, ClonePlan, PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShape, ClusterShapePartition, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
-import { CloneDifferenceCollector } from './clone-notes.ts';
+import { CloneDifferenceCollector } from './clone-difference-collector.ts';
 import { planBrokersForClone } from './plan-brokers.ts';
 import { chooseDefaultConfigsForClone, chooseTopicConfigsForClone } from './plan-settings.ts';
 import { countReplicas, selectRepresentativeTopics, type TopicWithAssignment } from './reduce-topics.ts';

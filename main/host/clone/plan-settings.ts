@@ -10,7 +10,7 @@ import {
 import type { ClusterShape, ConfigValues, ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { checkBrokerConfigs } from '../check-broker-configs.ts';
-import type { CloneDifferenceCollector } from './clone-notes.ts';
+import type { CloneDifferenceCollector } from './clone-difference-collector.ts';
 
 /**
  * Matches the configs whose default in Highwater differs from Kafka's. A clone must set them explicitly, even if the

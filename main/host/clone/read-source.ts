@@ -7,7 +7,7 @@ import type { EngineTransport, OutputOf } from '../../contract/contract.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { assert } from '../../core/assert.ts';
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
-import { CloneDifferenceCollector } from './clone-notes.ts';
+import { CloneDifferenceCollector } from './clone-difference-collector.ts';
 import { planClone, type ClonePlanOptions } from './plan-clone.ts';
 import { parseTopicPattern, findUnmatchedTopicPatterns } from './topic-pattern.ts';
 

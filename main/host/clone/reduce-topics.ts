@@ -6,7 +6,7 @@
 import type { PlannedCloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
-import type { CloneDifferenceCollector } from './clone-notes.ts';
+import type { CloneDifferenceCollector } from './clone-difference-collector.ts';
 
 export type TopicWithAssignment = {
   readonly source: ClusterShapeTopic;

@@ -11,7 +11,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { HealthEndpointHandlers } from './health-handlers.ts';
+import { HealthEndpointHandlers } from './health-endpoint-handlers.ts';
 
 const alice = { mechanism: 'SCRAM-SHA-256', user: 'alice', password: 'secret' } as const;
 const loginPort = 9500;

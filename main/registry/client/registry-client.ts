@@ -2,7 +2,7 @@
 // over to the next address when one does not respond.
 
 import type { HttpResponse } from '../../runtime/node/node-http.ts';
-import { RateLimitedHttpClient, parseRetryAfterMs } from '../../runtime/node/paced-http-client.ts';
+import { RateLimitedHttpClient, parseRetryAfterMs } from '../../runtime/node/rate-limited-http-client.ts';
 import type { RateLimit } from '../../runtime/rate-limiter.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';

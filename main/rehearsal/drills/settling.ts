@@ -6,7 +6,7 @@ import type { FinalLog } from '../delivery-checks/history.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import type { DrillEnvironmentWithChangeTracker } from './run-changes.ts';
-import type { DrillClock } from './run-clock.ts';
+import type { DrillClock } from './drill-clock.ts';
 
 export type FinishRunOptions = {
   readonly plan: DrillPlan;

@@ -20,7 +20,7 @@ import type { DrillAction, WaitConditionWithTimeout } from './drill-plan.ts';
 import { prefixedTopicName } from './drill-topics.ts';
 import type { DrillEnvironmentWithChangeTracker } from './run-changes.ts';
 import { resolveRoleToBrokerId, roleText, type BrokerRole, type BrokerRoleResolutionContext } from './roles.ts';
-import type { DrillClock } from './run-clock.ts';
+import type { DrillClock } from './drill-clock.ts';
 
 export type StepRunnerOptions = {
   readonly world: DrillEnvironmentWithChangeTracker;

@@ -6,7 +6,7 @@ import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { BatchingProducer, type SendOutcome } from '../clients/client-producer.ts';
 import type { RecordLedger } from '../delivery-checks/record-ledger.ts';
-import type { LatencyRecorder } from './latency-sample.ts';
+import type { LatencyRecorder } from './latency-recorder.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
 
 export type BenchmarkLoadOptions = {

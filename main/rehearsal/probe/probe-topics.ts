@@ -11,7 +11,7 @@ import { createTopic } from '../drills/drill-admin.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import type { ClusterRequirements } from '../drills/fresh-cluster.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
-import { probeClientId } from '../program/record-feed.ts';
+import { probeClientId } from '../program/input-record-feed.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 

@@ -2,7 +2,7 @@
 // fault was injected.
 
 import type { LostRecordHistory, RecordOutcome } from '../../contract/probe-views.ts';
-import type { InputRecord } from '../program/record-feed.ts';
+import type { InputRecord } from '../program/input-record-feed.ts';
 
 type StoryEvidence = {
   readonly lost: readonly RecordOutcome[];

@@ -6,7 +6,7 @@ import type { ActiveFault } from '../../core/faults.ts';
 import { awaitRequest, BrokerFaultSet, holdNextMessage } from './held-requests.ts';
 import { formatProgramExit } from './instances.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
-import type { InputRecord } from './record-feed.ts';
+import type { InputRecord } from './input-record-feed.ts';
 
 export type InjectedFault = {
   /** The wall-clock time at which the fault began. */

@@ -1,7 +1,7 @@
 // Decides how many input records to write to a partition for the program under test. That program should always have a
 // few records waiting, but not so many that it takes long to catch up.
 
-import { inputPartitionName, type InputPartition, type InputRecord } from './record-feed.ts';
+import { inputPartitionName, type InputPartition, type InputRecord } from './input-record-feed.ts';
 
 export type InputPacingState = {
   readonly records: readonly InputRecord[];

@@ -2,12 +2,12 @@
 
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProgramTimings } from './baseline.ts';
-import type { CommittedOffsetTracker } from './committed-positions.ts';
+import type { CommittedOffsetTracker } from './committed-offset-tracker.ts';
 import type { ProgramInstances } from './instances.ts';
 import type { ProgramTimeouts } from './patience.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import type { InputRecordFeed } from './record-feed.ts';
-import type { InputRecordLedger } from './record-ledger.ts';
+import type { InputRecordFeed } from './input-record-feed.ts';
+import type { InputRecordLedger } from './input-record-ledger.ts';
 import type { RequestLog } from './request-log.ts';
 import type { ProgramOutputCollector } from './results.ts';
 

@@ -13,7 +13,7 @@ import type { RawMessageView, PartitionOffset } from '../../contract/endpoints/m
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
-import type { HelperCommandRunner } from './helper-commands.ts';
+import type { HelperCommandRunner } from './helper-command-runner.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
 export type ProgramOutputRecord = {

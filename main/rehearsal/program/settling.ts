@@ -5,7 +5,7 @@
 
 import { slowProcessingThresholdMs } from './feed-pace.ts';
 import type { ProgramUnderTestContext } from './observed-program.ts';
-import { inputPartitionName, type InputRecord } from './record-feed.ts';
+import { inputPartitionName, type InputRecord } from './input-record-feed.ts';
 
 /**
  * The maximum number of filler records written to a partition at once. They unblock a program under test that waits for

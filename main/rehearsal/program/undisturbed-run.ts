@@ -10,7 +10,7 @@ import {
 } from './baseline.ts';
 import type { OutputCountsByTopic } from './judge.ts';
 import type { ProgramUnderTestContext } from './observed-program.ts';
-import type { InputRecord } from './record-feed.ts';
+import type { InputRecord } from './input-record-feed.ts';
 import { waitForFinalOutput, resendRecordsWithNewIds } from './settling.ts';
 
 export type ProgramBaseline = {

@@ -5,7 +5,7 @@
 import type { Clock, Connection, ConnectionCallbacks } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { InFlightDataQueue, type InFlightTcpSegment } from './flow.ts';
-import type { OneWayLink } from './link-direction.ts';
+import type { OneWayLink } from './one-way-link.ts';
 
 /** Beyond this many outgoing bytes in flight, `write` signals backpressure, like a full socket buffer. */
 const outHeldBytesMax = 64 * 1024;

@@ -9,7 +9,7 @@ import type { ClientTlsSettings, ClientTlsContext, ServerTlsSettings, TlsContext
 import type { LinkFaults, PeerBrokerPorts } from './broker-faults.ts';
 import { FaultyConnection, type DuplexLink } from './faulty-connection.ts';
 import { InterceptingConnection } from './gated-connection.ts';
-import { OneWayLink } from './link-direction.ts';
+import { OneWayLink } from './one-way-link.ts';
 import type { MessageInterceptor } from './message-gate.ts';
 
 /** Determines from the first bytes of an accepted connection whether another broker opened it. */

@@ -2,7 +2,7 @@
 // an arrival time. As in TCP, segments never overtake each other, and all of them wait while the link is cut.
 
 import type { Clock, Timer } from '../runtime.ts';
-import type { OneWayLink } from './link-direction.ts';
+import type { OneWayLink } from './one-way-link.ts';
 
 export type InFlightTcpSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' | 'reset'; readonly error: Error | null };

@@ -6,7 +6,7 @@ import { EventQueue } from './event-queue.ts';
 import type { LinkDelay } from './simulated-network.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
-import { SimulatedNodeDiskAccess } from './simulated-disk-view.ts';
+import { SimulatedNodeDiskAccess } from './simulated-node-disk-access.ts';
 import { seededRandom } from './seeded-random.ts';
 import { repeatInMacrotasks } from '../node/macrotasks.ts';
 import type { Random, Runtime, Timer } from '../runtime.ts';

@@ -9,7 +9,7 @@
 import type { Clock, Connection, Timer } from '../../runtime/runtime.ts';
 import { noConnectionLimit, type ConnectionQuotas } from './connection-quotas.ts';
 import { UnadmittedConnection } from './held-connection.ts';
-import { QuotaRateMeter } from './quota-rate.ts';
+import { QuotaRateMeter } from './quota-rate-meter.ts';
 
 export type AdmissionLimits = {
   /**

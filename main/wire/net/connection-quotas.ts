@@ -2,7 +2,7 @@
 // ConnectionQuotas.
 
 import type { Clock } from '../../runtime/runtime.ts';
-import { QuotaRateMeter } from './quota-rate.ts';
+import { QuotaRateMeter } from './quota-rate-meter.ts';
 
 export type ConnectionQuotaLimits = {
   /** The node's maximum number of connections (`max.connections`). Connections beyond it wait to be admitted. */

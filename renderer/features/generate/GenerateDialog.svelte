@@ -17,7 +17,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import InternalTopicConsent from '../messages/InternalTopicConsent.svelte';
   import { keySkewChoices, keySkewDescriptions } from './generate-words.ts';
-  import { MessageGeneratorForm } from './generate-form.svelte.ts';
+  import { MessageGeneratorForm } from './message-generator-form.svelte.ts';
 
   const { topic, workspace }: { topic: string; workspace: string | null } = $props();
   const { cluster, generations, screen, workspaces, clusterPreferences } = getPage();

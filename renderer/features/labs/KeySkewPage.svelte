@@ -8,7 +8,7 @@
   import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { toDisplayableError } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { KeySkewRunTracker } from './key-lab-feed.svelte.ts';
+  import { KeySkewRunTracker } from './key-skew-run-tracker.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';

@@ -29,7 +29,7 @@
   import type { SavedSchema } from '../../../main/serde/decoders/schema-decoders.ts';
   import FormatSelect from './produce/FormatSelect.svelte';
   import SchemaEditor from './produce/SchemaEditor.svelte';
-  import { type SchemaIdLocation, SchemaCodec } from './produce/schema-writer.ts';
+  import { type SchemaIdLocation, SchemaCodec } from './produce/schema-codec.ts';
   import { candidateSubjects } from './produce/subjects-for.ts';
   import {
     encodeKeyOrValueBytes,

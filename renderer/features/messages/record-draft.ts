@@ -5,7 +5,7 @@ import { encodeHex, decodeIfReadableText } from '../../../main/core/bytes.ts';
 import { decodeAs, encodeAs, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
 import { schemaHeaderNames } from '../../../main/serde/decoders/schema-reference.ts';
 import type { RecordWithoutPosition } from '../../../main/serde/records/record-text.ts';
-import type { EncodedKeyOrValue, SchemaIdLocation, SchemaCodec } from './produce/schema-writer.ts';
+import type { EncodedKeyOrValue, SchemaIdLocation, SchemaCodec } from './produce/schema-codec.ts';
 
 export type KeyOrValueDraft = {
   isNull: boolean;

@@ -8,7 +8,7 @@ import {
   type PartitionOffset,
   type PerRecordProduceResult,
 } from '../../../main/contract/endpoints/messages.ts';
-import { SchemaIdTranslator } from '../../../main/contract/schema-translator.ts';
+import { SchemaIdTranslator } from '../../../main/contract/schema-id-translator.ts';
 import { encodeBase64, decodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
 import type { MaskingSettings } from '../../../main/serde/masking/mask-rules.ts';
 import { RecordPacker, unpackRecords, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';

@@ -12,7 +12,7 @@
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { ReplayDiagramBuilder } from './stage-replay.ts';
+  import { ReplayDiagramBuilder } from './replay-diagram-builder.ts';
   import { preferredDiagramHeight } from './stage-state.ts';
   import Stage from './Stage.svelte';
   import StageFocus from './StageFocus.svelte';

@@ -2,7 +2,7 @@
 
 import type { ActiveFault, JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import { describeFault } from '../../../main/core/fault-text.ts';
-import { DrillCommentaryGenerator } from '../../../main/rehearsal/timeline/run-narrator.ts';
+import { DrillCommentaryGenerator } from '../../../main/rehearsal/timeline/drill-commentary-generator.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
 import { deriveClusterStateFromEvents, sourceBrokerOf } from './journal-facts.ts';
 import { findClusterDiagramMoments, type ClusterDiagramMoment } from './moments.ts';

@@ -9,7 +9,7 @@ import {
 } from '../../state/fixtures.test-data.ts';
 import { LiveDiagramBuilder } from './live-stage.ts';
 import { type Box, computeDiagramLayout } from './stage-layout.ts';
-import { ReplayDiagramBuilder } from './stage-replay.ts';
+import { ReplayDiagramBuilder } from './replay-diagram-builder.ts';
 import { type ClusterDiagramState, diagramPartitionsMax } from './stage-state.ts';
 import { describeDiagramAsText } from './stage-text.ts';
 import { mapOffsetsToDiagramCells } from './strip-cells.ts';

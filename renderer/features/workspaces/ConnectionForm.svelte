@@ -25,7 +25,7 @@
   import ConnectionTest from './ConnectionTest.svelte';
   import LoginFields from './LoginFields.svelte';
   import PemField from './PemField.svelte';
-  import { listSharedSchemaRegistries } from './registry-draft.svelte.ts';
+  import { listSharedSchemaRegistries } from './registry-connection-draft.svelte.ts';
   import RegistryFields from './RegistryFields.svelte';
 
   /** The connection to edit, or null to create one. */

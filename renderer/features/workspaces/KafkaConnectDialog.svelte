@@ -17,7 +17,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { ConnectionDraft } from './connection-draft.svelte.ts';
-  import { RegistryConnectionDraft } from './registry-draft.svelte.ts';
+  import { RegistryConnectionDraft } from './registry-connection-draft.svelte.ts';
   import ServiceLoginFields from './ServiceLoginFields.svelte';
 
   const { workspace }: { workspace: WorkspaceView } = $props();

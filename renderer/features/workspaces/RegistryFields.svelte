@@ -5,7 +5,7 @@
   import Field from '../../ui/Field.svelte';
   import Switch from '../../ui/Switch.svelte';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
-  import type { SharedRegistry } from './registry-draft.svelte.ts';
+  import type { SharedRegistry } from './registry-connection-draft.svelte.ts';
   import ServiceLoginFields from './ServiceLoginFields.svelte';
 
   type Props = {

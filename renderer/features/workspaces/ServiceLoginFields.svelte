@@ -6,7 +6,7 @@
   import Field from '../../ui/Field.svelte';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
   import PemField from './PemField.svelte';
-  import type { RegistryConnectionDraft } from './registry-draft.svelte.ts';
+  import type { RegistryConnectionDraft } from './registry-connection-draft.svelte.ts';
 
   type Props = {
     service: RegistryConnectionDraft;

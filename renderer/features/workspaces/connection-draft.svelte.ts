@@ -21,7 +21,7 @@ import { toDisplayableError } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
 import { formatList } from '../../text/format.ts';
 import { parseSaslExtensions, formatSaslExtensions } from './extension-text.ts';
-import { RegistryConnectionDraft } from './registry-draft.svelte.ts';
+import { RegistryConnectionDraft } from './registry-connection-draft.svelte.ts';
 
 /** The maximum number of bytes read from a chosen configuration, certificate or key store file. */
 export const importedFileBytesMax = 1024 * 1024;

@@ -18,7 +18,7 @@ import {
   recordsPerBatch,
   type IdempotentProducerState,
 } from './contents.ts';
-import { MixedHighwaterKafkaCluster } from './mixed-cluster.ts';
+import { MixedHighwaterKafkaCluster } from './mixed-highwater-kafka-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import { readBatches } from './reading.ts';
 import type { InteroperabilityTestContext } from './stage.ts';

@@ -5,7 +5,7 @@ import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe
 import { electLeadersApi } from '../../../main/wire/protocol/messages/elect-leaders.ts';
 import { writeClusterTestData, consumerGroupId, produceBatch, type IdempotentProducerState } from './contents.ts';
 import { listDifferences, readClusterState, type ClusterState } from './facts.ts';
-import { MixedHighwaterKafkaCluster } from './mixed-cluster.ts';
+import { MixedHighwaterKafkaCluster } from './mixed-highwater-kafka-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import type { InteroperabilityTestContext } from './stage.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';

@@ -16,7 +16,7 @@ import {
   needsNewProducerId,
   type EndTransactionRequest,
 } from './end-transaction.ts';
-import { TransactionEventRecorder } from './transaction-journal.ts';
+import { TransactionEventRecorder } from './transaction-event-recorder.ts';
 import type { TransactionCoordinatorConfig } from './transaction-config.ts';
 import {
   transitionToCompleted,

@@ -2,7 +2,7 @@
 // secret go in the Authorization header and the scope in the body. A token is normally reused for 80% of its lifetime.
 
 import { HttpConnectionPool, sendHttp, type HttpResponse } from '../../../runtime/node/node-http.ts';
-import { parseRetryAfterMs } from '../../../runtime/node/paced-http-client.ts';
+import { parseRetryAfterMs } from '../../../runtime/node/rate-limited-http-client.ts';
 import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
 import { rejectedLoginBackoffMs } from '../../../wire/net/login-gate.ts';
 import { LoginError } from '../../../wire/net/sasl/sasl-client.ts';

@@ -22,7 +22,7 @@ import {
   BrokerReplicaMover,
   brokerDrainAttemptsMax,
   type ReplicaMoveCallbacks,
-} from './replica-handover.ts';
+} from './broker-replica-mover.ts';
 
 export type BrokerScalingEndpoint = Extract<keyof ClusterEndpointOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 

@@ -2,7 +2,7 @@
 
 import type { JsonSerializable } from '../../../serde/json/json-tree.ts';
 import type { PlannedRegistryWrite } from '../operations/settings.ts';
-import type { ParsedHttpRequest } from './route-request.ts';
+import type { ParsedHttpRequest } from './parsed-http-request.ts';
 
 /**
  * Performs a registry write. It calls `decide` once all earlier writes have finished, and appends the records that

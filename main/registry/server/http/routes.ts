@@ -3,7 +3,7 @@
 import { RegistryError } from '../../registry-error.ts';
 import type { Registry } from '../operations/registry.ts';
 import { qualifySubjectWithContext } from '../../subjects.ts';
-import { ParsedHttpRequest } from './route-request.ts';
+import { ParsedHttpRequest } from './parsed-http-request.ts';
 import { matchRouteParameters, pathSegments, type RouteResponse, type Route, type RegistryWriter } from './route.ts';
 import { createCompatibilityRoutes, createSchemaRoutes } from './schema-routes.ts';
 import { createConfigAndModeRoutes } from './setting-routes.ts';

@@ -6,7 +6,7 @@ import { formatConflictMessages } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import { subjectContext, canonicalSubject, splitSubject } from '../../subjects.ts';
-import type { ParsedHttpRequest } from './route-request.ts';
+import type { ParsedHttpRequest } from './parsed-http-request.ts';
 import { RawTextResponse, type Route } from './route.ts';
 import { createSubjectPrefixFilter } from './subject-prefix.ts';
 import { toSchemaVersionResponse } from './views.ts';

@@ -13,7 +13,7 @@ import {
 } from '../operations/settings.ts';
 import { sortConfigFields, readConfig } from '../state/records.ts';
 import { canonicalSubject } from '../../subjects.ts';
-import type { ParsedHttpRequest } from './route-request.ts';
+import type { ParsedHttpRequest } from './parsed-http-request.ts';
 import type { Route, RegistryWriter } from './route.ts';
 import { configUpdateResponse } from './views.ts';
 

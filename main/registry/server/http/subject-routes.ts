@@ -5,7 +5,7 @@ import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import { canonicalSubject, resolveReferencedSubject } from '../../subjects.ts';
-import type { ParsedHttpRequest } from './route-request.ts';
+import type { ParsedHttpRequest } from './parsed-http-request.ts';
 import { RawTextResponse, type Route, type RegistryWriter } from './route.ts';
 import { createSubjectPrefixFilter } from './subject-prefix.ts';
 import { schemaResponseFields, toSchemaVersionResponse } from './views.ts';

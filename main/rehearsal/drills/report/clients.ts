@@ -23,7 +23,7 @@ i.deciding{border-color:var(--bad);background:repeating-linear-gradient(135deg,v
 i.learning{border:1px dashed var(--warn)}i.unanswered{border-color:var(--warn);background:var(--panel)}
 i.refused{border-color:var(--bad);background:var(--bad-soft)}i.writing{background:var(--warn)}`;
 
-/** The maximum number of rows. If there are more outages, a note below the table says so. */
+/** The maximum number of rows. If there are more outages, a note below the table reports that. */
 const rowsMax = 60;
 
 /** Renders the table of client outages, or returns an empty string if there were none. */

@@ -8,7 +8,7 @@ import { formatDuration, plural } from '../../timeline/format.ts';
 import { extractCopierMetrics, formatMetricLabel, formatMetricValue } from '../../timeline/measure-words.ts';
 import { buildDrillCharts, chooseMainChart } from '../../timeline/run-charts.ts';
 import { buildDrillTimelineLanes, timelineInputFromRun } from '../../timeline/run-lanes.ts';
-import { DrillCommentaryGenerator } from '../../timeline/run-narrator.ts';
+import { DrillCommentaryGenerator } from '../../timeline/drill-commentary-generator.ts';
 import { planDrill } from '../plan-drill.ts';
 import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';

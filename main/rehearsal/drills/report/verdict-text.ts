@@ -5,7 +5,7 @@ import { classifyWriteOutage } from '../../timeline/client-gaps.ts';
 import { plural } from '../../timeline/format.ts';
 import { formatMetricValue, describeShortenedTimeouts } from '../../timeline/measure-words.ts';
 import { formatIncidentReport } from '../../incidents/incident-text.ts';
-import { DrillCommentaryGenerator } from '../../timeline/run-narrator.ts';
+import { DrillCommentaryGenerator } from '../../timeline/drill-commentary-generator.ts';
 
 const ms = (value: number | null) => (value === null ? '–' : `${value} ms`);
 

@@ -10,7 +10,7 @@
   import Segmented from '../../../ui/Segmented.svelte';
   import type { KeyOrValueDraft } from '../record-draft.ts';
   import ValueForm from './form/ValueForm.svelte';
-  import type { SchemaCodec, EditorTextProblem } from './schema-writer.ts';
+  import type { SchemaCodec, EditorTextProblem } from './schema-codec.ts';
 
   type Props = { part: KeyOrValueDraft; schema: SchemaCodec; label: string; height: number };
   let { part = $bindable(), schema, label, height }: Props = $props();

@@ -16,7 +16,7 @@ import {
   type RecordDraft,
   decodeKeyOrValueWithSchema,
 } from '../record-draft.ts';
-import { SchemaCodec } from './schema-writer.ts';
+import { SchemaCodec } from './schema-codec.ts';
 
 type FindSchema = (part: 'key' | 'value', reference: SchemaIdOrGuid) => Promise<SchemaForDecoding | null>;
 

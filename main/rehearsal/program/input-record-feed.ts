@@ -7,7 +7,7 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { BatchingProducer } from '../clients/client-producer.ts';
 import { findProducerPreset } from '../clients/producer-presets.ts';
 import type { InputSchemas } from '../drill-environment.ts';
-import type { HelperCommandRunner } from './helper-commands.ts';
+import type { HelperCommandRunner } from './helper-command-runner.ts';
 import { createRecordEncoder, fillRecordTemplates, type EncodedRecord, type RecordIdentity } from './input-records.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { createRecordIdGenerator, type RecordIdGenerator } from './record-ids.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { McpClusterConnection } from './assistant-server.ts';
-import { ReconnectingClusterConnection } from './reconnecting-cluster.ts';
+import { ReconnectingClusterConnection } from './reconnecting-cluster-connection.ts';
 
 /** Fakes a bootstrap address. Setting `at.clusterId` replaces the cluster behind it, and null makes it unreachable. */
 function address() {

@@ -10,7 +10,7 @@ import type {
 } from '../../../main/serde/generator/message-generator.ts';
 import { fillTemplate, templateExample } from '../../../main/serde/generator/text-template.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
-import { unseededRandom, SchemaCodec } from '../messages/produce/schema-writer.ts';
+import { unseededRandom, SchemaCodec } from '../messages/produce/schema-codec.ts';
 import { candidateSubjects } from '../messages/produce/subjects-for.ts';
 
 export class MessageGeneratorForm {

@@ -4,7 +4,7 @@
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { KeySkewLabRunView } from '../../contract/lab-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { KeySkewLabRun, type KeySkewLabRunOptions } from './key-lab-run.ts';
+import { KeySkewLabRun, type KeySkewLabRunOptions } from './key-skew-lab-run.ts';
 
 type LabEndpoint = Extract<keyof EndpointHandlers, `labs.${string}Keys` | 'labs.keys'>;
 

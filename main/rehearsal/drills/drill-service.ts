@@ -15,7 +15,7 @@ import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import type { EarlierDrillTopicLookup } from './earlier-run.ts';
 import { needsTemporaryCluster, type TemporaryCluster, type TemporaryClusterFactory } from './fresh-cluster.ts';
-import { DrillRunStore } from './run-store.ts';
+import { DrillRunStore } from './drill-run-store.ts';
 import { CreatedTopicTracker } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';

@@ -21,7 +21,7 @@ import type { HistoryEvent } from '../delivery-checks/history.ts';
 import { BrokerBandwidthLimiter, type FaultInjector } from './broker-links.ts';
 import { increasePartitionCount, removeGroup, removeTopic } from './lab-admin.ts';
 import { SlidingWindowRates } from './rates.ts';
-import { KeySkewLabProducer } from './stream-producer.ts';
+import { KeySkewLabProducer } from './key-skew-lab-producer.ts';
 
 export type KeySkewLabRunOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;

@@ -10,7 +10,7 @@ import { createFetchHandler } from '../../main/broker/handlers/fetch.ts';
 import { createListOffsetsHandler } from '../../main/broker/handlers/list-offsets.ts';
 import { createOffsetForLeaderEpochHandler } from '../../main/broker/handlers/offset-for-leader-epoch.ts';
 import { createProduceHandler } from '../../main/broker/handlers/produce.ts';
-import { TransactionVerifier } from '../../main/broker/transaction-verification.ts';
+import { TransactionVerifier } from '../../main/broker/transaction-verifier.ts';
 import { defaultLogConfig, type LogConfig } from '../../main/broker/log/log-config.ts';
 import { LogDirectories } from '../../main/broker/log/log-directories.ts';
 import { formatLogDirectory, LogDirectory } from '../../main/broker/log/log-directory.ts';

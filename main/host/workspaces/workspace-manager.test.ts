@@ -12,7 +12,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { serializeWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore } from './workspace-store.ts';
-import { WorkspaceManager } from './workspaces.ts';
+import { WorkspaceManager } from './workspace-manager.ts';
 
 const jaas = 'listener.name.sasl_plaintext.plain.sasl.jaas.config';
 const configs = { 'num.partitions': '2', 'delegation.token.secret.key': 'hush', [jaas]: 'x required user_a="b";' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { InputRecordLedger } from './record-ledger.ts';
+import { InputRecordLedger } from './input-record-ledger.ts';
 
 const input = { id: 'r1', number: 1, topic: 'orders', partition: 0, sentMs: 0, offset: 0 };
 

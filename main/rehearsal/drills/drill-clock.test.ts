@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { DrillClock } from './run-clock.ts';
+import { DrillClock } from './drill-clock.ts';
 
 test('the clock calls the poll callback repeatedly while waiting, and rejects if the callback throws', async () => {
   const world = new SimulatedWorld({ seed: 1 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { OnCallSession } from '../../main/rehearsal/incidents/on-call.ts';
-import { InteractiveIncidentPrompt } from './on-call-prompt.ts';
+import { InteractiveIncidentPrompt } from './interactive-incident-prompt.ts';
 
 function desk() {
   const printed: string[] = [];

@@ -28,8 +28,8 @@ import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { nextAlignedTickMs } from '../core/aligned-ticks.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
-import { ProducerBenchmarkService } from '../rehearsal/presets/preset-measurements.ts';
-import { HealthEndpointHandlers } from './risks/health-handlers.ts';
+import { ProducerBenchmarkService } from '../rehearsal/presets/producer-benchmark-service.ts';
+import { HealthEndpointHandlers } from './risks/health-endpoint-handlers.ts';
 
 export type LocalClusterHandlersOptions = {
   readonly runtime: Runtime;

@@ -7,10 +7,10 @@ import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
 import { pause } from '../../runtime/pause.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
-import { HelperCommandRunner } from './helper-commands.ts';
+import { HelperCommandRunner } from './helper-command-runner.ts';
 import { ProgramInstances, type ProgramInstancesOptions } from './instances.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { InputRecordFeed, type InputRecordFeedOptions } from './record-feed.ts';
+import { InputRecordFeed, type InputRecordFeedOptions } from './input-record-feed.ts';
 import { ProgramOutputCollector } from './results.ts';
 
 export type ProgramHarnessOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'beforeRestart'> & {

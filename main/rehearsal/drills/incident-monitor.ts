@@ -9,7 +9,7 @@ import {
 } from '../../contract/incident-views.ts';
 import { checkWaitCondition, type DrillObservations } from './conditions.ts';
 import type { IncidentPlan, WaitCondition } from './drill-plan.ts';
-import type { DrillClock } from './run-clock.ts';
+import type { DrillClock } from './drill-clock.ts';
 import { SymptomTracker } from '../incidents/symptoms.ts';
 
 /** Stop waiting for the clients to recover if consumer lag has not reached a new low for this long. */

@@ -10,7 +10,7 @@ import {
   decodeKeyOrValueWithSchema,
 } from '../record-draft.ts';
 import { decodeRecordToDraft } from './read-by-schemas.ts';
-import { SchemaCodec, type SchemaForCodec } from './schema-writer.ts';
+import { SchemaCodec, type SchemaForCodec } from './schema-codec.ts';
 
 const place = { subject: 'orders-value', version: 2, id: 258 };
 const avro: SchemaForCodec = {

@@ -19,13 +19,13 @@ import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { convertKeyStoreToPem } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
-import { CloneJobManager } from './clone-jobs.ts';
+import { CloneJobManager } from './clone-job-manager.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
 import { resolveConnectionSecrets } from './connection-secrets.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
-import { WorkspaceLifecycle } from './hosted-workspace.ts';
+import { WorkspaceLifecycle } from './workspace-lifecycle.ts';
 import { PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
-import { SharedSchemaRegistrySettings } from './shared-registries.ts';
+import { SharedSchemaRegistrySettings } from './shared-schema-registry-settings.ts';
 import { parseWorkspaceFile, serializeWorkspaceFile, type WorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
-import { simplifyRebalanceReason, DrillCommentaryGenerator } from './run-narrator.ts';
+import { simplifyRebalanceReason, DrillCommentaryGenerator } from './drill-commentary-generator.ts';
 
 function narrated(
   events: readonly (readonly [atMs: number, entry: JournalEntry, cause?: string])[],

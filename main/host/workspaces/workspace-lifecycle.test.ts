@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
-import { WorkspaceLifecycle } from './hosted-workspace.ts';
+import { WorkspaceLifecycle } from './workspace-lifecycle.ts';
 
 function host() {
   const log: string[] = [];

@@ -13,7 +13,7 @@ import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { ProducerPresetBenchmark } from './preset-trial.ts';
+import { ProducerPresetBenchmark } from './producer-preset-benchmark.ts';
 import {
   explainSetting,
   findProducerPreset,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { rotateOrderForBenchmarkRound } from './preset-measurements.ts';
-import { medianOf } from './preset-trial.ts';
+import { rotateOrderForBenchmarkRound } from './producer-benchmark-service.ts';
+import { medianOf } from './producer-preset-benchmark.ts';
 
 test('rotateOrderForBenchmarkRound starts each benchmark round with the next producer preset', () => {
   const presets = ['a', 'b', 'c'];

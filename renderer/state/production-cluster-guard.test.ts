@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EngineLink } from '../engine/engine-link.ts';
-import { ProductionClusterGuard } from './production-guard.svelte.ts';
+import { ProductionClusterGuard } from './production-cluster-guard.svelte.ts';
 
 test('a second destructive request cancels the one awaiting confirmation, and is sent once the user confirms it', async () => {
   const sent: unknown[] = [];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { DrillRunStore } from './run-store.ts';
+import { DrillRunStore } from './drill-run-store.ts';
 
 const run = (runId: string, startedWallMs: number) =>
   ({

@@ -6,8 +6,8 @@ import { areClientsHealthy } from '../../contract/incident-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { emptyClientCounters, type DrillObservations } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
-import { IncidentMonitor } from './incident-watch.ts';
-import { DrillClock } from './run-clock.ts';
+import { IncidentMonitor } from './incident-monitor.ts';
+import { DrillClock } from './drill-clock.ts';
 
 const plan: IncidentPlan = {
   cause: 'topic-setting',

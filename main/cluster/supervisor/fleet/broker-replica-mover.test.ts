@@ -5,7 +5,7 @@ import { SimulatedCluster } from '../../../broker/simulated/simulated-cluster.te
 import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
 import { alterReassignments } from '../../topics/reassignments.ts';
-import { BrokerReplicaMover } from './replica-handover.ts';
+import { BrokerReplicaMover } from './broker-replica-mover.ts';
 
 const brokers = (...ids: number[]) => ids.map((id) => ({ id, rack: null }));
 

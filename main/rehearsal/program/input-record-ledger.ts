@@ -1,11 +1,11 @@
 // Tracks each input record of the program under test: when it was sent, what output the program produced for it, and
 // whether the program has committed its offset.
 
-import type { CommittedOffsetTracker } from './committed-positions.ts';
+import type { CommittedOffsetTracker } from './committed-offset-tracker.ts';
 import { countOutcomes, classifyInputRecord } from './judge.ts';
 import type { ExpectedOutputRules, DeliveryOutcomeCounts, InputRecordWithOutput, InputRecordVerdict } from './judge.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { inputPartitionName, type InputRecord, type InputRecordFeed } from './record-feed.ts';
+import { inputPartitionName, type InputRecord, type InputRecordFeed } from './input-record-feed.ts';
 import type { RequestLog } from './request-log.ts';
 import type { ProgramOutputRecord, ProgramOutputCollector } from './results.ts';
 

@@ -13,7 +13,7 @@ import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
 import { pause } from '../../runtime/pause.ts';
 import { readTopic } from '../clients/read-topic.ts';
 import { RecordLedger } from '../delivery-checks/record-ledger.ts';
-import { LatencyRecorder } from './latency-sample.ts';
+import { LatencyRecorder } from './latency-recorder.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
 import { parseRecordNumber, BenchmarkLoadGenerator, type BenchmarkLoadOptions } from './trial-load.ts';
 import {
