@@ -5,7 +5,7 @@ import type { MenuItemConstructorOptions } from 'electron';
 import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 
 export type MenuActions = {
-  go(hash: string): void;
+  navigate(hash: string): void;
   chooseFile(): void;
   copyBootstrap(): void;
   openDataDirectory(): void;
@@ -13,9 +13,9 @@ export type MenuActions = {
   openKafkaDocumentation(): void;
   showWindow(): void;
   openWorkspace(id: string): void;
-  setNotifies(notifies: boolean): void;
+  setNotificationsEnabled(notifies: boolean): void;
   checkForUpdates(): void;
-  setUpdates(updates: boolean): void;
+  setUpdateChecksEnabled(updates: boolean): void;
 };
 
 export type MenuCheckboxStates = {
@@ -35,7 +35,7 @@ export function buildAppMenuTemplate(
     id: 'go-settings',
     label: 'Settings…',
     accelerator: 'CmdOrCtrl+,',
-    click: () => actions.go('#/settings'),
+    click: () => actions.navigate('#/settings'),
   };
   const separator = { type: 'separator' } as const;
   return [
@@ -73,7 +73,7 @@ export function buildAppMenuTemplate(
             id: `go-${name}`,
             label,
             ...(digit !== undefined && { accelerator: `CmdOrCtrl+${digit}` }),
-            click: () => actions.go(`#/${name}`),
+            click: () => actions.navigate(`#/${name}`),
           })),
       ],
     },
@@ -91,7 +91,7 @@ export function buildAppMenuTemplate(
           type: 'checkbox',
           label: 'Notify About Crashed Brokers and Finished Drills',
           checked: notifies,
-          click: ({ checked }) => actions.setNotifies(checked),
+          click: ({ checked }) => actions.setNotificationsEnabled(checked),
         },
         separator,
         // Each saved cluster or connection has an item that shows its window.
@@ -123,7 +123,7 @@ function updateItems(actions: MenuActions, updates: boolean): MenuItemConstructo
       type: 'checkbox',
       label: 'Check for Updates at Startup',
       checked: updates,
-      click: ({ checked }) => actions.setUpdates(checked),
+      click: ({ checked }) => actions.setUpdateChecksEnabled(checked),
     },
   ];
 }

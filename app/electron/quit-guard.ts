@@ -15,7 +15,7 @@ export type QuitGuardOptions = {
   /** Performs a controlled shutdown of every cluster. */
   stop(): Promise<void>;
   /** Called when the user chooses to keep the app running in the tray. */
-  onKept(): void;
+  onKeepRunning(): void;
   onCancelled(): void;
 };
 
@@ -65,7 +65,7 @@ export class QuitGuard {
       // Quit command, or the user could never quit the app.
       if (checkboxChecked) settings.rememberQuit('keep');
       this.#isClosingToTray = BrowserWindow.getAllWindows().length > 0;
-      return this.#options.onKept();
+      return this.#options.onKeepRunning();
     }
     this.#options.onCancelled();
   }

@@ -72,7 +72,7 @@ export class DesktopIntegration {
       settings,
       brokersUp: () => countRunningBrokers(workspaces.list()),
       stop: () => workspaces.close(),
-      onKept: () => this.#windows.closeAll(),
+      onKeepRunning: () => this.#windows.closeAll(),
       onCancelled: () => this.#windows.showCurrent(),
     });
     restrictWebContents({ onFileDropped: (url) => this.openFile(fileURLToPath(url)) });
@@ -173,14 +173,14 @@ export class DesktopIntegration {
 
   #actions(): MenuActions {
     return {
-      go: (hash) => this.#windows.showCurrent(hash),
+      navigate: (hash) => this.#windows.showCurrent(hash),
       showWindow: () => this.#windows.showCurrent(),
       openWorkspace: (id) => this.#windows.show(id),
       chooseFile: () => void this.#chooseFile(),
       ...this.#clusterActions(() => this.#windows.currentId),
-      setNotifies: (notifies) => this.#settings.rememberNotifies(notifies),
+      setNotificationsEnabled: (notifies) => this.#settings.rememberNotifies(notifies),
       checkForUpdates: () => void this.#updates.check(true),
-      setUpdates: (updates) => this.#settings.rememberUpdates(updates),
+      setUpdateChecksEnabled: (updates) => this.#settings.rememberUpdates(updates),
       openKafkaDocumentation: () => void shell.openExternal(kafkaDocumentation),
     };
   }

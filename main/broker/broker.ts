@@ -57,7 +57,7 @@ export type RunningBroker = {
    * Signals that the controller quorum has stopped permanently, so that a shutdown in progress stops waiting for the
    * controller's approval.
    */
-  quorumGone(): void;
+  onQuorumStopped(): void;
   /**
    * Starts reporting client requests to the supervisor for the next `forMs` milliseconds. If `brokers` is true,
    * inter-broker requests are reported too.
@@ -135,7 +135,7 @@ class BrokerNode implements RunningBroker {
     // exists. `reporting.telemetry` is null until then.
     const reporting: { telemetry: TelemetryReporter | null } = { telemetry: null };
     this.#journal = new BrokerEventJournal(this.#nodeId, clock, (entry) => {
-      this.#loggers.note(entry);
+      this.#loggers.logEvent(entry);
       reporting.telemetry?.reportSoon();
     });
     const ofNetwork = { log: this.#loggers.of('network').info };
@@ -148,7 +148,7 @@ class BrokerNode implements RunningBroker {
       image,
       ...ofNetwork,
     });
-    this.#phase('recovering', null);
+    this.#reportPhase('recovering', null);
     const topicConfigs = new TopicLogConfigs(this.#settings, image);
     this.#logs = openLogDirectories({
       runtime,
@@ -224,9 +224,9 @@ class BrokerNode implements RunningBroker {
       this.#metricsServer = await startMetricsServer(this.#runtime, metricsPort, this.#metricsSources(), this.#log);
     }
     this.#channel.send({ type: 'listening', metricsPort: this.#metricsServer?.port ?? null });
-    this.#phase('registering', null);
+    this.#reportPhase('registering', null);
     await this.#lifecycle.start();
-    await this.#lifecycle.caughtUp();
+    await this.#lifecycle.waitUntilCaughtUp();
     if (this.#isStopping) return;
     // Open the TLS and SASL listeners only after catching up with the metadata log. The log holds the users'
     // credentials, so valid logins would fail before then.
@@ -238,10 +238,10 @@ class BrokerNode implements RunningBroker {
     // example in a power loss), leading even briefly would make its followers truncate their logs.
     this.#services.startPublishing();
     // Wait for the logs to open before unfencing, or the broker could be elected leader while it cannot serve.
-    await this.#services.replicasApplied();
+    await this.#services.waitUntilReplicasApplied();
     if (this.#isStopping) return;
     this.#maintenance = startMaintenance(this.#runtime.clock, this.#settings, this.#logs, (error) =>
-      this.#services.directoryFailed(error),
+      this.#services.handleDirectoryFailure(error),
     );
     await this.#lifecycle.unfence();
   }
@@ -249,7 +249,7 @@ class BrokerNode implements RunningBroker {
   async shutdown(onClosingLogs?: () => void): Promise<void> {
     if (this.#isStopping) return;
     this.#isStopping = true;
-    this.#phase('stopping', this.#lifecycle.brokerEpoch);
+    this.#reportPhase('stopping', this.#lifecycle.brokerEpoch);
     this.#maintenance?.stop();
     if (this.#settings.boolean('controlled.shutdown.enable')) {
       // Moving partition leadership away needs an active controller. Allow enough time for a controller election, and
@@ -272,7 +272,7 @@ class BrokerNode implements RunningBroker {
     this.#log('shut down cleanly');
   }
 
-  quorumGone(): void {
+  onQuorumStopped(): void {
     if (this.#isStopping) this.#lifecycle.stop();
   }
 
@@ -306,8 +306,8 @@ class BrokerNode implements RunningBroker {
       journal: this.#journal,
       brokerEpoch: () => this.#lifecycle.brokerEpoch ?? -1,
       isLeadershipCertain: () => this.#lease.isHeld,
-      onDirectoryFailed: (directory, error) => this.#directoryFailed(directory, error),
-      onCordonedChanged: () => this.#lifecycle.cordonedChanged(),
+      onDirectoryFailed: (directory, error) => this.#onDirectoryFailed(directory, error),
+      onCordonedChanged: () => this.#lifecycle.onCordonedChanged(),
       onStorageError: (topic, partition, error) =>
         this.#fail(`log of ${topic}-${partition} failed: ${error.message}`, error),
       loggers: this.#loggers,
@@ -329,7 +329,9 @@ class BrokerNode implements RunningBroker {
     const served = () => this.#servers.clients[0]?.router.advertised ?? [];
     return [
       ...this.#services.clientRoutes(),
-      ...this.#services.withErrorFaults([this.#apiVersionsRoute('client', () => this.#services.advertised(served()))]),
+      ...this.#services.withErrorFaults([
+        this.#apiVersionsRoute('client', () => this.#services.filterAdvertisedApis(served())),
+      ]),
     ];
   }
 
@@ -384,7 +386,7 @@ class BrokerNode implements RunningBroker {
       sessionTimeoutMs: settings.number('broker.session.timeout.ms'),
       registrationTimeoutMs: settings.number('initial.broker.registration.timeout.ms'),
       metadataOffset: () => this.#services.appliedMetadataOffset(),
-      onPhase: (phase, brokerEpoch) => this.#phase(phaseOf(phase), brokerEpoch),
+      onPhase: (phase, brokerEpoch) => this.#reportPhase(phaseOf(phase), brokerEpoch),
       onUnfencedHeartbeat: (sentMs) => this.#lease.renew(sentMs),
       onFailure: (message) => this.#fail(message, null),
     });
@@ -394,7 +396,7 @@ class BrokerNode implements RunningBroker {
       this.#loader.install(this.#telemetry.publisher());
       this.#loader.install(this.#servers.limitsPublisher());
       this.#loader.install(this.#servers.storesPublisher());
-      this.#loader.install({ name: 'lifecycle', onUpdate: () => lifecycle.metadataApplied() });
+      this.#loader.install({ name: 'lifecycle', onUpdate: () => lifecycle.onMetadataApplied() });
     });
     return lifecycle;
   }
@@ -421,7 +423,7 @@ class BrokerNode implements RunningBroker {
     );
   }
 
-  #phase(phase: BrokerPhase, brokerEpoch: number | null): void {
+  #reportPhase(phase: BrokerPhase, brokerEpoch: number | null): void {
     this.#log(`phase ${phase}${brokerEpoch === null ? '' : ` (broker epoch ${brokerEpoch})`}`);
     this.#channel.send({ type: 'phase', phase, brokerEpoch });
   }
@@ -429,7 +431,7 @@ class BrokerNode implements RunningBroker {
   #onProblem({ name }: NodeListener, problem: ConnectionProblem): void {
     if (problem.kind === 'authentication-failed') {
       const isForNodes = name === this.#listeners.controller.name;
-      return this.#authFailures.incoming(name, problem.clientAddress, problem.message, isForNodes);
+      return this.#authFailures.reportIncomingFailure(name, problem.clientAddress, problem.message, isForNodes);
     }
     const trace =
       problem.kind === 'handler-failed' && problem.error instanceof Error ? `\n${problem.error.stack ?? ''}` : '';
@@ -442,14 +444,14 @@ class BrokerNode implements RunningBroker {
    * removes those replicas from the ISRs. The node terminates if the controller has not recorded the failure within
    * `log.dir.failure.timeout.ms`.
    */
-  #directoryFailed(directory: LogDirectory, error: DiskError): void {
+  #onDirectoryFailed(directory: LogDirectory, error: DiskError): void {
     const { clock } = this.#runtime;
     const { directoryId } = directory.meta;
     this.#loggers
       .of('logs')
       .log('ERROR', `log directory ${directory.path} failed, its replicas are offline: ${error.message}`);
     this.#journal.record({ kind: 'log.directoryFailed', directory: directory.path, reason: error.message });
-    this.#lifecycle.directoryFailed(directoryId);
+    this.#lifecycle.onDirectoryFailed(directoryId);
     clock.at(clock.monotonicMs() + this.#settings.number('log.dir.failure.timeout.ms'), () => {
       const known = this.#loader.image.cluster.brokers.get(this.#nodeId)?.directories;
       if (known?.includes(directoryId) !== true) return;

@@ -122,7 +122,7 @@ function simulatePowerLoss(torn: boolean): never {
 channel.onCommand((command) => {
   if (command.type === 'shutdown') shutdown().catch(fail);
   if (command.type === 'end') process.exit(0);
-  if (command.type === 'no-quorum') running?.quorumGone();
+  if (command.type === 'no-quorum') running?.onQuorumStopped();
   if (command.type === 'faults') {
     applyFaults(command.faults);
     channel.send({ type: 'faultsApplied', number: command.number });

@@ -58,7 +58,7 @@ export class QuorumMember {
     const config = readRaftConfig(settings);
     const towardsControllers: Pick<NodeConnectionsOptions, 'security' | 'onRefused'> = {
       security: security.toControllers.security,
-      onRefused: authFailures.outgoing(listeners.controller.name),
+      onRefused: authFailures.outgoingFailureHandler(listeners.controller.name),
     };
     this.#transport = createRaftTransport({
       runtime,

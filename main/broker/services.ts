@@ -115,7 +115,7 @@ export class BrokerServices {
       metadata,
       requestTimeoutMs: settings.number('replica.socket.timeout.ms'),
       security: options.security.toBrokers.security,
-      onRefused: options.authFailures.outgoing(listeners.interBroker.name),
+      onRefused: options.authFailures.outgoingFailureHandler(listeners.interBroker.name),
     });
     this.#quotas = new ClientQuotas({ clock, settings, image });
     this.#clientMetrics = new ClientMetrics({ clock, random, settings, image });
@@ -277,7 +277,7 @@ export class BrokerServices {
    * Filters the APIs listed in ApiVersions. As in Kafka, the telemetry APIs are listed only if a receiver is
    * configured.
    */
-  advertised(served: readonly AdvertisedVersions[]): readonly AdvertisedVersions[] {
+  filterAdvertisedApis(served: readonly AdvertisedVersions[]): readonly AdvertisedVersions[] {
     return this.#clientMetrics.isAdvertised ? served : served.filter(({ apiKey }) => !telemetryKeys.has(apiKey));
   }
 
@@ -308,7 +308,7 @@ export class BrokerServices {
       nodeId,
       image,
       log: loggers.of('logs').info,
-      onDirectoryFailed: (error) => this.directoryFailed(error),
+      onDirectoryFailed: (error) => this.handleDirectoryFailure(error),
     });
     cordonDirectories(logs, settings, image);
     loader.install({ name: 'replicas', onUpdate: (delta, latest) => this.#onUpdate(delta, latest) });
@@ -321,8 +321,8 @@ export class BrokerServices {
   }
 
   /** Resolves once the local replicas match the current metadata. */
-  replicasApplied(): Promise<void> {
-    return this.#assignmentQueue.done();
+  waitUntilReplicasApplied(): Promise<void> {
+    return this.#assignmentQueue.waitUntilDrained();
   }
 
   takeReplicaReports(max: number): { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] } {
@@ -377,16 +377,16 @@ export class BrokerServices {
     this.#groups.onMetadataUpdate(delta, image);
     this.#transactions.coordinator.onMetadataUpdate(delta);
     this.#shares.onMetadataUpdate(delta, image);
-    for (const topic of changedTopicConfigs(delta, image)) this.#replicas.topicConfigChanged(topic);
+    for (const topic of changedTopicConfigs(delta, image)) this.#replicas.onTopicConfigChanged(topic);
     if (delta.changedBrokers.size > 0) {
-      this.#replicas.brokersChanged();
-      this.#transactions.brokersChanged(image);
+      this.#replicas.onBrokersChanged();
+      this.#transactions.onBrokersChanged(image);
     }
   }
 
   /** Handles a log directory failure that was detected outside a request, for example by log maintenance. */
-  directoryFailed(error: DiskError): void {
-    this.#replicas.directoryFailed(error);
+  handleDirectoryFailure(error: DiskError): void {
+    this.#replicas.handleDirectoryFailure(error);
   }
 }
 

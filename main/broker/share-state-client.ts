@@ -123,7 +123,7 @@ export class ShareStateClient implements ShareStateStore {
           const request = { groupId, topics: [{ topicId, partitions: [each] }] };
           const { partition } = each;
           const key = { groupId, topicId, partition };
-          const outcome = await this.#retry(() => this.#once(api, key, request, local));
+          const outcome = await this.#retry(() => this.#sendOnce(api, key, request, local));
           return typeof outcome === 'number' ? { ...errorDefaults, ...failed(partition, outcome) } : outcome;
         }),
       ),
@@ -144,7 +144,7 @@ export class ShareStateClient implements ShareStateStore {
     }
   }
 
-  async #once<Partition, R extends Row>(
+  async #sendOnce<Partition, R extends Row>(
     api: Api<RequestShape<Partition>, ResponseShape<R>>,
     key: { readonly groupId: string; readonly topicId: string; readonly partition: number },
     request: RequestShape<Partition>,

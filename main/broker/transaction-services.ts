@@ -48,7 +48,9 @@ export class TransactionServices {
       clock,
       coordinatorOf: (transactionalId) => {
         const partition = this.coordinator.partitionFor(transactionalId);
-        return this.#live(image().topics.byName.get(transactionsTopic)?.partitions.get(partition)?.leader ?? -1);
+        return this.#liveBrokerIdOrNull(
+          image().topics.byName.get(transactionsTopic)?.partitions.get(partition)?.leader ?? -1,
+        );
       },
       retryBackoffMs: settings.number('add.partitions.to.txn.retry.backoff.ms'),
       retryMsMax: settings.number('add.partitions.to.txn.retry.backoff.max.ms'),
@@ -57,10 +59,10 @@ export class TransactionServices {
   }
 
   /** Closes the connections to brokers that are no longer live, so that their pending requests fail immediately. */
-  brokersChanged(image: MetadataImage): void {
+  onBrokersChanged(image: MetadataImage): void {
     const { markerConnections, verificationConnections } = this.#options;
     const reachable = new Set<number>();
-    for (const id of image.cluster.brokers.keys()) if (this.#live(id) !== null) reachable.add(id);
+    for (const id of image.cluster.brokers.keys()) if (this.#liveBrokerIdOrNull(id) !== null) reachable.add(id);
     for (const id of this.#reachable) {
       if (reachable.has(id)) continue;
       markerConnections.close(id);
@@ -71,10 +73,10 @@ export class TransactionServices {
 
   #leaderOf(topic: string, partition: number): PartitionLeaderLookupResult {
     const registration = this.#options.image().topics.byName.get(topic)?.partitions.get(partition);
-    return registration === undefined ? 'gone' : this.#live(registration.leader);
+    return registration === undefined ? 'gone' : this.#liveBrokerIdOrNull(registration.leader);
   }
 
-  #live(brokerId: number): number | null {
+  #liveBrokerIdOrNull(brokerId: number): number | null {
     return brokerId >= 0 && this.#options.metadata.endpoint(brokerId as BrokerId) !== null ? brokerId : null;
   }
 }

@@ -61,13 +61,13 @@ const responseBytesMax = 64 * 1024 * 1024;
 export class ConnectClient {
   readonly clock: Clock;
   readonly endpoint: RegistryEndpoint;
-  readonly #reads: RateLimitedHttpClient;
+  readonly #readClient: RateLimitedHttpClient;
   /**
    * The HTTP client for requests that modify the Connect cluster. It never reuses a connection (`Connection: close`),
    * because `sendHttp` repeats a request if a reused connection is reset, which could apply a change twice.
    */
-  readonly #changes: RateLimitedHttpClient;
-  #preferred: URL | null = null;
+  readonly #writeClient: RateLimitedHttpClient;
+  #preferredUrl: URL | null = null;
 
   /** Creates the client without sending a request. Throws ClusterError if the settings are invalid. */
   constructor({ settings, secrets, clusterTls, clock }: ConnectClientOptions) {
@@ -84,8 +84,8 @@ export class ConnectClient {
       clock,
       service: kafkaConnectErrorLabels,
     });
-    this.#reads = new RateLimitedHttpClient(clock, this.endpoint.tls);
-    this.#changes = new RateLimitedHttpClient(clock, this.endpoint.tls);
+    this.#readClient = new RateLimitedHttpClient(clock, this.endpoint.tls);
+    this.#writeClient = new RateLimitedHttpClient(clock, this.endpoint.tls);
   }
 
   /** Returns the deadline of an operation that starts now. */
@@ -95,7 +95,7 @@ export class ConnectClient {
 
   /** Makes `url` the first address that requests try. */
   prefer(url: URL): void {
-    this.#preferred = url;
+    this.#preferredUrl = url;
   }
 
   async get<Schema extends v.GenericSchema>(
@@ -126,7 +126,9 @@ export class ConnectClient {
   }
 
   async #tryWorkers(request: ConnectRestRequest): Promise<string | ConnectRequestFailure> {
-    const urls = this.endpoint.urls.toSorted((a, b) => Number(b === this.#preferred) - Number(a === this.#preferred));
+    const urls = this.endpoint.urls.toSorted(
+      (a, b) => Number(b === this.#preferredUrl) - Number(a === this.#preferredUrl),
+    );
     const late = new ClusterError('CONNECT_TIMEOUT', 'Kafka Connect is responding too slowly', 'try again');
     let failure: ConnectRequestFailure = { kind: 'unavailable', error: late };
     for (const url of urls) {
@@ -167,7 +169,7 @@ export class ConnectClient {
     timeoutMs: number,
   ) {
     const { method, path, body, isChange } = request;
-    return (isChange ? this.#changes : this.#reads).send({
+    return (isChange ? this.#writeClient : this.#readClient).send({
       url: new URL(workerAddress(url) + path),
       method,
       timeoutMs,

@@ -44,7 +44,7 @@ export class ConnectorAdmin {
     const hasMasks = Object.values(given).some((value) => value.includes(hiddenSecretPlaceholder));
     const config = restoreMaskedValues(
       given,
-      existing !== null && hasMasks ? await this.#stored(existing, deadlineMs) : {},
+      existing !== null && hasMasks ? await this.#fetchStoredConfig(existing, deadlineMs) : {},
     );
     const request = { method: 'PUT', path, body: JSON.stringify(config), isChange: false, deadlineMs } as const;
     const wasMasked: SecretKeyPredicate = (key) => given[key] === hiddenSecretPlaceholder;
@@ -75,7 +75,7 @@ export class ConnectorAdmin {
     if (changes['name'] !== undefined && changes['name'] !== name) {
       throw new ClusterError('BAD_CONNECTOR_NAME', 'a connector cannot be renamed', 'create a new connector instead');
     }
-    const stored = await this.#stored(name, deadlineMs);
+    const stored = await this.#fetchStoredConfig(name, deadlineMs);
     const merged = Object.entries({ ...stored, ...changes });
     const config = Object.fromEntries(
       merged.flatMap(([key, value]) => (value === null ? [] : [[key, value] as const])),
@@ -95,20 +95,20 @@ export class ConnectorAdmin {
   }
 
   async setState(name: string, action: 'pause' | 'resume' | 'stop'): Promise<null> {
-    await this.#change('PUT', `${connectorPath(name)}/${action}`);
+    await this.#sendChange('PUT', `${connectorPath(name)}/${action}`);
     return null;
   }
 
   async restart({ name, scope }: InputOf<'connect.restart'>): Promise<OutputOf<'connect.restart'>> {
     const deadlineMs = this.#client.deadline();
     if (typeof scope === 'number') {
-      await this.#change('POST', `${connectorPath(name)}/tasks/${scope}/restart`, deadlineMs);
+      await this.#sendChange('POST', `${connectorPath(name)}/tasks/${scope}/restart`, deadlineMs);
       return { restarting: 1 };
     }
     if (scope === 'all') await this.#rejectStopped(name, deadlineMs);
     // Without `includeTasks`, Connect restarts only the connector instance and leaves failed tasks as they are.
     const path = `${connectorPath(name)}/restart?includeTasks=true&onlyFailed=${scope === 'failed'}`;
-    const status = tryParseResponse(responseSchemas.status, await this.#change('POST', path, deadlineMs));
+    const status = tryParseResponse(responseSchemas.status, await this.#sendChange('POST', path, deadlineMs));
     if (status === null) return { restarting: null };
     return { restarting: [status.connector, ...status.tasks].filter(({ state }) => state === 'RESTARTING').length };
   }
@@ -121,16 +121,16 @@ export class ConnectorAdmin {
     const deadlineMs = this.#client.deadline();
     const path = connectorPath(name);
     if (!withOffsets) {
-      await this.#change('DELETE', path, deadlineMs);
+      await this.#sendChange('DELETE', path, deadlineMs);
       return null;
     }
-    await this.#change('PUT', `${path}/stop`, deadlineMs);
+    await this.#sendChange('PUT', `${path}/stop`, deadlineMs);
     let done = 'was stopped';
     try {
-      await this.#untilStopped(name, deadlineMs);
+      await this.#waitUntilStopped(name, deadlineMs);
       await this.#changeOffsets(name, 'DELETE', deadlineMs);
       done = 'was stopped and its offsets were removed';
-      await this.#change('DELETE', path, deadlineMs);
+      await this.#sendChange('DELETE', path, deadlineMs);
       return null;
     } catch (error) {
       if (!(error instanceof ClusterError)) throw error;
@@ -139,12 +139,12 @@ export class ConnectorAdmin {
   }
 
   async offsets(name: string): Promise<readonly ConnectorOffset[]> {
-    return maskSourcePartitionSecrets(await this.#offsets(name, this.#client.deadline()));
+    return maskSourcePartitionSecrets(await this.#fetchOffsets(name, this.#client.deadline()));
   }
 
   async alterOffsets({ name, offsets }: InputOf<'connect.alterOffsets'>): Promise<{ message: string }> {
     const deadlineMs = this.#client.deadline();
-    const body = serializeConnectorOffsets(offsets, await this.#offsets(name, deadlineMs));
+    const body = serializeConnectorOffsets(offsets, await this.#fetchOffsets(name, deadlineMs));
     return this.#changeOffsets(name, 'PATCH', deadlineMs, body);
   }
 
@@ -189,7 +189,7 @@ export class ConnectorAdmin {
     throw new ClusterError('CONNECTOR_STOPPED', `${name} is stopped, and a restart would not start it`, 'resume it');
   }
 
-  async #offsets(name: string, deadlineMs: number): Promise<readonly ConnectorOffset[]> {
+  async #fetchOffsets(name: string, deadlineMs: number): Promise<readonly ConnectorOffset[]> {
     const path = `${connectorPath(name)}/offsets`;
     return parseConnectorOffsets(await this.#client.request({ method: 'GET', path, isChange: false, deadlineMs }));
   }
@@ -199,10 +199,13 @@ export class ConnectorAdmin {
     const request = { method, path, isChange: true, deadlineMs, ...(body === undefined ? {} : { body }) };
     // The plugin may reject the offset change with an error that quotes the connector's config. Pass the stored config,
     // so that its secrets are removed from that error.
-    return parseResponse(responseSchemas.message, await this.#send(request, await this.#stored(name, deadlineMs)));
+    return parseResponse(
+      responseSchemas.message,
+      await this.#send(request, await this.#fetchStoredConfig(name, deadlineMs)),
+    );
   }
 
-  async #untilStopped(name: string, deadlineMs: number): Promise<void> {
+  async #waitUntilStopped(name: string, deadlineMs: number): Promise<void> {
     const path = `${connectorPath(name)}/status`;
     for (;;) {
       const { connector, tasks } = await this.#client.get(path, responseSchemas.status, deadlineMs);
@@ -211,11 +214,15 @@ export class ConnectorAdmin {
     }
   }
 
-  #stored(name: string, deadlineMs: number): Promise<ConnectorConfig> {
+  #fetchStoredConfig(name: string, deadlineMs: number): Promise<ConnectorConfig> {
     return this.#client.get(`${connectorPath(name)}/config`, responseSchemas.config, deadlineMs);
   }
 
-  #change(method: ConnectRestRequest['method'], path: string, deadlineMs = this.#client.deadline()): Promise<string> {
+  #sendChange(
+    method: ConnectRestRequest['method'],
+    path: string,
+    deadlineMs = this.#client.deadline(),
+  ): Promise<string> {
     return this.#send({ method, path, isChange: true, deadlineMs }, {});
   }
 

@@ -31,7 +31,7 @@ const cachedPluginsMax = 500;
 
 export class PluginDefinitions {
   readonly #client: ConnectClient;
-  readonly #known = new Map<string, { readonly untilMs: number; readonly keys: Promise<readonly string[] | null> }>();
+  readonly #cache = new Map<string, { readonly untilMs: number; readonly keys: Promise<readonly string[] | null> }>();
 
   constructor(client: ConnectClient) {
     this.#client = client;
@@ -68,20 +68,20 @@ export class PluginDefinitions {
 
   #passwordKeys(className: string, deadlineMs: number): Promise<readonly string[] | null> {
     const nowMs = this.#client.clock.monotonicMs();
-    const known = this.#known.get(className);
+    const known = this.#cache.get(className);
     if (known !== undefined && known.untilMs > nowMs) return known.keys;
-    if (this.#known.size >= cachedPluginsMax) this.#known.clear();
+    if (this.#cache.size >= cachedPluginsMax) this.#cache.clear();
     const keys = this.#client
       .get(`${connectorPluginPath(className)}/config`, responseSchemas.definitions, deadlineMs)
       .then(
         (definitions) => definitions.filter(({ type }) => type === 'PASSWORD').map(({ name }) => name),
         (error: unknown) => {
-          this.#known.delete(className);
+          this.#cache.delete(className);
           if (error instanceof ClusterError) return null;
           throw error;
         },
       );
-    this.#known.set(className, { untilMs: nowMs + definitionsTtlMs, keys });
+    this.#cache.set(className, { untilMs: nowMs + definitionsTtlMs, keys });
     return keys;
   }
 }

@@ -47,7 +47,7 @@ export class RecordSchemaIdValidator {
    * none is found. If the record was exported with its decoded JSON (`decoded`), decoding the bytes again must give the
    * same value.
    */
-  async problemOf(record: RecordToProduce, part: RecordPart, decoded: string | null): Promise<string | null> {
+  async findProblem(record: RecordToProduce, part: RecordPart, decoded: string | null): Promise<string | null> {
     const [bytes, header] = [record[part], findSchemaHeader(part, record.headers)];
     const reference = bytes && findSchemaIdOrGuid(bytes, header);
     const subject = `${this.#topic}-${part}`;

@@ -12,7 +12,7 @@ export const rootLoggerName = 'root';
 export class Logger {
   readonly name: string;
   readonly #write: (text: string) => void;
-  /** The numeric severity of the effective log level, cached so that `isOn` is a single comparison. */
+  /** The numeric severity of the effective log level, cached so that `isEnabled` is a single comparison. */
   #limit = ranks.INFO;
 
   constructor(name: string, write: (text: string) => void) {
@@ -21,17 +21,17 @@ export class Logger {
   }
 
   /** Whether messages of this level are logged. Call it before building an expensive log message. */
-  isOn(level: LogLevel): boolean {
+  isEnabled(level: LogLevel): boolean {
     return ranks[level] <= this.#limit;
   }
 
   readonly info = (text: string): void => this.log('INFO', text);
 
   log(level: LogLevel, text: string): void {
-    if (this.isOn(level)) this.#write(level === 'INFO' ? text : `${level} ${text} (${this.name})`);
+    if (this.isEnabled(level)) this.#write(level === 'INFO' ? text : `${level} ${text} (${this.name})`);
   }
 
-  limitTo(level: LogLevel): void {
+  setLevel(level: LogLevel): void {
     this.#limit = ranks[level];
   }
 }
@@ -69,7 +69,7 @@ export class LoggerRegistry {
   }
 
   #apply(): void {
-    for (const [name, logger] of this.#loggers) logger.limitTo(this.#levelOf(name));
+    for (const [name, logger] of this.#loggers) logger.setLevel(this.#levelOf(name));
   }
 
   #levelOf(name: string): LogLevel {

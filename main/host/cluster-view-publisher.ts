@@ -31,7 +31,7 @@ export class ClusterViewPublisher {
   }
 
   view(): ClusterView {
-    return this.#incidentFilter.view(this.#supervisor.view.view());
+    return this.#incidentFilter.filterView(this.#supervisor.view.view());
   }
 
   /** Returns the current view and the number of the last delta that it includes. */
@@ -44,14 +44,14 @@ export class ClusterViewPublisher {
   figures(): WorkspaceMetrics {
     const { view, topology } = this.#supervisor;
     const externalBootstrap = externalBootstrapServers(topology);
-    const brokers = view.brokerViews().map((broker) => this.#incidentFilter.broker(broker));
+    const brokers = view.brokerViews().map((broker) => this.#incidentFilter.filterBroker(broker));
     const sum = (name: 'bytesInPerSecond' | 'residentBytes') =>
       brokers.reduce((total, broker) => total + (broker[name] ?? 0), 0);
     return {
       clusterId: view.facts.clusterId,
       bootstrap: view.facts.bootstrap,
       ...(externalBootstrap === null ? {} : { externalBootstrap }),
-      state: this.#incidentFilter.state(view.facts.state),
+      state: this.#incidentFilter.filterState(view.facts.state),
       brokersUp: brokers.filter(isBrokerUp).length,
       brokerCount: brokers.length,
       ...view.userTopicMetrics(),
@@ -65,7 +65,7 @@ export class ClusterViewPublisher {
    * exercise.
    */
   faults(): readonly ActiveFault[] {
-    return this.#incidentFilter.faults(this.#supervisor.listFaults());
+    return this.#incidentFilter.filterFaults(this.#supervisor.listFaults());
   }
 
   /**
@@ -89,7 +89,7 @@ export class ClusterViewPublisher {
         // leaves a gap in the sequence numbers of the updates. The UI reacts to a gap by fetching a full snapshot.
         lift: () => {
           const wasFiltering = this.#incidentFilter.lift();
-          if (wasFiltering) view.skipNumber();
+          if (wasFiltering) view.skipSequenceNumber();
           return wasFiltering;
         },
       },
@@ -100,7 +100,7 @@ export class ClusterViewPublisher {
    * Call this when the cluster's state changes. If there are subscribers, it schedules a delta with all pending
    * changes.
    */
-  changed(): void {
+  scheduleDelta(): void {
     const hasSubscribers = this.#recorders.size > 0 || this.#pushes.hasReceivers('cluster.delta');
     if (!hasSubscribers || this.#timer !== null) return;
     this.#timer = this.#clock.at(this.#clock.monotonicMs() + deltaIntervalMs, () => {
@@ -118,6 +118,6 @@ export class ClusterViewPublisher {
     const delta = this.#supervisor.view.takeDelta();
     if (delta === null) return;
     for (const record of this.#recorders) record(delta);
-    this.#pushes.push('cluster.delta', this.#incidentFilter.delta(delta));
+    this.#pushes.push('cluster.delta', this.#incidentFilter.filterDelta(delta));
   }
 }

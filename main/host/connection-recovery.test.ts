@@ -297,7 +297,7 @@ test('keeps at most four connections to a broker, including those to the bootstr
   );
   const { handlers } = cluster.api();
   const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 1 }];
-  await simulated.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await simulated.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
   await world.runFor(1000);
   const record = { topic: 'orders', partition: 0, key: null, value: '', headers: [], count: 1 };
   await world.settle(Promise.resolve(handlers['messages.produce']({ ...record, compression: 'none', acks: 1 })));

@@ -135,10 +135,10 @@ export class Engine implements LocalOrExternalCluster {
         read: () => this.directory.readCordons(),
         write: (record) => this.directory.writeCordons(record),
       },
-      onProcess: () => this.#writeRunningFile(),
+      onProcessChange: () => this.#writeRunningFile(),
       onChange: (fleet) => {
         this.supervisor.view.setFacts({ fleet });
-        this.#publisher.changed();
+        this.#publisher.scheduleDelta();
       },
     });
     this.#workload = new DemoWorkload({
@@ -147,10 +147,10 @@ export class Engine implements LocalOrExternalCluster {
       resolveAddress: socketAddressResolver(this.#socketDirectory),
       replicationFactor: Math.min(3, topology.brokers.length),
       names: () => chooseDemoNames(runtime, this.#endpoints, this.supervisor.view.view().groups),
-      untilKnown: (topic) => waitForDemoTopicPropagation(runtime, this.#endpoints, topic),
+      untilTopicPropagated: (topic) => waitForDemoTopicPropagation(runtime, this.#endpoints, topic),
       onChange: (workload) => {
         this.supervisor.view.setFacts({ workload });
-        this.#publisher.changed();
+        this.#publisher.scheduleDelta();
       },
       record: (entry) => this.supervisor.record(entry),
     });
@@ -160,7 +160,7 @@ export class Engine implements LocalOrExternalCluster {
       directory: this.directory,
       registry: () => this.#schemaRegistry?.handlers ?? null,
       onSample: (sample) => this.#pushes.push('cluster.sample', sample),
-      onViewChange: () => this.#publisher.changed(),
+      onViewChange: () => this.#publisher.scheduleDelta(),
       onGroupAlert: (alert) => this.#pushes.push('groups.alert', alert),
       onMeasurement: (view) => this.#pushes.push('producers.measurement', view),
       requests: {
@@ -434,14 +434,14 @@ export class Engine implements LocalOrExternalCluster {
         ...this.#connect,
         ...createDelegatingSchemaHandlers(() => this.#schemaRegistry?.handlers ?? null),
         'cluster.snapshot': () => this.#publisher.snapshot(),
-        'broker.start': ({ brokerId }) => done(this.#started(supervisor.start(brokerId))),
+        'broker.start': ({ brokerId }) => done(this.#finishStartup(supervisor.start(brokerId))),
         'broker.stop': ({ brokerId }) => done(supervisor.stop(brokerId)),
         'broker.kill': ({ brokerId }) => done(supervisor.kill(brokerId)),
         'broker.pause': ({ brokerId }) => done(supervisor.pause(brokerId)),
         'broker.resume': ({ brokerId }) => done(supervisor.resume(brokerId)),
         'broker.restart': async ({ brokerId }) => {
           await supervisor.stop(brokerId);
-          return done(this.#started(supervisor.start(brokerId)));
+          return done(this.#finishStartup(supervisor.start(brokerId)));
         },
         'cluster.enableRegistry': () => {
           this.#enablingRegistry ??= this.#enableSchemaRegistry().finally(() => (this.#enablingRegistry = null));
@@ -462,15 +462,15 @@ export class Engine implements LocalOrExternalCluster {
 
   readonly #subscribe: ClusterApi['subscribe'] = (channel, receive) => {
     const end = this.#pushes.subscribe(channel, receive);
-    this.#services.audienceChanged();
+    this.#services.onAudienceChanged();
     return () => {
       end();
-      this.#services.audienceChanged();
+      this.#services.onAudienceChanged();
     };
   };
 
   onViewChanged(): void {
-    this.#publisher.changed();
+    this.#publisher.scheduleDelta();
   }
 
   /**
@@ -483,7 +483,7 @@ export class Engine implements LocalOrExternalCluster {
     return { cleared: known.length };
   }
 
-  async #started(starting: Promise<void>): Promise<void> {
+  async #finishStartup(starting: Promise<void>): Promise<void> {
     this.#writeRunningFile();
     await starting;
     await this.#revertLeftoverChanges();
@@ -494,12 +494,12 @@ export class Engine implements LocalOrExternalCluster {
    * quotas that a drill changed. If that fails, it is retried when the cluster or one of its brokers next starts.
    */
   async #revertLeftoverChanges(): Promise<void> {
-    await this.#fleet.liftCordons().catch(() => undefined);
+    await this.#fleet.uncordonBrokers().catch(() => undefined);
     await this.#drills.restoreLeftoverQuotas().catch(() => undefined);
   }
 
   #writeRunningFile(): void {
-    this.directory.writeRunning({
+    this.directory.writeRunningFile({
       supervisorPid: nodeProcesses().pid,
       controlPort: this.#control?.port ?? 0,
       token: this.#token,

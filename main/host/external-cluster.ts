@@ -136,7 +136,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
         read: () => directory?.readThrottles() ?? { topics: {} },
         write: (record) => directory?.writeThrottles(record),
       },
-      lastEndOf: (topic, partition) => this.#watcher.lastEndOf(topic, partition),
+      lastEndOf: (topic, partition) => this.#watcher.lastHighWatermark(topic, partition),
     });
     this.#groups = new GroupAdmin(this.#client, runtime.clock, {
       read: () => directory?.readOffsetChanges() ?? [],

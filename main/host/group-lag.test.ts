@@ -35,8 +35,8 @@ async function startCluster(...counts: number[]) {
   runtime.disk.makeDirectory('/connection/highwater');
   const configs = [{ name: 'retention.ms', value: String(3 * hourMs) }];
   const topics = [{ name: 'orders', numPartitions: counts.length, replicationFactor: 1, configs }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  await cluster.ask(1, findCoordinatorApi, { keyType: 0, coordinatorKeys: ['any'] });
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, findCoordinatorApi, { keyType: 0, coordinatorKeys: ['any'] });
   await world.runFor(2000);
   const topic = { name: 'orders', topicId: (await cluster.metadata(1, 'orders')).topicId };
   const writtenMs = runtime.clock.wallMs() - hourMs;
@@ -48,10 +48,10 @@ async function startCluster(...counts: number[]) {
     }));
     return { index, records: buildBatch({}, records) };
   });
-  await cluster.ask(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
+  await cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
   const commit = async (groupId: string, committedOffset: number): Promise<void> => {
     const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: '' }];
-    const response = await cluster.ask(1, offsetCommitApi, { groupId, topics: [{ ...topic, partitions }] });
+    const response = await cluster.sendWithRetry(1, offsetCommitApi, { groupId, topics: [{ ...topic, partitions }] });
     expect(response.topics[0]?.partitions[0]?.errorCode).toBe(ErrorCode.NONE);
   };
   /** Joins the group, and returns a function that keeps sending the member's heartbeats for `forMs` milliseconds. */
@@ -64,11 +64,11 @@ async function startCluster(...counts: number[]) {
       subscribedTopicNames: ['orders'],
       topicPartitions: [],
     };
-    let { memberEpoch } = await cluster.ask(1, consumerGroupHeartbeatApi, first);
+    let { memberEpoch } = await cluster.sendWithRetry(1, consumerGroupHeartbeatApi, first);
     return async (forMs: number): Promise<void> => {
       for (let ms = 0; ms < forMs; ms += 5000) {
         await world.runFor(5000);
-        ({ memberEpoch } = await cluster.ask(1, consumerGroupHeartbeatApi, { ...member, memberEpoch }));
+        ({ memberEpoch } = await cluster.sendWithRetry(1, consumerGroupHeartbeatApi, { ...member, memberEpoch }));
       }
     };
   };
@@ -129,7 +129,7 @@ test('records that were deleted before the group read them are reported, and the
   const { cluster, world, commit, connect } = await startCluster(1000);
   await commit('g-trunc', 100);
   const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 1000 }] }];
-  await cluster.ask(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
   const connection = await connect();
   expect(await connection.times('g-trunc')).toMatchObject({ timeBehindMs: 0 });
   await world.runFor(65_000);
@@ -159,7 +159,7 @@ test('a group’s lag in time is the age of the record at its committed offset, 
 test('a share group’s lag is reported both in records and in time', async () => {
   const { cluster, connect } = await startCluster(10);
   const topics = [{ topicName: 'orders', partitions: [{ partitionIndex: 0, startOffset: 3 }] }];
-  await cluster.ask(1, alterShareGroupOffsetsApi, { groupId: 'couriers', topics });
+  await cluster.sendWithRetry(1, alterShareGroupOffsetsApi, { groupId: 'couriers', topics });
   const times = await (await connect()).times('couriers');
   expect(times?.group).toMatchObject({ totalLag: 7, partitions: [{ startOffset: 3, committedOffset: null }] });
   expect(times?.partitions).toMatchObject([{ oldestUnread: { offset: 3 } }]);
@@ -192,7 +192,7 @@ test('a group that has never committed is reported as stalled only after new rec
   await stayFor(130_000);
   expect(await group('billing')).toMatchObject({ status: null });
   const partitionData = [{ index: 0, records: buildBatch({}, [{ key: null, value: null, timestamp: 0 }]) }];
-  await cluster.ask(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
+  await cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
   await stayFor(160_000);
   expect(alerts).toMatchObject([{ status: 'stalled', body: expect.stringContaining('The lag is unknown.') as string }]);
 });

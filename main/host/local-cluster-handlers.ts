@@ -82,7 +82,7 @@ export class LocalClusterHandlers {
         read: () => directory.readThrottles(),
         write: (record) => directory.writeThrottles(record),
       },
-      lastEndOf: (topic, partition) => supervisor.view.lastEndOf(topic, partition),
+      lastEndOf: (topic, partition) => supervisor.view.lastHighWatermark(topic, partition),
     });
     this.#messages = new MessageEndpointHandlers(this.#readingClient, runtime, options.registry);
     const inspector = new SegmentInspector(runtime.disk, (brokerId) => directory.existingLogDirs(brokerId));
@@ -164,7 +164,7 @@ export class LocalClusterHandlers {
   }
 
   start(): void {
-    this.#sampleNext();
+    this.#scheduleSample();
   }
 
   /** Returns the decoded request and response with this id. Throws ClusterError if the request is no longer stored. */
@@ -176,8 +176,8 @@ export class LocalClusterHandlers {
    * Call this whenever a subscription to the live feed of Kafka requests starts or ends. The brokers report their
    * requests only while the feed has a subscriber.
    */
-  audienceChanged(): void {
-    this.#requests.audienceChanged();
+  onAudienceChanged(): void {
+    this.#requests.onAudienceChanged();
   }
 
   stop(): void {
@@ -200,14 +200,14 @@ export class LocalClusterHandlers {
     throw new ClusterError('UNKNOWN_BROKER', `there is no broker ${nodeId}`, `this cluster has ${ids}`);
   }
 
-  #sampleNext(): void {
+  #scheduleSample(): void {
     const { runtime, supervisor, onSample } = this.#options;
     const { clock } = runtime;
     this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), sampleIntervalMs), () => {
       const sampled = supervisor.view.samplingView();
       this.#lag.observe(sampled);
       onSample(this.#samples.add(sampled, clock.wallMs(), clock.monotonicMs()));
-      this.#sampleNext();
+      this.#scheduleSample();
     });
   }
 }

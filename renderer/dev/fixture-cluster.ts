@@ -43,7 +43,7 @@ export class FixtureCluster {
     const due = this.#world.timers.filter((item) => item.atMs <= this.#world.nowMs).sort((a, b) => a.atMs - b.atMs);
     this.#world.timers = this.#world.timers.filter((item) => item.atMs > this.#world.nowMs);
     for (const item of due) item.run();
-    for (let workedMs = 0; workedMs < stepMs; workedMs += workMs) this.#traffic.work(workMs);
+    for (let workedMs = 0; workedMs < stepMs; workedMs += workMs) this.#traffic.advance(workMs);
     const delta: ClusterDelta = {
       number: ++this.#world.number,
       cluster: {
@@ -53,7 +53,7 @@ export class FixtureCluster {
         workload: this.#views.workloadView(),
         faults: this.#world.faults,
         monotonicMs: this.#world.nowMs,
-        wallMs: this.#world.wall(),
+        wallMs: this.#world.wallMs(),
       },
       brokers: this.#world.brokers.map((broker) => this.#views.brokerView(broker)),
       topics: this.#world.newTopics,
@@ -156,13 +156,13 @@ export class FixtureCluster {
 
   #elect(lost: number, cause: string, attempt: number): void {
     for (const node of this.#world.nodes)
-      if (node.id !== lost && this.#world.alive(node.id))
+      if (node.id !== lost && this.#world.isAlive(node.id))
         node.deadlineAtMs = this.#world.nowMs + electionTimeoutMs + node.id * 40;
-    const liveVoters = this.#world.nodes.filter((node) => node.id !== lost && this.#world.alive(node.id));
+    const liveVoters = this.#world.nodes.filter((node) => node.id !== lost && this.#world.isAlive(node.id));
     const candidate = liveVoters[0];
     if (!candidate) return;
     this.#world.after(electionTimeoutMs + candidate.id * 40, () => {
-      if (!this.#world.alive(candidate.id)) return;
+      if (!this.#world.isAlive(candidate.id)) return;
       const epoch = this.#world.quorumEpoch + 1;
       candidate.role = 'prospective';
       this.#world.quorumLeader = null;
@@ -244,7 +244,7 @@ export class FixtureCluster {
 
   #fence(id: number, cause: string): void {
     const broker = this.#world.broker(id);
-    if (this.#world.alive(id) || this.#world.quorumLeader === null || broker.registration !== 'active') return;
+    if (this.#world.isAlive(id) || this.#world.quorumLeader === null || broker.registration !== 'active') return;
     broker.registration = 'fenced';
     const controller = `broker-${this.#world.quorumLeader}` as const;
     const fenced = this.#world.record(
@@ -279,7 +279,7 @@ export class FixtureCluster {
           partition,
           partition.replicas
             .map((replica) => replica.brokerId)
-            .find((other) => partition.isr.includes(other) && this.#world.alive(other) && other !== id) ?? -1,
+            .find((other) => partition.isr.includes(other) && this.#world.isAlive(other) && other !== id) ?? -1,
           source,
           cause,
         );
@@ -376,8 +376,8 @@ export class FixtureCluster {
       throw new FixtureRequestError({ code: 'ALREADY_RUNNING', message: `Broker ${id} already runs.`, advice: null });
     Object.assign(broker, {
       process: 'starting',
-      pid: 43_000 + Math.floor(this.#world.chance() * 900),
-      startedWallMs: this.#world.wall(),
+      pid: 43_000 + Math.floor(this.#world.nextRandom() * 900),
+      startedWallMs: this.#world.wallMs(),
       registration: 'fenced',
       problem: null,
     });
@@ -410,7 +410,7 @@ export class FixtureCluster {
   #unfenceLater(id: number, cause: string, delayMs: number): void {
     for (const partition of this.#world.partitions) {
       const replica = findReplica(partition, id);
-      if (replica && partition.leader !== id && this.#world.chance() < 0.15 && partition.weight > 0) {
+      if (replica && partition.leader !== id && this.#world.nextRandom() < 0.15 && partition.weight > 0) {
         this.#world.record(
           `broker-${id}`,
           {
@@ -469,7 +469,7 @@ export class FixtureCluster {
   #electPreferred(topic: string, number: number): null {
     const partition = this.#world.partitions.find((other) => other.topic === topic && other.partition === number);
     const preferred = partition?.replicas[0]?.brokerId ?? -1;
-    if (!partition || !partition.isr.includes(preferred) || !this.#world.alive(preferred)) {
+    if (!partition || !partition.isr.includes(preferred) || !this.#world.isAlive(preferred)) {
       throw new FixtureRequestError({
         code: 'PREFERRED_LEADER_NOT_AVAILABLE',
         message: `The preferred leader of ${topic}-${number}, broker ${preferred}, is not in its ISR.`,

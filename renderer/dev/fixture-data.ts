@@ -429,7 +429,7 @@ export class FixtureTopicEndpoints {
           producerId: 1000 + partition.partition,
           producerEpoch: 0,
           lastSequence: endOf(partition) - 1,
-          lastTimestamp: this.#world.wall(),
+          lastTimestamp: this.#world.wallMs(),
           coordinatorEpoch: -1,
           currentTxnStartOffset: -1,
         },

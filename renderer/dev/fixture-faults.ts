@@ -18,7 +18,7 @@ export function handleFixtureFaultRequest(
     const active = {
       id: `fault-${world.faultCount + 1}`,
       fault,
-      sinceWallMs: world.wall(),
+      sinceWallMs: world.wallMs(),
       sinceMonotonicMs: world.nowMs,
     };
     world.faultCount += 1;

@@ -19,11 +19,11 @@ export class FixtureTraffic {
   }
 
   /** Advances the simulated writes, replication and offset commits by `stepMs`. */
-  work(stepMs: number): void {
+  advance(stepMs: number): void {
     const workload = this.#world.workload;
     const demo = this.#world.partitions.filter((partition) => partition.topic === workloadTopic);
     const stalled = demo.some(
-      (partition) => !this.#world.alive(partition.leader) || partition.isr.some((id) => !this.#world.alive(id)),
+      (partition) => !this.#world.isAlive(partition.leader) || partition.isr.some((id) => !this.#world.isAlive(id)),
     );
     if (workload.running) {
       if (stalled && workload.stalledSinceMs === null) {
@@ -54,7 +54,7 @@ export class FixtureTraffic {
         );
         workload.stalledSinceMs = null;
       }
-      const wanted = workload.stalledSinceMs === null ? workload.target * (0.96 + 0.08 * this.#world.chance()) : 0;
+      const wanted = workload.stalledSinceMs === null ? workload.target * (0.96 + 0.08 * this.#world.nextRandom()) : 0;
       workload.rate =
         workload.stalledSinceMs === null
           ? workload.rate + (wanted - workload.rate) * 0.4
@@ -70,27 +70,28 @@ export class FixtureTraffic {
     for (const partition of this.#world.partitions) this.#replicate(partition, stepMs, demo.length);
     for (const group of this.#world.groups) this.#consume(group);
     for (const broker of this.#world.brokers) {
-      if (!this.#world.alive(broker.id)) continue;
-      broker.cpu = broker.cpu * 0.9 + 0.1 * (0.015 + 0.09 * this.#world.chance() * (workload.running ? 1 : 0.2));
-      broker.residentBytes += (this.#world.chance() - 0.5) * 2e5;
+      if (!this.#world.isAlive(broker.id)) continue;
+      broker.cpu = broker.cpu * 0.9 + 0.1 * (0.015 + 0.09 * this.#world.nextRandom() * (workload.running ? 1 : 0.2));
+      broker.residentBytes += (this.#world.nextRandom() - 0.5) * 2e5;
     }
   }
 
   #replicate(partition: FixturePartition, stepMs: number, demoCount: number): void {
     const leader = findReplica(partition, partition.leader);
-    const leading = leader !== null && this.#world.alive(partition.leader);
+    const leading = leader !== null && this.#world.isAlive(partition.leader);
     if (leading && partition.weight > 0) {
       const rate =
         partition.topic === workloadTopic ? this.#world.workload.rate / Math.max(1, demoCount) : partition.weight * 40;
-      leader.leo += Math.round((rate * stepMs) / 1000 + this.#world.chance());
+      leader.leo += Math.round((rate * stepMs) / 1000 + this.#world.nextRandom());
     }
     for (const replica of partition.replicas) {
-      if (replica.brokerId === partition.leader || !leading || !this.#world.alive(replica.brokerId)) continue;
+      if (replica.brokerId === partition.leader || !leading || !this.#world.isAlive(replica.brokerId)) continue;
       const registered = this.#world.broker(replica.brokerId).registration === 'active';
       const gap = leader.leo - replica.leo;
       if (partition.isr.includes(replica.brokerId)) {
         replica.leo =
-          leader.leo - (partition.weight > 0 && this.#world.chance() < 0.3 ? Math.floor(this.#world.chance() * 6) : 0);
+          leader.leo -
+          (partition.weight > 0 && this.#world.nextRandom() < 0.3 ? Math.floor(this.#world.nextRandom() * 6) : 0);
         continue;
       }
       if (!registered) continue;
@@ -119,12 +120,12 @@ export class FixtureTraffic {
   #consume(group: FixtureGroup): void {
     if (group.state !== 'Stable') return;
     for (const partition of this.#world.partitions) {
-      if (partition.topic !== group.topic || !this.#world.alive(partition.leader)) continue;
+      if (partition.topic !== group.topic || !this.#world.isAlive(partition.leader)) continue;
       const end = this.#views.highWatermark(partition);
       const committed = group.committed[partition.partition] ?? 0;
       group.committed[partition.partition] = Math.max(
         committed,
-        Math.floor(committed + (end - committed) * group.share * (0.4 + 0.4 * this.#world.chance())),
+        Math.floor(committed + (end - committed) * group.share * (0.4 + 0.4 * this.#world.nextRandom())),
       );
     }
   }

@@ -35,7 +35,7 @@ export class FixtureViews {
 
   brokerView(broker: FixtureBroker): BrokerView {
     const led = this.#world.partitions.filter((partition) => partition.leader === broker.id);
-    const alive = this.#world.alive(broker.id);
+    const alive = this.#world.isAlive(broker.id);
     const messages = alive ? led.reduce((sum, partition) => sum + this.partitionRate(partition), 0) : 0;
     return {
       id: broker.id,
@@ -64,7 +64,7 @@ export class FixtureViews {
   }
 
   partitionRate(partition: FixturePartition): number {
-    if (!this.#world.alive(partition.leader)) return 0;
+    if (!this.#world.isAlive(partition.leader)) return 0;
     return partition.topic === workloadTopic ? this.#world.workload.rate / 6 : partition.weight * 40;
   }
 
@@ -144,12 +144,12 @@ export class FixtureViews {
       highWatermark: this.#world.metadataOffset,
       nodes: this.#world.nodes.map((node) => ({
         id: node.id,
-        role: this.#world.alive(node.id) ? node.role : 'unreachable',
+        role: this.#world.isAlive(node.id) ? node.role : 'unreachable',
         epoch: node.epoch,
         votedFor: node.votedFor,
         logEndOffset: this.#world.metadataOffset,
         deadlineInMs:
-          !this.#world.alive(node.id) || node.role === 'leader'
+          !this.#world.isAlive(node.id) || node.role === 'leader'
             ? null
             : node.deadlineAtMs === null
               ? electionTimeoutMs - (this.#world.nowMs % 100)
@@ -170,8 +170,8 @@ export class FixtureViews {
       consumed: Math.floor(this.#world.workload.consumed),
       acknowledgedPerSecond: rate,
       consumedPerSecond: this.#world.workload.consumedRate,
-      latencyP50Ms: running ? (this.#isBusy ? 488 : 2.1) + this.#world.chance() * 0.4 : null,
-      latencyP99Ms: running ? (this.#isBusy ? 4180 : 7.4) + this.#world.chance() * 3 : null,
+      latencyP50Ms: running ? (this.#isBusy ? 488 : 2.1) + this.#world.nextRandom() * 0.4 : null,
+      latencyP99Ms: running ? (this.#isBusy ? 4180 : 7.4) + this.#world.nextRandom() * 3 : null,
       unavailableForMs: stalledSinceMs === null ? null : this.#world.nowMs - stalledSinceMs,
       lastError,
     };
@@ -213,7 +213,7 @@ export class FixtureViews {
       faults: this.#world.faults,
       events: this.#world.events.slice(-2000),
       monotonicMs: this.#world.nowMs,
-      wallMs: this.#world.wall(),
+      wallMs: this.#world.wallMs(),
     };
     return { number: this.#world.number, view };
   }

@@ -126,7 +126,7 @@ export class FixtureClusterState {
           'Port 19093 is taken by another process. Stop that process, or start the cluster with --port and another base port.',
       });
     }
-    this.firstEvents();
+    this.recordInitialEvents();
     if (scenario === 'healthy' || scenario === 'large') this.fill(scenario === 'large');
     this.newEvents = [];
     this.newTopics = [];
@@ -139,7 +139,7 @@ export class FixtureClusterState {
     return broker;
   }
 
-  alive(id: number): boolean {
+  isAlive(id: number): boolean {
     const broker = this.brokers.find((other) => other.id === id);
     return broker !== undefined && (broker.process === 'running' || broker.process === 'stopping');
   }
@@ -149,19 +149,19 @@ export class FixtureClusterState {
    */
   isOffline(id: number): boolean {
     const broker = this.broker(id);
-    return broker.process === 'paused' ? broker.registration !== 'active' : !this.alive(id);
+    return broker.process === 'paused' ? broker.registration !== 'active' : !this.isAlive(id);
   }
 
   after(delayMs: number, run: () => void): void {
     this.timers.push({ atMs: this.nowMs + delayMs, run });
   }
 
-  wall(): number {
+  wallMs(): number {
     return Math.round(this.wallStartMs + this.nowMs);
   }
 
   /** Returns a seeded pseudo-random number in [0, 1), so that screenshots are reproducible. */
-  chance(): number {
+  nextRandom(): number {
     this.random = (this.random * 1_103_515_245 + 12_345) % 2_147_483_648;
     return this.random / 2_147_483_648;
   }
@@ -173,7 +173,7 @@ export class FixtureClusterState {
       id: `${source}:${sequence}`,
       source,
       sequence,
-      wallMs: this.wall() - agoMs,
+      wallMs: this.wallMs() - agoMs,
       monotonicMs: this.nowMs - agoMs,
       cause,
       entry,
@@ -196,22 +196,22 @@ export class FixtureClusterState {
     for (let number = 0; number < partitions; number++) {
       const start =
         weight > 0
-          ? Math.floor(20_000 + this.chance() * 180_000 * weight)
+          ? Math.floor(20_000 + this.nextRandom() * 180_000 * weight)
           : internal
-            ? Math.floor(this.chance() * 300)
+            ? Math.floor(this.nextRandom() * 300)
             : 0;
       const ids = [0, 1, 2]
         .map((offset) => ((number + this.topics.length + offset) % 3) + 1)
         .slice(0, replicationFactor);
-      const leader = ids.find((id) => this.alive(id)) ?? -1;
+      const leader = ids.find((id) => this.isAlive(id)) ?? -1;
       this.partitions.push({
         topic,
         partition: number,
         leader,
-        leaderEpoch: Math.floor(this.chance() * 3),
+        leaderEpoch: Math.floor(this.nextRandom() * 3),
         partitionEpoch: 0,
         replicas: ids.map((brokerId) => ({ brokerId, leo: start })),
-        isr: ids.filter((id) => this.alive(id)).sort((a, b) => a - b),
+        isr: ids.filter((id) => this.isAlive(id)).sort((a, b) => a - b),
         weight,
         changed: true,
       });
@@ -258,7 +258,7 @@ export class FixtureClusterState {
     );
   }
 
-  firstEvents(): void {
+  recordInitialEvents(): void {
     for (const { id, pid } of this.brokers)
       this.record(
         'supervisor',

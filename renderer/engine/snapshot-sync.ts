@@ -23,17 +23,17 @@ export class SnapshotSync {
    * Call this on every connect and reconnect. The UI's copy of the cluster state may be stale, so this returns the
    * action `request-snapshot`.
    */
-  connected(): SnapshotSyncAction {
+  onConnected(): SnapshotSyncAction {
     return this.#restart();
   }
 
-  disconnected(): void {
+  onDisconnected(): void {
     this.#last = null;
     this.#waiting = false;
     this.#buffer = [];
   }
 
-  delta(delta: ClusterDelta): SnapshotSyncAction {
+  onDelta(delta: ClusterDelta): SnapshotSyncAction {
     if (this.#waiting) {
       if (this.#buffer.length >= bufferedDeltasMax) return this.#restart();
       this.#buffer.push(delta);
@@ -45,7 +45,7 @@ export class SnapshotSync {
     return { do: 'apply', delta };
   }
 
-  snapshot(number: number, view: ClusterView): SnapshotSyncAction {
+  onSnapshot(number: number, view: ClusterView): SnapshotSyncAction {
     if (!this.#waiting) return { do: 'nothing' };
     const newer = this.#buffer.filter((delta) => delta.number > number);
     let expected = number;

@@ -26,7 +26,7 @@ export function readBrowserPreferences(page: {
     for (const schema of v.parse(schemasSchema, localStorage.getItem('highwater.schemas'))) {
       if (v.is(namedSchema, schema)) entries.set(preferenceNameForSchema(schema.name), schema);
     }
-    return entries.size === 0 ? null : { entries, done: () => localStorage.setItem(markerKey, 'true') };
+    return entries.size === 0 ? null : { entries, onSaved: () => localStorage.setItem(markerKey, 'true') };
   } catch {
     // The browser blocks localStorage, so there is nothing to import.
     return null;

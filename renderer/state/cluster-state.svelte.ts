@@ -53,11 +53,11 @@ export class ClusterState {
   /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
     this.#isFollowed = true;
-    const endDeltas = this.bridge.subscribe('cluster.delta', (delta) => this.#execute(this.#sync.delta(delta)));
+    const endDeltas = this.bridge.subscribe('cluster.delta', (delta) => this.#execute(this.#sync.onDelta(delta)));
     const endConnection = this.#link.watch((connection) => {
       this.connection = connection;
-      if (connection.phase === 'connected') this.#execute(this.#sync.connected());
-      else this.#sync.disconnected();
+      if (connection.phase === 'connected') this.#execute(this.#sync.onConnected());
+      else this.#sync.onDisconnected();
     });
     const clock = setInterval(() => {
       this.nowMs = performance.now();
@@ -129,13 +129,13 @@ export class ClusterState {
     try {
       const { number, view } = await this.bridge.request('cluster.snapshot', {});
       this.snapshotProblem = null;
-      this.#execute(this.#sync.snapshot(number, view));
+      this.#execute(this.#sync.onSnapshot(number, view));
     } catch (error) {
       // Retry only while connected. After a disconnect, reconnecting requests a new snapshot anyway.
       if (!this.connected) return;
       this.snapshotProblem = errorMessage(error);
       setTimeout(() => {
-        if (this.connected && this.#isFollowed) this.#execute(this.#sync.connected());
+        if (this.connected && this.#isFollowed) this.#execute(this.#sync.onConnected());
       }, snapshotRetryMs);
     }
   }

@@ -57,9 +57,9 @@ export class MessageGeneratorRun {
         nowMs: () => performance.now(),
         pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
         isRunning: () => this.isRunning,
-        ask: (batch) => this.#writeBatch(batch),
-        onRefused: ({ count }, error) => this.#refused(count, toDisplayableError(error)),
-        onPortion: (tookMs) => {
+        produceBatch: (batch) => this.#writeBatch(batch),
+        onBatchFailed: ({ count }, error) => this.#recordFailure(count, toDisplayableError(error)),
+        onBatchSettled: (tookMs) => {
           this.tookMs = tookMs;
           this.#measure();
         },
@@ -76,7 +76,7 @@ export class MessageGeneratorRun {
     this.problem = response.problem ?? (response.written === 0 ? this.problem : null);
   }
 
-  #refused(count: number, { message }: ErrorResponse): void {
+  #recordFailure(count: number, { message }: ErrorResponse): void {
     this.failed += count;
     this.problem = message;
   }

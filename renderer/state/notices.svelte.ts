@@ -129,18 +129,18 @@ export class ClusterNotices implements Notifier {
   }
 
   done(title: string, action: Notice['action'] = null, subject: string | null = null): void {
-    if (this.#hasLeft) return this.#all.done(this.#named(title));
+    if (this.#hasLeft) return this.#all.done(this.#withClusterName(title));
     if (action !== null) this.#undoActions.add(action);
     this.#all.done(title, action, subject);
   }
 
   warn(title: string, detail: string, action: Notice['action'], subject: string): void {
     if (action !== null) this.#undoActions.add(action);
-    this.#all.warn(this.#named(title), detail, this.#hasLeft ? null : action, subject);
+    this.#all.warn(this.#withClusterName(title), detail, this.#hasLeft ? null : action, subject);
   }
 
   refused(what: string, refusal: ErrorResponse): void {
-    this.#all.refused(this.#named(what), refusal);
+    this.#all.refused(this.#withClusterName(what), refusal);
   }
 
   leave(): void {
@@ -151,7 +151,7 @@ export class ClusterNotices implements Notifier {
     this.#all.hold(false);
   }
 
-  #named(text: string): string {
+  #withClusterName(text: string): string {
     return this.#hasLeft ? `${this.#nameOf()}: ${text}` : text;
   }
 }

@@ -20,7 +20,7 @@ const writeIntervalMs = 300;
 export type PreferencesToImport = {
   readonly entries: ReadonlyMap<string, unknown>;
   /** Called once the imported `entries` have been saved to disk. */
-  done(): void;
+  onSaved(): void;
 };
 
 type Options = {
@@ -150,7 +150,7 @@ export class PreferenceStore {
     let isStored = await this.flush();
     // Write the imported entries one at a time, to stay below the engine connection's limit on in-flight requests.
     for (const [name] of adopted) isStored = (await this.#write(name)) && isStored;
-    if (isStored && stored.isPersistent) imported?.done();
+    if (isStored && stored.isPersistent) imported?.onSaved();
   }
 
   /** Reports a lasting problem, such as a full disk, once instead of at every keystroke. */

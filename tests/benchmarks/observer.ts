@@ -85,7 +85,7 @@ export class ClusterObserver {
     partitions: number,
     configs: Readonly<Record<string, string>> = {},
   ): Promise<ObservedTopicMetadata> {
-    await this.requestTopic(name, partitions, configs);
+    await this.sendCreateTopic(name, partitions, configs);
     const view = await this.untilInSync(name);
     // Wait until every leader answers an offset request. Kafka's metadata can name a leader shortly before that broker
     // has taken over the partition.
@@ -94,7 +94,11 @@ export class ClusterObserver {
   }
 
   /** Sends CreateTopics and resolves on its response, without waiting for leaders. */
-  async requestTopic(name: string, partitions: number, configs: Readonly<Record<string, string>> = {}): Promise<void> {
+  async sendCreateTopic(
+    name: string,
+    partitions: number,
+    configs: Readonly<Record<string, string>> = {},
+  ): Promise<void> {
     const topic = {
       name,
       numPartitions: partitions,

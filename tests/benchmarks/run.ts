@@ -194,7 +194,7 @@ async function runOnce(
   try {
     for (const part of chosen) {
       try {
-        await part.run({ cluster, observer, options, note, say });
+        await part.run({ cluster, observer, options, recordSample: note, log: say });
       } catch (error) {
         failures++;
         say(`${part.name} FAILED: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);

@@ -160,7 +160,7 @@ class Campaign {
   outcome(directory: string): FaultCampaignOutcome {
     for (const failure of this.#injector.failures) this.#addViolation('a fault injection failed', failure);
     for (const { pid, what } of this.#deaths)
-      if (!this.#injector.doomedPids.has(pid)) this.#addViolation('crashed', what);
+      if (!this.#injector.pidsAllowedToExit.has(pid)) this.#addViolation('crashed', what);
     for (const each of this.#history.lostPositions.map(({ message }) => message))
       this.#addViolation('a position is gone', each);
     const refusedSequences = this.#history.refusedSequences.length;

@@ -64,7 +64,7 @@ export class FaultInjector {
   readonly counts = new Map<InjectedFaultKind, number>();
   readonly failures: string[] = [];
   /** Processes that are allowed to exit on their own. As in Kafka, a broker stops when its last log directory fails. */
-  readonly doomedPids = new Set<number>();
+  readonly pidsAllowedToExit = new Set<number>();
   readonly #options: FaultInjectorOptions;
   /** Brokers that are currently subject to a fault. */
   readonly #busy = new Set<number>();
@@ -187,7 +187,7 @@ export class FaultInjector {
   async #failDisk(brokerId: number, durationMs: number): Promise<void> {
     const { control, random, sleep, pidOf } = this.#options;
     const pid = pidOf(brokerId);
-    if (pid !== null) this.doomedPids.add(pid);
+    if (pid !== null) this.pidsAllowedToExit.add(pid);
     const operations = ([['write'], ['sync'], ['read', 'write', 'sync']] as const)[random.below(3)] ?? ['write'];
     this.#uncleanShutdownCount++;
     try {

@@ -150,13 +150,13 @@ export class MisconfiguredKafkaCluster {
         configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
       };
     });
-    const created = await wire.askAny(createTopicsApi, 7, { topics: wanted, timeoutMs });
+    const created = await wire.requestAny(createTopicsApi, 7, { topics: wanted, timeoutMs });
     for (const { name, errorCode } of created.topics) throwOnError(`CreateTopics ${name}`, errorCode);
     const moves = Object.keys(topics).map((name) => ({
       name,
       partitions: placementOf(name).map((replicas, partitionIndex) => ({ partitionIndex, replicas })),
     }));
-    const moved = await wire.askAny(alterPartitionReassignmentsApi, 0, { topics: moves, timeoutMs });
+    const moved = await wire.requestAny(alterPartitionReassignmentsApi, 0, { topics: moves, timeoutMs });
     for (const { errorCode } of [moved, ...moved.responses.flatMap(({ partitions }) => partitions)]) {
       throwOnError('AlterPartitionReassignments', errorCode);
     }

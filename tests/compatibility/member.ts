@@ -55,7 +55,7 @@ export class GroupMemberProcess {
     if (this.#exitCode !== null) throw new Error(`a member ended with ${this.#exitCode}: ${this.#stderr()}`);
   }
 
-  get complaints(): string {
+  get stderr(): string {
     return this.#stderr();
   }
 

@@ -50,7 +50,10 @@ function formatClientsByVersion(apiName: string): string {
 
 async function advertised(address: string): Promise<Ranges> {
   const client = await RawClient.connect(address);
-  const { apiKeys } = await client.ask(apiVersionsApi, 3, { clientSoftwareName: 'table', clientSoftwareVersion: '1' });
+  const { apiKeys } = await client.request(apiVersionsApi, 3, {
+    clientSoftwareName: 'table',
+    clientSoftwareVersion: '1',
+  });
   client.close();
   return new Map(apiKeys.map(({ apiKey, minVersion, maxVersion }) => [apiKey, rangeText(minVersion, maxVersion)]));
 }

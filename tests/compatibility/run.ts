@@ -135,7 +135,7 @@ async function runRecordingVersions(
   cluster: BenchmarkCluster,
   run: (cluster: BenchmarkCluster) => Promise<ProgramResult>,
 ): Promise<ProgramResult> {
-  const tap = await VersionRecordingProxy.before(cluster.nodes);
+  const tap = await VersionRecordingProxy.start(cluster.nodes);
   try {
     const result = await run({ ...cluster, bootstrap: tap.bootstrap });
     if ('cases' in result) saveRequestedVersions(`${program.name} ${result.version}`, tap.take());
@@ -166,7 +166,7 @@ async function runMatrix(
   const configs = { ...brokerConfigProfiles.laptop, 'num.partitions': '4' };
   const target = bootstrap === null ? await start(product, setting, configs) : await attachToRunningCluster(bootstrap);
   const observer = new ClusterObserver(target.nodes);
-  const tap = notesVersions ? await VersionRecordingProxy.before(target.nodes) : null;
+  const tap = notesVersions ? await VersionRecordingProxy.start(target.nodes) : null;
   const rows: ClientMatrixRow[] = [];
   try {
     for (const client of wanted) {

@@ -71,7 +71,7 @@ export async function runClientCompatibilitySteps(
       else await attempt(codec, () => journey.produce(codec));
     }
     const isRead = await attempt('read', () => journey.readAlone());
-    const hasJoined = isRead && (await attempt('join', () => journey.secondJoins()));
+    const hasJoined = isRead && (await attempt('join', () => journey.addSecondMember()));
     if (isRead) await attempt('commit', () => journey.untilCommitted());
     if (hasJoined) await attempt('resume', () => journey.resume());
   } finally {
@@ -145,7 +145,7 @@ class Journey {
    * Adds a second group member and checks that the rebalance neither repeats nor skips a record. It first waits until
    * all offsets are committed, since uncommitted records could legitimately be read twice.
    */
-  async secondJoins(): Promise<void> {
+  async addSecondMember(): Promise<void> {
     await this.untilCommitted();
     const second = this.#start();
     const [first] = this.#members;
@@ -235,7 +235,7 @@ class Journey {
     } catch (error) {
       if (error instanceof Error && !error.message.startsWith('not within')) throw error;
       const held = this.#members.map((member) => `[${[...(member.assigned ?? ['nothing yet'])].join(' ')}]`);
-      const said = this.#members.map((member) => `${member.complaints} ${member.unparsedLines.join(' | ')}`).join(' ');
+      const said = this.#members.map((member) => `${member.stderr} ${member.unparsedLines.join(' | ')}`).join(' ');
       const text = typeof what === 'string' ? what : what();
       throw new Error(`waited ${patienceMs} ms for ${text}; members hold ${held.join(' ')}; they say: ${said}`, {
         cause: error,

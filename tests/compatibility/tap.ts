@@ -33,7 +33,7 @@ export class VersionRecordingProxy {
     this.#servers = nodes.map((node) => createServer((client) => this.#forward(client, node)));
   }
 
-  static async before(nodes: readonly NodeAddress[]): Promise<VersionRecordingProxy> {
+  static async start(nodes: readonly NodeAddress[]): Promise<VersionRecordingProxy> {
     const tap = new VersionRecordingProxy(nodes);
     for (const [index, server] of tap.#servers.entries()) {
       await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -72,7 +72,7 @@ export class VersionRecordingProxy {
       });
     }
     client.on('data', (chunk: Buffer) => {
-      requests.push(chunk, (frame) => this.#note(frame, waiting));
+      requests.push(chunk, (frame) => this.#recordRequest(frame, waiting));
       broker.write(chunk);
     });
     broker.on('data', (chunk: Buffer) => {
@@ -80,7 +80,7 @@ export class VersionRecordingProxy {
     });
   }
 
-  #note(frame: Buffer, waiting: Map<number, PendingRequest>): void {
+  #recordRequest(frame: Buffer, waiting: Map<number, PendingRequest>): void {
     const api = findApi(frame.readInt16BE(0));
     const version = frame.readInt16BE(2);
     if (api === null) return;

@@ -39,7 +39,7 @@ test('replicas move to an added broker, and move away again when the broker is r
   await expect
     .poll(async () => (await admin.describeCluster()).brokers.map(({ nodeId }) => nodeId).sort())
     .toEqual([1, 2, 3]);
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
   const { topics } = await admin.fetchTopicMetadata({ topics: ['orders'] });
   expect(topics.flatMap(({ partitions }) => partitions.map(({ replicas }) => replicas.length))).toEqual(
     Array.from({ length: 12 }, () => 3),

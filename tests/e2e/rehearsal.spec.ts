@@ -18,7 +18,7 @@ test('a rehearsal shows that a broker failure takes a single-replica partition o
     const { bootstrap, uiUrl } = cluster.ready;
     const admin = createKafkaJsClient(bootstrap).admin();
     await admin.createTopics({ topics: [{ topic: 'clicks', replicaAssignment: [{ partition: 0, replicas: [2] }] }] });
-    await cluster.untilInformed();
+    await cluster.untilMetadataPropagated();
     await admin.setOffsets({ groupId: 'analytics', topic: 'clicks', partitions: [{ partition: 0, offset: '0' }] });
     await admin.disconnect();
     const app = await WebSocketApiClient.connect(uiUrl ?? '');

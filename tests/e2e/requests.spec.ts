@@ -97,7 +97,7 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   await cluster.broker('start', first);
   await allInSync(cluster);
   const admin = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
-  await admin.ask(electLeadersApi, 2, {
+  await admin.request(electLeadersApi, 2, {
     electionType: 0,
     topicPartitions: [{ topic, partitions: [0] }],
     timeoutMs: 10_000,

@@ -82,15 +82,15 @@ class HostileSession {
   readonly #world: SimulatedWorld;
   readonly #random: Random;
   readonly #brokers: SimulatedBrokers;
-  readonly #good: NodeConnections;
+  readonly #normalClient: NodeConnections;
   readonly #open: Connection[] = [];
   readonly #acknowledged: string[] = [];
   readonly #problems: string[] = [];
   readonly #lastFrames: string[] = [];
-  #goodTopicId = '';
+  #normalTopicId = '';
   readonly #frames: RequestFrames;
   #sent = 0;
-  answers = 0;
+  responseCount = 0;
   vocabulary: RealisticFieldValues = { texts: ['fuzzed', 'group', 'consumer', 'range', 'other'], uuids: [], blobs: [] };
 
   constructor(random: Random) {
@@ -99,7 +99,7 @@ class HostileSession {
     this.#world = new SimulatedWorld({
       seed: random.below(1e9),
       onFailure: (failure) => {
-        if (failure.nodeId === brokerId) this.#brokers.ended(failure);
+        if (failure.nodeId === brokerId) this.#brokers.onNodeFailure(failure);
         else this.#problems.push(`node ${failure.nodeId}: ${String(failure.error)}`);
       },
     });
@@ -122,18 +122,28 @@ class HostileSession {
     });
     const { clock, network, random: dice } = this.#world.runtimeFor(goodNode);
     const endpointOf = (id: number) => ({ host: `node-${id}`, port: clientPortOf(id) });
-    this.#good = new NodeConnections({ clock, network, random: dice, clientId: 'good', endpointOf, negotiate: true });
+    this.#normalClient = new NodeConnections({
+      clock,
+      network,
+      random: dice,
+      clientId: 'good',
+      endpointOf,
+      negotiate: true,
+    });
   }
 
   async run(): Promise<number> {
     this.#brokers.ensureStarted(brokerId);
     await this.#world.runFor(2000);
     for (const name of [goodTopic, 'fuzzed']) {
-      await this.#ask(createTopicsApi, { topics: [{ name, numPartitions: 1, replicationFactor: 1 }], timeoutMs: 5000 });
+      await this.#request(createTopicsApi, {
+        topics: [{ name, numPartitions: 1, replicationFactor: 1 }],
+        timeoutMs: 5000,
+      });
     }
     await this.#world.runFor(500);
-    const { topics } = await this.#ask(metadataApi, { topics: null });
-    this.#goodTopicId = topics.find(({ name }) => name === goodTopic)?.topicId ?? '';
+    const { topics } = await this.#request(metadataApi, { topics: null });
+    this.#normalTopicId = topics.find(({ name }) => name === goodTopic)?.topicId ?? '';
     const fuzzed = topics.find(({ name }) => name === 'fuzzed')?.topicId ?? '';
     this.vocabulary = { ...this.vocabulary, uuids: [fuzzed], blobs: someBlobs() };
     for (let round = 0; round < hostileRounds; round++) {
@@ -143,13 +153,14 @@ class HostileSession {
         throw new FuzzFinding(`${this.#problems.slice(0, 3).join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
       }
     }
-    if (this.answers < this.#sent / 4) throw new FuzzFinding(`${this.#sent} frames got ${this.answers} answers`);
+    if (this.responseCount < this.#sent / 4)
+      throw new FuzzFinding(`${this.#sent} frames got ${this.responseCount} answers`);
     return this.#sent;
   }
 
-  #ask<Q, P>(api: Api<Q, P>, request: Parameters<typeof encodeRequest<Q, P>>[3]): Promise<P> {
+  #request<Q, P>(api: Api<Q, P>, request: Parameters<typeof encodeRequest<Q, P>>[3]): Promise<P> {
     return this.#world.settle(
-      this.#good.send(brokerId, api, request, { timeoutMs: responseTimeoutMs }),
+      this.#normalClient.send(brokerId, api, request, { timeoutMs: responseTimeoutMs }),
       responseTimeoutMs + 1000,
     );
   }
@@ -196,7 +207,7 @@ class HostileSession {
     const made = network.connect({ host: 'node-1', port, timeoutMs: 5000 }).then((connection) => {
       connection.handle({
         onData: () => {
-          this.answers++;
+          this.responseCount++;
         },
         onClose: () => {
           const index = this.#open.indexOf(connection);
@@ -233,22 +244,22 @@ class HostileSession {
     const records = Buffer.from(
       buildBatch({}, [{ key: null, value: Buffer.from(text), timestamp: 1_767_225_600_000 }]),
     );
-    const produced = await this.#ask(produceApi, {
+    const produced = await this.#request(produceApi, {
       acks: -1,
       timeoutMs: 5000,
-      topicData: [{ topicId: this.#goodTopicId, name: goodTopic, partitionData: [{ index: 0, records }] }],
+      topicData: [{ topicId: this.#normalTopicId, name: goodTopic, partitionData: [{ index: 0, records }] }],
     });
     const [answer] = produced.responses[0]?.partitionResponses ?? [];
     if (answer?.errorCode !== ErrorCode.NONE || answer.baseOffset !== this.#acknowledged.length) {
-      throw this.#disturbed(`round ${round}: produce was answered ${JSON.stringify(answer)}`);
+      throw this.#createFinding(`round ${round}: produce was answered ${JSON.stringify(answer)}`);
     }
     this.#acknowledged.push(text);
-    const fetched = await this.#ask(fetchApi, {
+    const fetched = await this.#request(fetchApi, {
       maxWaitMs: 100,
       minBytes: 1,
       topics: [
         {
-          topicId: this.#goodTopicId,
+          topicId: this.#normalTopicId,
           topic: goodTopic,
           partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000_000 }],
         },
@@ -259,11 +270,11 @@ class HostileSession {
       .flatMap((batch) => [...readBatchRecords(batch)])
       .map(({ value }) => value?.toString());
     if (partition?.errorCode !== ErrorCode.NONE || found.join() !== this.#acknowledged.join()) {
-      throw this.#disturbed(`round ${round}: fetch gave ${partition?.errorCode ?? 'nothing'} and ${found.join()}`);
+      throw this.#createFinding(`round ${round}: fetch gave ${partition?.errorCode ?? 'nothing'} and ${found.join()}`);
     }
   }
 
-  #disturbed(text: string): FuzzFinding {
+  #createFinding(text: string): FuzzFinding {
     return new FuzzFinding(`${text}; ${this.#problems.join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
   }
 }

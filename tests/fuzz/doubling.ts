@@ -85,8 +85,8 @@ function numberedStruct(fields: Fields, version: number, index: number): Record<
 }
 
 class SingleBroker {
-  readonly #world = new SimulatedWorld({ seed: 1, onFailure: ({ error }) => this.#troubles.push(String(error)) });
-  readonly #troubles: string[] = [];
+  readonly #world = new SimulatedWorld({ seed: 1, onFailure: ({ error }) => this.#errors.push(String(error)) });
+  readonly #errors: string[] = [];
 
   async start(): Promise<void> {
     const none = (): void => undefined;
@@ -98,7 +98,7 @@ class SingleBroker {
       onRegistered: none,
       onStart: none,
       note: none,
-      onBrokenBroker: (_, error) => this.#troubles.push(String(error)),
+      onBrokenBroker: (_, error) => this.#errors.push(String(error)),
     });
     brokers.ensureStarted(brokerId);
     await this.#world.runFor(2000);
@@ -125,8 +125,8 @@ class SingleBroker {
     await this.#world.runUntil(() => isAnswered, 60_000).catch(() => undefined);
     const tookMs = readProcessCpuMs() - startMs;
     connection.destroy();
-    if (this.#troubles.length > 0)
-      throw new FuzzFinding(`${api.name} ${path.join('.')} × ${count}: ${this.#troubles.join('; ')}`);
+    if (this.#errors.length > 0)
+      throw new FuzzFinding(`${api.name} ${path.join('.')} × ${count}: ${this.#errors.join('; ')}`);
     return tookMs;
   }
 }

@@ -360,7 +360,7 @@ const smallFiles: readonly SmallFile[] = [
     name: 'highwater/running.json',
     text: JSON.stringify({ supervisorPid: 5, controlPort: 80, token: 't', uiUrl: null, brokers: [{ id: 1, pid: 7 }] }),
     read: (disk) => {
-      const running = new ClusterDirectory('/d', disk).readRunning();
+      const running = new ClusterDirectory('/d', disk).readRunningFile();
       return running?.brokers.map(({ pid }) => pid);
     },
     isRefusal: (error) => error instanceof ClusterError && namesFile('running.json')(error),

@@ -40,7 +40,7 @@ async function createAs(name: string, topic: string): Promise<number> {
   const principal = defaultPrincipalData.encodeToBuffer(0, { type: 'User', name, tokenAuthenticated: false });
   for (const { host, controllerPort } of cluster.ready.brokers) {
     const client = await RawClient.connect(`${host}:${controllerPort}`);
-    const { errorCode, responseData } = await client.ask(envelopeApi, 0, {
+    const { errorCode, responseData } = await client.request(envelopeApi, 0, {
       requestData: Buffer.concat(chunks).subarray(4),
       requestPrincipal: Buffer.concat([Buffer.alloc(2), principal]),
       clientHostAddress: Buffer.from([10, 0, 0, 1]),
@@ -160,7 +160,7 @@ test('authenticated users can do exactly what their ACLs allow', async () => {
         logLevel: logLevel.NOTHING,
         retry: { retries: 3, initialRetryTime: 50 },
       });
-    await secured.untilInformed();
+    await secured.untilMetadataPropagated();
     const alice = as('alice', 'a').producer({ allowAutoTopicCreation: false });
     await alice.connect();
     await alice.send({ topic: 'orders', acks: -1, messages: [{ value: 'one' }] });

@@ -19,12 +19,12 @@ let cluster: TestCluster;
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral');
   const client = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
-  await client.ask(createTopicsApi, 7, {
+  await client.request(createTopicsApi, 7, {
     topics: [{ name: topic, numPartitions: 1, replicationFactor: 3 }],
     timeoutMs: 5000,
   });
   client.close();
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
 });
 
 afterAll(async () => {
@@ -57,7 +57,7 @@ class GroupClient {
     const client = await RawClient.connect(address).catch(() => null);
     if (client === null) return null;
     const request = { keyType: 0, coordinatorKeys: [this.groupId] };
-    const response = await client.ask(findCoordinatorApi, 4, request).catch(() => null);
+    const response = await client.request(findCoordinatorApi, 4, request).catch(() => null);
     client.close();
     const found = response?.coordinators[0];
     if (found?.errorCode !== ErrorCode.NONE) return null;
@@ -90,7 +90,7 @@ class GroupClient {
       const client = await this.connect();
       const partitions = [{ partitionIndex: 0, committedOffset: offset, committedMetadata: '' }];
       const request = { groupId: this.groupId, topics: [{ name: topic, partitions }] };
-      const response = await withTimeout(client.ask(offsetCommitApi, 8, request).catch(() => null));
+      const response = await withTimeout(client.request(offsetCommitApi, 8, request).catch(() => null));
       if (response?.topics[0]?.partitions[0]?.errorCode === ErrorCode.NONE) {
         this.acknowledged = offset;
         return;
@@ -104,7 +104,7 @@ class GroupClient {
   async fetchFrom(client: RawClient, requireStable: boolean): Promise<number | null> {
     const least = this.acknowledged;
     const request = { groupId: this.groupId, topics: [{ name: topic, partitionIndexes: [0] }], requireStable };
-    const response = await client.ask(offsetFetchApi, 7, request).catch(() => null);
+    const response = await client.request(offsetFetchApi, 7, request).catch(() => null);
     if (response?.errorCode !== ErrorCode.NONE) return null;
     const shown = response.topics[0]?.partitions[0]?.committedOffset ?? -2;
     if (shown < least) this.problems.push(`${this.groupId}: ${shown} shown after ${least} was acknowledged`);

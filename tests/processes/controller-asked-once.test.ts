@@ -77,7 +77,7 @@ test('a forwarded admin request is not retried, and the client receives either t
       const ask: RoundRobinRequestSender = (turn, api, request) => {
         const client = clients[turn % clients.length];
         if (client === undefined) throw new Error('no broker');
-        return client.ask(api, latestStableVersion(api as Api), request);
+        return client.request(api, latestStableVersion(api as Api), request);
       };
       return ask;
     }),
@@ -91,12 +91,12 @@ test('a forwarded admin request is not retried, and the client receives either t
   for (let topics = topicsEach; admins.length === 0 || counts.late <= 5; topics = 5) {
     const round = senders.map((send, index) => new TopicAdminWorkload(send, `admin-${admins.length + index}`));
     admins.push(...round);
-    await Promise.all(round.map((admin) => admin.work(topics)));
+    await Promise.all(round.map((admin) => admin.run(topics)));
   }
   isDone = true;
   await trouble;
   const { late, lost } = counts;
-  expect(admins.flatMap((admin) => admin.wrong)).toEqual([]);
+  expect(admins.flatMap((admin) => admin.unexpectedErrors)).toEqual([]);
   const total = (of: (admin: TopicAdminWorkload) => number): number => admins.reduce((sum, each) => sum + of(each), 0);
   expect(total((admin) => admin.requestCount)).toBeGreaterThan(900);
   expect(late).toBeGreaterThan(5);

@@ -28,14 +28,14 @@ beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
   address = cluster.brokerAddresses[0] ?? '';
   const client = await RawClient.connect(address);
-  await client.ask(createTopicsApi, 7, {
+  await client.request(createTopicsApi, 7, {
     topics: [{ name: 'asked', numPartitions: 1, replicationFactor: 1 }],
     timeoutMs: 5000,
   });
   await cluster.until('the topic has a leader', (status) =>
     status.partitions.some((each) => each.topic === 'asked' && each.leader === 1),
   );
-  const described = await client.ask(metadataApi, 12, { topics: [{ name: 'asked' }] });
+  const described = await client.request(metadataApi, 12, { topics: [{ name: 'asked' }] });
   topicId = described.topics[0]?.topicId ?? '';
   client.close();
 });
@@ -117,7 +117,10 @@ const topicRequestBuilders: ReadonlyMap<number, Bodies> = new Map<number, Bodies
 
 test('the broker responds to the advertised versions of its APIs', async () => {
   const first = await RawClient.connect(address);
-  const { apiKeys } = await first.ask(apiVersionsApi, 3, { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
+  const { apiKeys } = await first.request(apiVersionsApi, 3, {
+    clientSoftwareName: 'test',
+    clientSoftwareVersion: '1',
+  });
   first.close();
   expect(apiKeys.length).toBeGreaterThan(20);
   const failures: string[] = [];
@@ -133,7 +136,7 @@ test('the broker responds to the advertised versions of its APIs', async () => {
       if (special !== undefined) bodies.push(special(version));
       for (const body of bodies) {
         const client = await RawClient.connect(address);
-        const answered = client.ask(api, version, body as never).then(
+        const answered = client.request(api, version, body as never).then(
           () => true,
           (error: unknown) => String(error),
         );

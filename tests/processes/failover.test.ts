@@ -35,7 +35,7 @@ async function survives(victims: (status: ClusterStatusJson) => number[], first:
   );
   const producer = await startRetryingProducer(kafka);
   const writer = new ContinuousProducer(producer, topic, partitions, first);
-  await writer.progress(50);
+  await writer.waitForProgress(50);
   const killed = [...new Set(victims(before))];
   const hit = before.partitions.filter((each) => each.topic === topic && killed.includes(each.leader));
   for (const id of killed) await cluster.broker('kill', id);
@@ -46,10 +46,10 @@ async function survives(victims: (status: ClusterStatusJson) => number[], first:
         return now.leader !== -1 && now.leader !== each.leader && now.leaderEpoch > each.leaderEpoch;
       }),
     );
-    await writer.progress(50);
+    await writer.waitForProgress(50);
   }
   for (const id of killed) await cluster.broker('start', id);
-  await writer.progress(50);
+  await writer.waitForProgress(50);
   await writer.stop();
   await producer.disconnect();
   await cluster.until('the killed brokers are back in every ISR', everyIsrFull);

@@ -28,10 +28,10 @@ async function up(...args: string[]): Promise<{ cluster: TestCluster; leader: nu
   const replicationFactor = cluster.ready.brokers.length;
   const admin = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
   const topics = [{ name: topic, numPartitions: 1, replicationFactor }];
-  await admin.ask(createTopicsApi, 7, { topics, timeoutMs: 5000 });
+  await admin.request(createTopicsApi, 7, { topics, timeoutMs: 5000 });
   admin.close();
   const status = await cluster.until('all in sync', (each) => of(each)?.isr.length === replicationFactor);
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
   return { cluster, leader: of(status)?.leader ?? 0 };
 }
 
@@ -45,7 +45,7 @@ async function produce(address: string, text: string, acks: number, timeoutMs = 
   const client = await RawClient.connect(address);
   const records = buildBatch({}, [{ key: null, value: Buffer.from(text), timestamp: Date.now() }]);
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
-  const answer = await client.ask(produceApi, 9, { acks, timeoutMs, topicData });
+  const answer = await client.request(produceApi, 9, { acks, timeoutMs, topicData });
   client.close();
   return answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
 }
@@ -69,7 +69,7 @@ test('an isolated leader acknowledges no acks=all write, is replaced, and later 
   });
   expect((await cluster.status()).faults.map((each) => each.fault.kind)).toEqual(['cut']);
   const successor = of(after)?.leader ?? 1;
-  await cluster.untilInformed(successor);
+  await cluster.untilMetadataPropagated(successor);
   expect(await produce(cluster.brokerAddresses[successor - 1] ?? '', 'kept', -1)).toBe(ErrorCode.NONE);
   expect(await fault(cluster, 'clear', '--all')).toBe('1 fault cleared\n');
   await cluster.until('all in sync again', (status) => of(status)?.isr.length === 3);

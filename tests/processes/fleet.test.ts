@@ -42,7 +42,7 @@ test('adding and removing brokers under load keeps every acknowledged record in 
   await createTopic(kafka, topic, partitions);
   const producer = await startRetryingProducer(kafka);
   const writer = new ContinuousProducer(producer, topic, partitions);
-  await writer.progress(50);
+  await writer.waitForProgress(50);
 
   expect(await brokerCommand('add')).toMatchObject({
     code: 0,
@@ -58,13 +58,13 @@ test('adding and removing brokers under load keeps every acknowledged record in 
   expect(idsOf(grown)).toEqual([1, 2, 3, 4, 5]);
   expect(held(grown, 4)).toHaveLength(6);
   expect(held(grown, 5)).toHaveLength(0);
-  await writer.progress(50);
+  await writer.waitForProgress(50);
 
   expect((await brokerCommand('remove', '4')).stderr).toBe('');
   const shrunk = await cluster.until('broker 4 is shown without replicas', (status) => held(status, 4).length === 0);
   expect(idsOf(shrunk)).toEqual([1, 2, 3, 5]);
   expect(shrunk.partitions.filter(({ replicas }) => replicas.includes(4) || replicas.length !== 3)).toEqual([]);
-  await writer.progress(50);
+  await writer.waitForProgress(50);
   await writer.stop();
   await producer.disconnect();
 
@@ -135,7 +135,7 @@ test('a broker gets no new replicas during its removal, and a later broker with 
     made.push(name);
   }
   expect(await removal).toMatchObject({ code: 0, stderr: '' });
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
   const { topics } = await admin.fetchTopicMetadata({ topics: made });
   const partitions = topics.flatMap((each) => each.partitions);
   expect(partitions).toHaveLength(made.length * 8);

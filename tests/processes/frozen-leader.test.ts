@@ -26,19 +26,19 @@ function produce(client: RawClient, text: string, acks: number): Promise<number>
   const records = buildBatch({}, [{ key: null, value: Buffer.from(text), timestamp: Date.now() }]);
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
   return client
-    .ask(produceApi, 9, { acks, timeoutMs: 3000, topicData })
+    .request(produceApi, 9, { acks, timeoutMs: 3000, topicData })
     .then((answer) => answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1);
 }
 
 test('a frozen leader that resumes after an election does not acknowledge a pending acks=all write', async () => {
   const admin = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
-  await admin.ask(createTopicsApi, 7, {
+  await admin.request(createTopicsApi, 7, {
     topics: [{ name: topic, numPartitions: 1, replicationFactor: 3 }],
     timeoutMs: 5000,
   });
   admin.close();
   const before = of(await cluster.until('three in sync', (status) => of(status)?.isr.length === 3));
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
   const oldLeader = before?.leader ?? 0;
   const address = cluster.brokerAddresses[oldLeader - 1] ?? '';
   const client = await RawClient.connect(address);
@@ -54,7 +54,7 @@ test('a frozen leader that resumes after an election does not acknowledge a pend
     ),
   );
   expect(after?.leaderEpoch).toBeGreaterThan(before?.leaderEpoch ?? 0);
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
   const newLeader = await RawClient.connect(cluster.brokerAddresses[(after?.leader ?? 1) - 1] ?? '');
   expect(await produce(newLeader, 'after', -1)).toBe(0);
   await cluster.broker('resume', oldLeader);

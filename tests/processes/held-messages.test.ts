@@ -23,17 +23,17 @@ async function up(brokers: number): Promise<TestCluster> {
   cluster = await TestCluster.up('--ephemeral', '--brokers', String(brokers));
   const admin = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: brokers }];
-  await admin.ask(createTopicsApi, 7, { topics, timeoutMs: 5000 });
+  await admin.request(createTopicsApi, 7, { topics, timeoutMs: 5000 });
   admin.close();
   await cluster.until('all in sync', (status) => isr(status).length === brokers);
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
   return cluster;
 }
 
 function ask(client: RawClient, value: string, acks: number): Promise<unknown> {
   const records = buildBatch({}, [{ key: null, value: Buffer.from(value), timestamp: Date.now() }]);
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
-  return client.ask(produceApi, 9, { acks, timeoutMs: 3000, topicData });
+  return client.request(produceApi, 9, { acks, timeoutMs: 3000, topicData });
 }
 
 async function fault(of: TestCluster, ...args: string[]): Promise<string> {

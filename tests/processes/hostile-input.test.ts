@@ -18,7 +18,7 @@ let leader: string;
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral');
   const client = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
-  await client.ask(createTopicsApi, 7, {
+  await client.request(createTopicsApi, 7, {
     topics: [{ name: 'target', numPartitions: 1, replicationFactor: 3 }],
     timeoutMs: 5000,
   });
@@ -26,7 +26,7 @@ beforeAll(async () => {
   const status = await cluster.until('the topic has a leader', (each) =>
     each.partitions.some((one) => one.topic === 'target' && one.leader > 0),
   );
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
   const id = status.partitions.find((each) => each.topic === 'target')?.leader;
   const broker = cluster.ready.brokers.find((each) => each.id === id);
   leader = `${broker?.host}:${broker?.port}`;
@@ -42,7 +42,7 @@ const value = (text: string) => ({ key: null, value: Buffer.from(text), timestam
 
 function produce(client: RawClient, records: Buffer, topic = 'target') {
   return client
-    .ask(produceApi, 9, {
+    .request(produceApi, 9, {
       acks: -1,
       timeoutMs: 5000,
       topicData: [{ name: topic, partitionData: [{ index: 0, records }] }],
@@ -52,7 +52,7 @@ function produce(client: RawClient, records: Buffer, topic = 'target') {
 
 async function stillServes(): Promise<void> {
   const client = await RawClient.connect(leader);
-  const response = await client.ask(metadataApi, 12, { topics: null });
+  const response = await client.request(metadataApi, 12, { topics: null });
   expect(response.brokers.length).toBe(3);
   client.close();
 }
@@ -71,8 +71,8 @@ test.each([
   const other = await RawClient.connect(leader);
   const client = await RawClient.connect(leader);
   client.write(bytes);
-  expect(await client.frame()).toBeNull();
-  expect((await other.ask(metadataApi, 12, { topics: null })).brokers.length).toBe(3);
+  expect(await client.readFrame()).toBeNull();
+  expect((await other.request(metadataApi, 12, { topics: null })).brokers.length).toBe(3);
   other.close();
   await stillServes();
 });
@@ -89,12 +89,12 @@ test('an incomplete request keeps its connection open and does not affect other 
 test('an unsupported ApiVersions version gets a v0 response with UNSUPPORTED_VERSION and the supported range', async () => {
   const client = await RawClient.connect(leader);
   client.write(Buffer.from([0, 0, 0, 11, 0, 18, 0, 99, 0, 0, 0, 7, 0xff, 0xff, 0]));
-  const frame = await client.frame();
+  const frame = await client.readFrame();
   expect(frame?.readInt32BE(0)).toBe(7);
   expect(frame?.readInt16BE(4)).toBe(ErrorCode.UNSUPPORTED_VERSION);
   expect(frame?.readInt32BE(6)).toBe(1);
   expect([frame?.readInt16BE(10), frame?.readInt16BE(12), frame?.readInt16BE(14)]).toEqual([18, 0, 4]);
-  const response = await client.ask(apiVersionsApi, 3, { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
+  const response = await client.request(apiVersionsApi, 3, { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
   expect(response.errorCode).toBe(0);
   client.close();
 });
@@ -115,7 +115,7 @@ test('Produce and ListOffsets return UNKNOWN_TOPIC_OR_PARTITION for an unknown t
   expect((await produce(client, buildBatch({}, [value('x')]), 'nowhere'))?.errorCode).toBe(
     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
   );
-  const offsets = await client.ask(listOffsetsApi, 7, {
+  const offsets = await client.request(listOffsetsApi, 7, {
     replicaId: -1,
     topics: [{ name: 'nowhere', partitions: [{ partitionIndex: 0, timestamp: -1 }] }],
   });
@@ -126,7 +126,7 @@ test('Produce and ListOffsets return UNKNOWN_TOPIC_OR_PARTITION for an unknown t
 test('acks=all with too few in-sync replicas returns NOT_ENOUGH_REPLICAS and appends nothing', async () => {
   const client = await RawClient.connect(leader);
   const configs = [{ name: 'min.insync.replicas', value: '3' }];
-  await client.ask(createTopicsApi, 7, {
+  await client.request(createTopicsApi, 7, {
     topics: [
       {
         name: 'strict',
@@ -143,7 +143,7 @@ test('acks=all with too few in-sync replicas returns NOT_ENOUGH_REPLICAS and app
   await cluster.until('broker 1 leads with all in sync', (status) =>
     status.partitions.some((each) => each.topic === 'strict' && each.leader === 1 && each.isr.length === 3),
   );
-  await cluster.untilInformed();
+  await cluster.untilMetadataPropagated();
   expect((await produce(one, buildBatch({}, [value('kept')]), 'strict'))?.errorCode).toBe(0);
   await cluster.broker('stop', 3);
   await cluster.until('the ISR shrank', (status) =>
@@ -152,7 +152,7 @@ test('acks=all with too few in-sync replicas returns NOT_ENOUGH_REPLICAS and app
   expect((await produce(one, buildBatch({}, [value('refused')]), 'strict'))?.errorCode).toBe(
     ErrorCode.NOT_ENOUGH_REPLICAS,
   );
-  const offsets = await one.ask(listOffsetsApi, 7, {
+  const offsets = await one.request(listOffsetsApi, 7, {
     replicaId: -1,
     topics: [{ name: 'strict', partitions: [{ partitionIndex: 0, timestamp: -1 }] }],
   });

@@ -47,7 +47,7 @@ test.each(codecs)('a topic with compression %s stores batches produced with ever
   const topic = `kept-as-${codec}`;
   const configs = [{ name: 'compression.type', value: codec === 'none' ? 'uncompressed' : codec }];
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: 1, configs }];
-  const made = await client.ask(createTopicsApi, 5, { topics, timeoutMs: 10_000 });
+  const made = await client.request(createTopicsApi, 5, { topics, timeoutMs: 10_000 });
   expect(made.topics[0]?.errorCode).toBe(0);
   for (let batch = 0; batch < batchCount; batch++) {
     const rows = Array.from({ length: recordCount }, (_, index) => ({
@@ -57,7 +57,7 @@ test.each(codecs)('a topic with compression %s stores batches produced with ever
     }));
     const records = buildBatch({ compression: codecs[batch % codecs.length] ?? 'none' }, rows);
     const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }];
-    const response = await client.ask(produceApi, 9, { acks: -1, timeoutMs: 10_000, topicData });
+    const response = await client.request(produceApi, 9, { acks: -1, timeoutMs: 10_000, topicData });
     expect(response.responses[0]?.partitionResponses[0]).toMatchObject({
       errorCode: 0,
       baseOffset: batch * recordCount,
@@ -65,7 +65,11 @@ test.each(codecs)('a topic with compression %s stores batches produced with ever
   }
   for (let batch = 0; batch < batchCount; batch++) {
     const partitions = [{ partition: 0, fetchOffset: batch * recordCount, partitionMaxBytes: 1 }];
-    const response = await client.ask(fetchApi, 12, { maxWaitMs: 100, minBytes: 1, topics: [{ topic, partitions }] });
+    const response = await client.request(fetchApi, 12, {
+      maxWaitMs: 100,
+      minBytes: 1,
+      topics: [{ topic, partitions }],
+    });
     const stored = new RecordBatch(response.responses[0]?.partitions[0]?.records ?? Buffer.alloc(0));
     expect(stored.compression).toBe(codec);
     const values = [...readBatchRecords(stored)].map(({ value }) => value?.toString());

@@ -108,12 +108,12 @@ test('aborting a probe removes the faults that it injected into the running clus
     partitions: 2,
     onStart: (started) => (run = started),
     observer: {
-      trying: () => {
+      onTrialStart: () => {
         tried += 1;
         run?.abort();
       },
       poll: () => undefined,
-      tried: () => undefined,
+      onTrialEnd: () => undefined,
     },
   });
   const left = engine.supervisor.listFaults();

@@ -18,7 +18,7 @@ beforeAll(async () => {
   const admin = createKafkaJsClient(source.ready.bootstrap).admin();
   const placed = (topic: string, replicas: number[]) => ({ topic, replicaAssignment: [{ partition: 0, replicas }] });
   await admin.createTopics({ topics: [placed('single', [2]), placed('pair', [1, 2]), placed('sound', [2, 3, 1])] });
-  await source.untilInformed();
+  await source.untilMetadataPropagated();
   await admin.setOffsets({ groupId: 'billing', topic: 'single', partitions: [{ partition: 0, offset: '0' }] });
   await admin.disconnect();
 }, timeoutMs);

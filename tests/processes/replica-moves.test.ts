@@ -68,7 +68,7 @@ beforeAll(async () => {
     })),
   });
   await admin.disconnect();
-  await externalCluster.untilInformed();
+  await externalCluster.untilMetadataPropagated();
   connected = await ExternalCluster.open({
     runtime: nodeRuntime(),
     settings: {
@@ -105,7 +105,7 @@ test('a reassignment in progress does not change the displayed replication facto
   expect(await partitionOf('orders')).toMatchObject({ move: { adding: [3], removing: [2] }, inSyncReplicas: [1, 2] });
   const { view } = await callEndpoint('cluster.snapshot', {});
   expect(view.topics.find(({ topic }) => topic === 'orders')?.replicationFactor).toBe(2);
-  await externalCluster.untilInformed();
+  await externalCluster.untilMetadataPropagated();
   expect(await throttleOfTopic('orders')).toEqual(['*', '*']);
   expect(await ratesOf(3)).toEqual(['1000', '1000']);
   await callEndpoint('partitions.move', { moves: [{ ...move, replicas: null }], bytesPerSecond: null });

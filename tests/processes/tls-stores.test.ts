@@ -43,7 +43,7 @@ test('the broker reloads an overwritten certificate when the keystore location i
   const set = async (value: string) => {
     const client = await RawClient.connect(bootstrap);
     const resources = [{ resourceType: 4, resourceName: '1', configs: [{ name: setting, configOperation: 0, value }] }];
-    const { responses } = await client.ask(incrementalAlterConfigsApi, 1, { resources, validateOnly: false });
+    const { responses } = await client.request(incrementalAlterConfigsApi, 1, { resources, validateOnly: false });
     return responses[0];
   };
   const renew = async (subject: string, days: number): Promise<void> => {

@@ -74,7 +74,7 @@ describe('a TLS listener that requests client certificates', () => {
       ],
     });
     await admin.disconnect();
-    await cluster.untilInformed();
+    await cluster.untilMetadataPropagated();
     const kafka = tlsKafka(cluster, withCertificate(cluster));
     const producer = await startRetryingProducer(kafka);
     const values = Array.from({ length: 50 }, (_, index) => `value ${index}`);

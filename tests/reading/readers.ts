@@ -67,15 +67,15 @@ export async function startMessageSearchHarness() {
   async function register(subject: string, kind: 'AVRO' | 'PROTOBUF', text: string) {
     await request('schemas.setLevel', { subject, level: 'NONE' });
     const { id } = await request('schemas.register', { subject, kind, text, references: [] });
-    const writer = createMessageWriter({ kind, text }).writing(null);
+    const writer = createMessageWriter({ kind, text }).writerFor(null);
     return (value: unknown): Uint8Array =>
       addConfluentFraming(id, writer.messageIndexes, encodeJsonText(writer, JSON.stringify(value)));
   }
 
   async function createTopic(topic: string, written: readonly RecordToWrite[], numPartitions = 1): Promise<void> {
     const topics = [{ name: topic, numPartitions, replicationFactor: 1 }];
-    await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-    await cluster.until(1, topic, (all) => all.every(({ leaderId }) => leaderId === 1));
+    await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+    await cluster.waitForPartitions(1, topic, (all) => all.every(({ leaderId }) => leaderId === 1));
     const records = written.map(({ key, value, partition = 0, timestamp = null }) => {
       return { partition, key: base64(key), value: base64(value), headers: [], timestamp };
     });

@@ -188,7 +188,7 @@ test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
     expect(recoveries).not.toEqual([]);
     for (const { atMs, client } of recoveries) {
       const { caption, links } = replay.at(atMs, topic);
-      expect(caption.text).toContain(`${client} writes again`);
+      expect(caption.text).toContain(`${client} is writing again`);
       expect(links.filter(({ peer }) => peer === client).map(({ state }) => state)).toEqual(['open']);
     }
   },
@@ -207,7 +207,7 @@ test('the diagram shows no replication traffic before a new leader’s first wri
 test('captions describe a dead leader, a frozen controller, a blocked producer and the end of a network partition', () => {
   const replay = new ReplayDiagramBuilder(load('acks-one-loses'));
   expect(replay.at(1188, topic).caption.text).toMatch(/Broker 1 is down\..*a frozen controller/);
-  expect(replay.at(2732, topic).caption.text).toMatch(/safe writes again.*Writes from quick are blocked/);
+  expect(replay.at(2732, topic).caption.text).toMatch(/safe is writing again.*Writes from quick are blocked/);
   expect(captionsOf(load('minority-partition')).join()).toContain('between broker 2 and the other brokers is healed');
 });
 

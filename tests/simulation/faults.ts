@@ -178,17 +178,17 @@ export class FaultApplier {
           for (const id of brokers.ids) brokers.ensureStarted(id);
         };
       case 'isolate':
-        return this.#cut(others, [broker], true);
+        return this.#cutLinks(others, [broker], true);
       case 'lone-controller':
         return this.#isolate(this.#controller ?? broker, 'the controller');
       case 'lone-leader':
         return this.#isolate(this.#leader ?? broker, `the leader of ${ledgerTopicName}`);
       case 'cut':
-        return this.#cut([broker], [other], false);
+        return this.#cutLinks([broker], [other], false);
       case 'cut-clients':
-        return this.#cut(clientNodeIds, [broker], true);
+        return this.#cutLinks(clientNodeIds, [broker], true);
       case 'lose-answers': {
-        const healed = this.#cut([broker], clientNodeIds, false);
+        const healed = this.#cutLinks([broker], clientNodeIds, false);
         return () => {
           for (const id of clientNodeIds) world.dropConnections(broker, id);
           healed();
@@ -259,7 +259,7 @@ export class FaultApplier {
   #isolate(one: number, whom: string): () => void {
     const { brokers, note } = this.#options;
     note('world', `${whom} is ${one}`);
-    return this.#cut(
+    return this.#cutLinks(
       brokers.ids.filter((id) => id !== one),
       [one],
       true,
@@ -272,7 +272,7 @@ export class FaultApplier {
     brokers.losePower(broker);
   }
 
-  #cut(from: readonly number[], to: readonly number[], isBothWays: boolean): () => void {
+  #cutLinks(from: readonly number[], to: readonly number[], isBothWays: boolean): () => void {
     const { world } = this.#options;
     const links = from.flatMap((a) =>
       to.flatMap((b) => (isBothWays ? [[a, b] as const, [b, a] as const] : [[a, b] as const])),

@@ -65,7 +65,7 @@ export class HistoryRecorder {
   onAcknowledged: (producer: ProducerDeliverySettings, leader: number, partition: string, startMs: number) => void =
     () => undefined;
   /** Called when a client sends EndTxn to a coordinator that it has already looked up. */
-  onEnding: (coordinator: number) => void = () => undefined;
+  onEndTxn: (coordinator: number) => void = () => undefined;
   onRecordsDeleted: (leader: number) => void = () => undefined;
   /**
    * Batches that failed with OUT_OF_ORDER_SEQUENCE_NUMBER although all earlier batches were acknowledged. The final
@@ -85,15 +85,15 @@ export class HistoryRecorder {
     return { producers, events, logs, inSync, diskLosses, uncleanEnds, groupPartitions, uncleanTopics };
   }
 
-  producer(facts: ProducerDeliverySettings): void {
+  addProducer(facts: ProducerDeliverySettings): void {
     this.producers.push(facts);
   }
 
-  sent(producer: string, number: number, topic: string, partition: number): void {
+  recordSent(producer: string, number: number, topic: string, partition: number): void {
     this.events.push({ type: 'sent', atMs: this.#nowMs(), producer, number, topic, partition });
   }
 
-  acknowledged(
+  recordAcknowledged(
     producer: string,
     number: number,
     topic: string,
@@ -122,33 +122,40 @@ export class HistoryRecorder {
     this.#note(producer, `#${number} acknowledged by ${leader} at ${topic}-${partition} offset ${offset ?? '?'}`);
   }
 
-  failed(producer: string, number: number, topic: string, partition: number, error: string, isRefused: boolean): void {
+  recordFailed(
+    producer: string,
+    number: number,
+    topic: string,
+    partition: number,
+    error: string,
+    isRefused: boolean,
+  ): void {
     const atMs = this.#nowMs();
     this.events.push({ type: 'failed', atMs, producer, number, topic, partition, error, isRefused });
     this.#note(producer, `#${number} for ${topic}-${partition} given up: ${error}`);
   }
 
-  refusedSequence(producer: string, partition: number, error: string): void {
+  recordSequenceError(producer: string, partition: number, error: string): void {
     this.refusedSequences.push(`${producer} on partition ${partition} at ${this.#nowMs().toFixed(0)} ms: ${error}`);
     this.#note(producer, `the next sequence of partition ${partition} is refused: ${error}`);
   }
 
-  held(details: HeldPartitionDetails): void {
+  recordHeld(details: HeldPartitionDetails): void {
     this.events.push({ type: 'held', atMs: this.#nowMs(), ...details });
   }
 
-  owned(details: AssignmentDetails): void {
+  recordOwned(details: AssignmentDetails): void {
     this.events.push({ type: 'owned', atMs: this.#nowMs(), ...details });
     this.#note(details.member, `is given ${details.topic}-${details.partition} in epoch ${details.epoch}`);
   }
 
-  recordsDeleted(details: DeleteRecordsDetails): void {
+  recordDeletion(details: DeleteRecordsDetails): void {
     this.events.push({ type: 'recordsDeleted', atMs: this.#nowMs(), ...details });
     this.#note('trimmer', `${details.topic}-${details.partition} begins at ${details.lowWatermark} now`);
   }
 
   /** Adds a history event for a new producer epoch from the transaction coordinator. */
-  epochGiven(details: ProducerEpochDetails): void {
+  recordProducerEpoch(details: ProducerEpochDetails): void {
     this.events.push({ type: 'epochGiven', atMs: this.#nowMs(), ...details });
     const { producer, producerId, producerEpoch } = details;
     this.#note(producer, `is producer ${producerId} in epoch ${producerEpoch} from now on`);
@@ -163,7 +170,7 @@ export class HistoryRecorder {
     this.#note(actor, text);
   }
 
-  transaction(details: TransactionDetails): void {
+  recordTransaction(details: TransactionDetails): void {
     const atMs = this.#nowMs();
     this.events.push({ type: 'transaction', atMs, ...details });
     const { producer, outcome, records, offsets, startMs, group } = details;
@@ -175,13 +182,13 @@ export class HistoryRecorder {
     }
   }
 
-  outOfRange(reader: string, topic: string, partition: number, offset: number): void {
+  recordOutOfRange(reader: string, topic: string, partition: number, offset: number): void {
     const message = `${reader} at ${topic}-${partition} offset ${offset}, ${this.#nowMs().toFixed(0)} ms`;
     this.lostPositions.push({ topic, partition, offset, message });
     this.#note(reader, `its position ${offset} in ${topic}-${partition} is out of range`);
   }
 
-  read(details: PartitionFetchDetails): void {
+  recordRead(details: PartitionFetchDetails): void {
     this.events.push({ type: 'read', atMs: this.#nowMs(), ...details });
     const { reader, topic, partition, records, leader, leaderEpoch, highWatermark } = details;
     this.#highWatermarks.set(`${topic}-${partition}`, highWatermark ?? 0);
@@ -191,12 +198,12 @@ export class HistoryRecorder {
     this.#note(reader, `read ${topic}-${partition} ${range} from ${source}`);
   }
 
-  committed(details: OffsetCommitDetails): void {
+  recordCommit(details: OffsetCommitDetails): void {
     this.events.push({ type: 'committed', atMs: this.#nowMs(), ...details });
     this.#note(details.group, `committed ${details.offset} for ${details.topic}-${details.partition}`);
   }
 
-  committedRead(details: OffsetFetchDetails): void {
+  recordOffsetFetch(details: OffsetFetchDetails): void {
     this.events.push({ type: 'committedRead', atMs: this.#nowMs(), ...details });
     this.#note(details.group, `is told ${details.offset ?? 'nothing'} for ${details.topic}-${details.partition}`);
   }

@@ -24,7 +24,7 @@ const timeoutMs = 10_000;
 
 class CaseInsensitiveCluster {
   readonly troubles: string[] = [];
-  readonly #world = new SimulatedWorld({ seed: 18, onFailure: (failure) => this.#brokers.ended(failure) });
+  readonly #world = new SimulatedWorld({ seed: 18, onFailure: (failure) => this.#brokers.onNodeFailure(failure) });
   readonly #brokers: SimulatedBrokers;
   readonly #client: NodeConnections;
 

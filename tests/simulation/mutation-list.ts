@@ -179,8 +179,8 @@ export const mutations: readonly SourceMutation[] = [
     name: 'log-start-not-taken-over',
     bug: 'a follower ignores its leader’s log start offset, so DeleteRecords never completes',
     file: 'main/broker/replication/partition.ts',
-    from: 'if (this.log.incrementLogStartOffset(leaderLogStartOffset)) this.logStartMoved();',
-    to: 'this.logStartMoved();',
+    from: 'if (this.log.incrementLogStartOffset(leaderLogStartOffset)) this.notifyLogStartOffsetChanged();',
+    to: 'this.notifyLogStartOffsetChanged();',
   },
   {
     name: 'snapshot-without-its-end',
@@ -291,8 +291,8 @@ export const mutations: readonly SourceMutation[] = [
     name: 'log-swapped-early',
     bug: 'a future replica replaces the current log before it has caught up',
     file: 'main/broker/replication/replica-moves.ts',
-    from: 'if (future.logEndOffset < log.logEndOffset) return this.#soon(move);',
-    to: 'if (future.logEndOffset < 0) return this.#soon(move);',
+    from: 'if (future.logEndOffset < log.logEndOffset) return this.#scheduleStep(move);',
+    to: 'if (future.logEndOffset < 0) return this.#scheduleStep(move);',
   },
   {
     name: 'copy-not-cut',
@@ -312,9 +312,9 @@ export const mutations: readonly SourceMutation[] = [
     name: 'voters-changed-at-once',
     bug: 'the leader removes a voter while the previous change is uncommitted (KIP-853)',
     file: 'main/broker/raft/voter-changes.ts',
-    from: "const ready = this.#readyToChange('removing');",
+    from: "const ready = this.#checkChangeAllowed('removing');",
     to: `const { role: now, voterSet } = this.#core;
-    const ready = now.name === 'leader' ? { role: now, voters: voterSet } : this.#readyToChange('removing');`,
+    const ready = now.name === 'leader' ? { role: now, voters: voterSet } : this.#checkChangeAllowed('removing');`,
   },
   {
     name: 'other-disk-counts',

@@ -72,7 +72,7 @@ export class OutageSimulation {
         { name: 'unclean.leader.election.enable', value: String(allowsUncleanElection) },
       ],
     }));
-    const created = await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+    const created = await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
     for (const { name, topicId, errorCode } of created.topics) {
       if (errorCode !== ErrorCode.NONE) throw new Error(`creating ${name} failed with error ${errorCode}`);
       this.#topicIds.set(name, topicId);
@@ -94,7 +94,7 @@ export class OutageSimulation {
    */
   async describe(): Promise<ClusterBeforeOutage> {
     const { brokers, voterCount, topics, groups, offsetsTopic, transactionTopic } = this.#layout;
-    const described = await this.#cluster.ask(this.#anyBroker, describeTopicPartitionsApi, { topics: [] });
+    const described = await this.#cluster.sendWithRetry(this.#anyBroker, describeTopicPartitionsApi, { topics: [] });
     return {
       brokers: brokers.map(({ id, rack }) => ({ id, rack, isUp: true })),
       voters: brokers.slice(0, voterCount).map(({ id }) => ({ id, isCaughtUp: true })),
@@ -134,15 +134,15 @@ export class OutageSimulation {
     );
     const offline = partitions.filter(({ leader }) => !this.#live.includes(leader)).map(({ name }) => name);
     const writable = partitions.filter(({ name }) => !offline.includes(name) && !name.startsWith('__'));
-    const refused = await this.#failing(writable, ({ leader, topic, partition }) =>
+    const refused = await this.#collectFailures(writable, ({ leader, topic, partition }) =>
       this.#write(leader, topic, partition),
     );
-    const stopped = await this.#failing(
+    const stopped = await this.#collectFailures(
       this.#layout.groups,
       async (group) => (await this.#commit(group)) && !offline.includes(`${group.topic}-${group.partition}`),
     );
-    const uninitialized = await this.#failing(transactionalIds, (id) => this.#initProducer(id));
-    const quorumless = await this.#failing([this.#anyBroker], (id) => this.#hasController(id));
+    const uninitialized = await this.#collectFailures(transactionalIds, (id) => this.#initProducer(id));
+    const quorumless = await this.#collectFailures([this.#anyBroker], (id) => this.#hasController(id));
     return {
       offline,
       writesRefused: refused.map(({ name }) => name),
@@ -201,7 +201,7 @@ export class OutageSimulation {
    * Returns the items for which the attempt fails or the broker does not respond. The attempts run one after another,
    * because a request that waits would delay the others on its connection.
    */
-  async #failing<Item>(items: readonly Item[], attempt: (item: Item) => Promise<boolean>): Promise<Item[]> {
+  async #collectFailures<Item>(items: readonly Item[], attempt: (item: Item) => Promise<boolean>): Promise<Item[]> {
     const failed: Item[] = [];
     for (const item of items) {
       const outcome = attempt(item).catch((error: unknown) => {

@@ -83,7 +83,7 @@ export class QuorumTracker {
   }
 
   /** Whether there is a leader, all nodes follow it, and all have committed its entire log. */
-  isWhole(nodes: readonly number[]): boolean {
+  isConverged(nodes: readonly number[]): boolean {
     const reports = nodes.map((node) => this.#last.get(node));
     const leader = reports.find((report) => report?.role === 'leader');
     if (leader === undefined || leader.highWatermark !== leader.logEndOffset) return false;

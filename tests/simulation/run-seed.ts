@@ -124,10 +124,10 @@ class SeedRun {
     this.#seed = seed;
     this.#plan = plan;
     this.#journal = new SimulationJournal(isTraced);
-    this.#world = new SimulatedWorld({ seed, onFailure: (failure) => this.#brokers.ended(failure) });
+    this.#world = new SimulatedWorld({ seed, onFailure: (failure) => this.#brokers.onNodeFailure(failure) });
     const world = this.#world;
     const note = (actor: string, text: string): void => this.#journal.add(world.nowMs, actor, text);
-    const report = (rule: string, message: string): void => this.#violation(rule, message);
+    const report = (rule: string, message: string): void => this.#addViolation(rule, message);
     this.#checks = new ClusterInvariantChecks(report, (broker) => (world.isAlive(broker) ? world.disk(broker) : null));
     this.#committed = new CommittedMetadata(report);
     this.#quorum = new QuorumTracker(
@@ -153,7 +153,7 @@ class SeedRun {
       note,
       onBrokenBroker: (broker, error) => {
         const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-        this.#violation('broker-died', `broker ${broker}: ${text}`);
+        this.#addViolation('broker-died', `broker ${broker}: ${text}`);
       },
       onTelemetry: (broker, life, telemetry) => {
         for (const event of telemetry.events) {
@@ -174,7 +174,7 @@ class SeedRun {
       },
       onRunning: (broker) => this.#faults.onTrigger(broker, 'broker.running'),
       onCleanMarkerReappeared: (broker) =>
-        this.#violation(
+        this.#addViolation(
           'clean-note-back',
           `broker ${broker} ran, lost its power, and its disk is marked as shut down cleanly`,
         ),
@@ -202,7 +202,7 @@ class SeedRun {
       const sent = findFaultTriggerForRequest(bytes);
       if (sent !== null && from < firstClientNodeId && to < firstClientNodeId) this.#faults.onTrigger(from, sent, to);
     };
-    this.#history.onEnding = (coordinator) => this.#faults.onTrigger(coordinator, 'transaction.ending');
+    this.#history.onEndTxn = (coordinator) => this.#faults.onTrigger(coordinator, 'transaction.ending');
     this.#history.onRecordsDeleted = (leader) => this.#faults.onTrigger(leader, 'records.deleted');
     const directories = plan.hasTwoDirectories ? [primaryLogDirectory, secondaryLogDirectory] : [];
     const { voters, isVoterAdminPatient, sideTopics } = plan;
@@ -237,18 +237,18 @@ class SeedRun {
       await this.#finish();
     } catch (error) {
       const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      if (!(error instanceof RunStalled)) this.#violation('simulation-failed', text);
+      if (!(error instanceof RunStalled)) this.#addViolation('simulation-failed', text);
     }
     const { inSync, uncleanEnds, completedEarly } = this.#readMetadata();
-    for (const each of completedEarly) this.#violation('move-ended-early', each);
+    for (const each of completedEarly) this.#addViolation('move-ended-early', each);
     this.#history.inSync.push(...inSync);
     this.#history.uncleanEnds.push(...uncleanEnds);
     this.#checkPositions();
     this.#checkRefused();
-    for (const ghost of this.#history.staleTopicRecords) this.#violation('ghost-record', ghost);
+    for (const ghost of this.#history.staleTopicRecords) this.#addViolation('ghost-record', ghost);
     const checked = checkHistory(this.#history.history);
     for (const { rule, topic, partition, message } of checked.violations) {
-      this.#violation(rule, `${topic}-${partition}: ${message}`);
+      this.#addViolation(rule, `${topic}-${partition}: ${message}`);
     }
     return {
       seed: this.#seed,
@@ -295,7 +295,7 @@ class SeedRun {
     if (kind === 'stop-all') {
       await this.#clients.until(() => this.#faults.count > count && this.#brokers.areAllStopped);
       const unclean = this.#brokers.ids.filter((id) => !this.#brokers.hasStoppedClean(id));
-      if (unclean.length > 0) this.#violation('stopped-uncleanly', `brokers ${unclean.join(', ')}`);
+      if (unclean.length > 0) this.#addViolation('stopped-uncleanly', `brokers ${unclean.join(', ')}`);
     } else if (kind === 'directory-fails') {
       // Wait for the broker to notice the failed log directory. The wait has a timeout, because a broker does not
       // notice the failure of a directory that it is not using.
@@ -332,7 +332,7 @@ class SeedRun {
       const { dependent, by } = await reliedOn();
       if (dependent === null) brokersAwareOfFailover.add(by);
       if (typeof dependent !== 'string' || !brokersAwareOfFailover.has(by)) continue;
-      return this.#violation('failed-directory-relied-on', `${dependent}, on broker ${broker}, says broker ${by}`);
+      return this.#addViolation('failed-directory-relied-on', `${dependent}, on broker ${broker}, says broker ${by}`);
     }
   }
 
@@ -355,10 +355,11 @@ class SeedRun {
   async #waitUntilRecovered(): Promise<void> {
     await this.#clients.waitUntilRecovered();
     this.#clients.waitingFor = 'every node to hold the whole metadata log';
-    await this.#clients.until(() => this.#quorum.isWhole(this.#brokers.ids));
+    await this.#clients.until(() => this.#quorum.isConverged(this.#brokers.ids));
     this.#collectCommitted();
     const voters = this.#committed.voterIds;
-    for (const each of voters === null ? [] : this.#quorum.differences(voters)) this.#violation('voters-differ', each);
+    for (const each of voters === null ? [] : this.#quorum.differences(voters))
+      this.#addViolation('voters-differ', each);
   }
 
   /**
@@ -385,7 +386,7 @@ class SeedRun {
       const isWritten = log?.records.some((record) => record.producer === producer && record.number === number);
       if (isWritten !== true || this.#checks.remembersSinceMs(leader, `${topic}-${partition}`) >= firstSentMs) continue;
       const what = `${topic}-${partition}: ${producer}#${number} is in the log`;
-      this.#violation('repeat-refused', `${what}; broker ${leader} refused its repetition as out of order`);
+      this.#addViolation('repeat-refused', `${what}; broker ${leader} refused its repetition as out of order`);
     }
   }
 
@@ -403,7 +404,7 @@ class SeedRun {
         const { atMs, leaderEpoch } = firstRead;
         if (isLossPermitted({ topic, partition, atMs, leaderEpoch }, this.#history.history)) continue;
       }
-      this.#violation('position-lost', message);
+      this.#addViolation('position-lost', message);
     }
   }
 
@@ -422,7 +423,7 @@ class SeedRun {
     await this.#settle('end', () => this.#clients.end(lost), recoveryMsMax);
     await this.#settle('whole', () => this.#waitUntilRecovered(), recoveryMsMax);
     for (const message of await this.#settle('admin check', () => this.#clients.checkAdmin(), recoveryMsMax)) {
-      this.#violation('metadata-lost', message);
+      this.#addViolation('metadata-lost', message);
     }
     this.#history.logs.push(
       ...(await this.#settle('reading back', () => this.#clients.readBack(isCopyingLost), recoveryMsMax)),
@@ -431,7 +432,7 @@ class SeedRun {
     // Skip the check of the transaction markers if `__transaction_state` may have lost records, because a valid marker
     // could then have no matching commit or abort decision.
     if (!mayHave('__transaction_state')) {
-      checkTransactionMarkers(disks, this.#history.events, (rule, message) => this.#violation(rule, message));
+      checkTransactionMarkers(disks, this.#history.events, (rule, message) => this.#addViolation(rule, message));
     }
     const logStarts = new Map(
       this.#history.logs.map(({ topic, partition, logStartOffset }) => [`${topic}-${partition}`, logStartOffset]),
@@ -439,9 +440,9 @@ class SeedRun {
     this.#committed.check();
     if (!lost.isSharingLost) {
       for (const message of this.#clients.shareRedeliveries(this.#readMetadata().inSync))
-        this.#violation('shared-again', message);
+        this.#addViolation('shared-again', message);
     }
-    this.#comparedBatches = compareReplicas(disks, logStarts, (rule, message) => this.#violation(rule, message));
+    this.#comparedBatches = compareReplicas(disks, logStarts, (rule, message) => this.#addViolation(rule, message));
   }
 
   async #settle<T>(what: string, action: () => Promise<T>, timeoutMs: number): Promise<T> {
@@ -450,14 +451,14 @@ class SeedRun {
       return await this.#world.settle(action(), timeoutMs);
     } catch (error) {
       if (this.#world.nowMs - startMs < timeoutMs) throw error;
-      this.#violation('not-alive', `${what} took more than ${timeoutMs} ms: ${this.#clients.waitingFor}`);
-      this.#noteState();
+      this.#addViolation('not-alive', `${what} took more than ${timeoutMs} ms: ${this.#clients.waitingFor}`);
+      this.#logBrokerStates();
       throw new RunStalled();
     }
   }
 
   /** Adds each broker's state to the journal, to help diagnose a stalled run. */
-  #noteState(): void {
+  #logBrokerStates(): void {
     for (const id of this.#brokers.ids) {
       const ends = [...readLogEndOffsetsOnDisk(this.#world.disk(id))].map(([name, end]) => `${name} ${end}`);
       const state = this.#brokers.isRunning(id) ? 'runs' : 'does not run';
@@ -465,7 +466,7 @@ class SeedRun {
     }
   }
 
-  #violation(rule: string, message: string): void {
+  #addViolation(rule: string, message: string): void {
     this.#journal.add(this.#world.nowMs, 'VIOLATION', `${rule}: ${message}`);
     if (this.#violations.length < violationsMax) this.#violations.push({ rule, message });
   }

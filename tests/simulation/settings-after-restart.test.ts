@@ -19,7 +19,7 @@ const name = 'small-messages';
 
 it('applies topic configs after a restart of a broker with many partitions', async () => {
   const troubles: string[] = [];
-  const world = new SimulatedWorld({ seed: 18, onFailure: (failure) => brokers.ended(failure) });
+  const world = new SimulatedWorld({ seed: 18, onFailure: (failure) => brokers.onNodeFailure(failure) });
   const none = (): void => undefined;
   const brokers: SimulatedBrokers = new SimulatedBrokers({
     world,

@@ -10,8 +10,8 @@ const led = (leader: number, atMs: number): IsrSnapshot => {
 
 describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   const ledger = new ShareDeliveryTracker();
-  ledger.given(record, 10, 1);
-  ledger.done(record, 100);
+  ledger.recordDelivery(record, 10, 1);
+  ledger.recordConfirmedAck(record, 100);
 
   it('treats the acknowledged record as consumed, and no other record', () => {
     expect(ledger.isHandled(record)).toBe(true);
@@ -19,13 +19,13 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   });
 
   it('allows a redelivery if its fetch began before the acknowledgement was confirmed, or its leader is stale', () => {
-    ledger.given(record, 99, 1);
-    ledger.given(record, 150, 1);
+    ledger.recordDelivery(record, 99, 1);
+    ledger.recordDelivery(record, 150, 1);
     expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([]);
   });
 
   it('reports a redelivery by the current leader as a violation', () => {
-    ledger.given(record, 200, 2);
+    ledger.recordDelivery(record, 200, 2);
     expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([
       'jobs-0 offset 12 (p#7): done with at 100 ms, given again by broker 2, asked at 200 ms',
     ]);
@@ -34,8 +34,8 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
 
 it('ShareDeliveryTracker counts a record with an unconfirmed acknowledgement as consumed, unless the record is redelivered', () => {
   const ledger = new ShareDeliveryTracker();
-  ledger.unsure(record);
+  ledger.recordUnconfirmedAck(record);
   expect(ledger.isHandled(record)).toBe(true);
-  ledger.given(record, 50, 1);
+  ledger.recordDelivery(record, 50, 1);
   expect(ledger.isHandled(record)).toBe(false);
 });

@@ -16,29 +16,29 @@ export class ShareDeliveryTracker {
   /** The time at which each record's acceptance or rejection was confirmed. */
   readonly #doneMs = new Map<string, number>();
   /** The records with an unconfirmed acceptance or rejection, which may or may not have taken effect. */
-  readonly #unsure = new Set<string>();
+  readonly #unconfirmed = new Set<string>();
   /** Redeliveries of records whose acknowledgement was already confirmed when the fetch started. */
   readonly #redeliveries: Delivery[] = [];
   readonly #handled = new Set<string>();
 
-  done(record: ShareGroupRecord, atMs: number): void {
+  recordConfirmedAck(record: ShareGroupRecord, atMs: number): void {
     const key = positionKeyOf(record);
     if (!this.#doneMs.has(key)) this.#doneMs.set(key, atMs);
     this.#handled.add(nameOf(record));
   }
 
-  unsure(record: ShareGroupRecord): void {
-    this.#unsure.add(nameOf(record));
+  recordUnconfirmedAck(record: ShareGroupRecord): void {
+    this.#unconfirmed.add(nameOf(record));
   }
 
-  given(record: ShareGroupRecord, startMs: number, leader: number): void {
-    this.#unsure.delete(nameOf(record));
+  recordDelivery(record: ShareGroupRecord, startMs: number, leader: number): void {
+    this.#unconfirmed.delete(nameOf(record));
     if ((this.#doneMs.get(positionKeyOf(record)) ?? Infinity) < startMs)
       this.#redeliveries.push({ record, startMs, leader });
   }
 
   isHandled(record: SentRecordId): boolean {
-    return this.#handled.has(nameOf(record)) || this.#unsure.has(nameOf(record));
+    return this.#handled.has(nameOf(record)) || this.#unconfirmed.has(nameOf(record));
   }
 
   /**

@@ -194,12 +194,12 @@ export class SimulatedBrokers {
     } catch (error) {
       if (this.#incarnations.get(id) !== life || !world.isAlive(id)) return;
       world.kill(id);
-      this.ended({ nodeId: id, atMs: world.nowMs, error });
+      this.onNodeFailure({ nodeId: id, atMs: world.nowMs, error });
     }
   }
 
   /** Handles a node that exited on its own or failed to start. */
-  ended({ nodeId: id, error }: NodeFailure): void {
+  onNodeFailure({ nodeId: id, error }: NodeFailure): void {
     const { world, note, onBrokenBroker } = this.#options;
     this.#running.delete(id);
     this.#starting.delete(id);
@@ -275,7 +275,7 @@ export class SimulatedBrokers {
     const hurry = (): void => {
       const left = this.ids.filter((id) => this.#stopping.has(id));
       if (left.length * 2 > this.ids.length) world.at(world.nowMs + stopPollMs, hurry);
-      else for (const id of left) world.runtimeFor(id).clock.soon(() => this.#running.get(id)?.quorumGone());
+      else for (const id of left) world.runtimeFor(id).clock.soon(() => this.#running.get(id)?.onQuorumStopped());
     };
     hurry();
   }

@@ -130,17 +130,23 @@ export class ClusterInvariantChecks {
     }
     if (entry.kind === 'partition.isrExpanded' && ageMs <= eventAgeMsMax) this.#onJoined(entry);
     if (entry.kind === 'quorum.leaderElected') {
-      this.#atMostOne('two-quorum-leaders', this.#quorumLeaders, entry.epoch, entry.leader, `epoch ${entry.epoch}`);
+      this.#checkAtMostOne(
+        'two-quorum-leaders',
+        this.#quorumLeaders,
+        entry.epoch,
+        entry.leader,
+        `epoch ${entry.epoch}`,
+      );
     }
     if (entry.kind === 'quorum.voteAnswered' && entry.granted && !entry.preVote) {
       const key = `${entry.voter} in epoch ${entry.epoch}`;
-      this.#atMostOne('two-votes', this.#votes, key, entry.candidate, `the vote of ${key}`);
+      this.#checkAtMostOne('two-votes', this.#votes, key, entry.candidate, `the vote of ${key}`);
     }
     // Skip the topic that is repeatedly deleted and recreated. Its leader epochs restart each time, and journal events
     // identify it only by name.
     if (entry.kind === 'replica.leading' && entry.topic !== recreatedTopic) {
       const key = `${entry.topic}-${entry.partition} in leader epoch ${entry.leaderEpoch}`;
-      this.#atMostOne('two-leaders', this.#partitionLeaders, key, broker, key);
+      this.#checkAtMostOne('two-leaders', this.#partitionLeaders, key, broker, key);
     }
   }
 
@@ -172,7 +178,7 @@ export class ClusterInvariantChecks {
     }
   }
 
-  #atMostOne<K>(rule: string, known: Map<K, number>, key: K, value: number, what: string): void {
+  #checkAtMostOne<K>(rule: string, known: Map<K, number>, key: K, value: number, what: string): void {
     const before = known.get(key);
     if (before !== undefined && before !== value) this.#report(rule, `${what}: ${before} and ${value}`);
     known.set(key, value);

@@ -142,7 +142,7 @@ export class TestCluster {
    * Waits until the given brokers (by default all running ones) have caught up with the newest metadata on any broker.
    * Call it after an admin change: as in Kafka, the controller acknowledges a change before the brokers learn of it.
    */
-  async untilInformed(...ids: number[]): Promise<void> {
+  async untilMetadataPropagated(...ids: number[]): Promise<void> {
     const running = (await this.status()).brokers.filter(({ process }) => process === 'running');
     const newest = Math.max(...(await Promise.all(running.map(appliedOffsetOf))));
     for (const broker of running.filter(({ id }) => ids.length === 0 || ids.includes(id))) {

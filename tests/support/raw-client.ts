@@ -42,7 +42,7 @@ export class RawClient {
   }
 
   /** Resolves with the next response frame without its length prefix, or null if the broker closed the connection. */
-  async frame(): Promise<Buffer | null> {
+  async readFrame(): Promise<Buffer | null> {
     for (;;) {
       if (this.#received.length >= 4 && this.#received.length >= 4 + this.#received.readInt32BE(0)) {
         const size = this.#received.readInt32BE(0);
@@ -56,10 +56,10 @@ export class RawClient {
   }
 
   /** Sends a request in the given version and resolves with its response. Throws if the connection closes first. */
-  async ask<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
+  async request<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
     const { chunks } = encodeRequest(api, version, { correlationId: ++this.#correlationId, clientId: 'raw' }, body);
     this.write(Buffer.concat(chunks));
-    const frame = await this.frame();
+    const frame = await this.readFrame();
     if (frame === null) throw new Error(`the broker closed the connection on ${api.name} ${version}`);
     const reader = new WireReader(frame);
     readResponseHeader(reader, api as Api, version);

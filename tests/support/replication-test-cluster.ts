@@ -155,7 +155,7 @@ export class ReplicaNode {
   }
 
   brokersChanged(): void {
-    this.replicas.brokersChanged();
+    this.replicas.onBrokersChanged();
   }
 
   partition(index = 0): Partition {

@@ -133,7 +133,7 @@ export class ScriptedController {
       const others = partition.inSyncReplicas.filter((id) => id !== brokerId);
       const inSyncReplicas = others.length > 0 ? others : partition.inSyncReplicas;
       const leader =
-        partition.leader === brokerId ? this.electable(partition, inSyncReplicas, brokerId) : partition.leader;
+        partition.leader === brokerId ? this.chooseLeader(partition, inSyncReplicas, brokerId) : partition.leader;
       this.change(partition, leader, inSyncReplicas);
     }
   }
@@ -177,13 +177,13 @@ export class ScriptedController {
   /** Handles an AlterPartition request, with a simulated network delay in each direction. */
   alterPartition(from: BrokerId, request: AlterPartitionRequest): Promise<AlterPartitionResponse> {
     return new Promise((resolve, reject) => {
-      this.later(() => {
+      this.schedule(() => {
         if (!this.isReachable || this.nodes.get(from)?.node.isAlive() !== true) {
           reject(new Error('the controller does not answer'));
           return;
         }
         const response = this.handleAlterPartition(request);
-        this.later(() => resolve(response));
+        this.schedule(() => resolve(response));
       });
     });
   }
@@ -239,7 +239,7 @@ export class ScriptedController {
 
   // ── Recording and delivering changes ──
 
-  private electable(partition: LocalReplicaAssignment, inSync: readonly BrokerId[], gone: BrokerId): BrokerId | -1 {
+  private chooseLeader(partition: LocalReplicaAssignment, inSync: readonly BrokerId[], gone: BrokerId): BrokerId | -1 {
     const alive = partition.replicas.find(
       (id) => id !== gone && inSync.includes(id) && this.brokers.get(id)?.isFenced === false,
     );
@@ -275,10 +275,10 @@ export class ScriptedController {
   }
 
   private scheduleDelivery(): void {
-    for (const id of this.nodes.keys()) this.later(() => this.deliverChanges(id));
+    for (const id of this.nodes.keys()) this.schedule(() => this.deliverChanges(id));
   }
 
-  private later(action: () => void): void {
+  private schedule(action: () => void): void {
     this.world.at(this.world.nowMs + 0.5 + this.world.random.next() * 5, action);
   }
 

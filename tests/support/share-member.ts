@@ -39,18 +39,18 @@ export class ShareMember {
     let client = await RawClient.connect(bootstrap.split(',')[0] ?? '');
     const coordinator = { host: '', port: 0 };
     await eventually('the group has a coordinator', async () => {
-      const { coordinators } = await client.ask(findCoordinatorApi, 4, { keyType: 0, coordinatorKeys: [groupId] });
+      const { coordinators } = await client.request(findCoordinatorApi, 4, { keyType: 0, coordinatorKeys: [groupId] });
       Object.assign(coordinator, coordinators[0]);
       return coordinators[0]?.errorCode === ErrorCode.NONE;
     });
     client.close();
     client = await RawClient.connect(`${coordinator.host}:${coordinator.port}`);
     const join = { groupId, memberId, memberEpoch: joinEpoch, subscribedTopicNames: [topic] };
-    let response = await client.ask(shareGroupHeartbeatApi, 1, join);
+    let response = await client.request(shareGroupHeartbeatApi, 1, join);
     await eventually('the member has partitions', async () => {
       if ((response.assignment?.topicPartitions.length ?? 0) > 0) return true;
       const isIn = response.errorCode === ErrorCode.NONE;
-      response = await client.ask(shareGroupHeartbeatApi, 1, {
+      response = await client.request(shareGroupHeartbeatApi, 1, {
         ...join,
         memberEpoch: isIn ? response.memberEpoch : joinEpoch,
       });
@@ -67,7 +67,7 @@ export class ShareMember {
 
   async #heartbeat(memberEpoch: number): Promise<number> {
     const body = { groupId: this.#groupId, memberId: this.#memberId, memberEpoch, subscribedTopicNames: null };
-    const response = await this.#client.ask(shareGroupHeartbeatApi, 1, body);
+    const response = await this.#client.request(shareGroupHeartbeatApi, 1, body);
     return response.errorCode === ErrorCode.NONE ? response.memberEpoch : memberEpoch;
   }
 }

@@ -38,7 +38,7 @@ export class ContinuousProducer {
   }
 
   /** Resolves once `count` more records have been acknowledged on every partition. */
-  async progress(count: number): Promise<void> {
+  async waitForProgress(count: number): Promise<void> {
     const goals = this.acknowledged.map((list) => list.length + count);
     while (this.acknowledged.some((list, index) => list.length < (goals[index] ?? 0))) {
       await new Promise((resolve) => setTimeout(resolve, 10));

@@ -56,7 +56,7 @@ async function freeze(cluster: SmokeTestCluster): Promise<void> {
   await cluster.broker('pause', id);
   const client = await RawClient.connect(`${host}:${port}`);
   let isAnswered = false;
-  const asked = client.ask(apiVersionsApi, 0, {}).then(() => (isAnswered = true));
+  const asked = client.request(apiVersionsApi, 0, {}).then(() => (isAnswered = true));
   const { brokers } = await cluster.status();
   expect(brokers.find((each) => each.id === id)?.process).toBe('paused');
   expect(isAnswered).toBe(false);

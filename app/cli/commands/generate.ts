@@ -165,19 +165,19 @@ async function write(
       nowMs: () => performance.now(),
       pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
       isRunning: () => isRunning,
-      ask: async (batch) => {
+      produceBatch: async (batch) => {
         const { written, failed, problem } = await client.request('messages.generate', { ...generation, ...batch });
         result.written += written;
         result.failed += failed;
         result.problem = problem ?? result.problem;
       },
-      onRefused: ({ count }, error) => {
+      onBatchFailed: ({ count }, error) => {
         // If a batch is rejected before any message was written, fail the command instead of trying further batches.
         if (result.written === 0) throw error;
         result.failed += count;
         result.problem = errorMessage(error);
       },
-      onPortion: (tookMs) => {
+      onBatchSettled: (tookMs) => {
         result.tookMs = Math.round(tookMs);
         io.progress(formatResult(generation.topic, result));
       },

@@ -29,7 +29,7 @@ export async function loadSchemaEncoder(
   message: string | null,
 ): Promise<SchemaEncoder> {
   const schema = await request('schemas.forWriting', { subject });
-  const writer = createMessageWriter(schema).writing(message);
+  const writer = createMessageWriter(schema).writerFor(message);
   return (text) => {
     // Encode text that does not look like JSON, such as the key `order-1`, as a JSON string.
     const json = isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text);
@@ -118,7 +118,7 @@ export class TopicSchemas {
       const reference = findSchemaIdOrGuid(bytes, header);
       const isReencoded = this.#reencodes && encode !== undefined;
       if (reference !== null && !isReencoded) {
-        const problem = await this.#check.problemOf(record, part, json);
+        const problem = await this.#check.findProblem(record, part, json);
         if (problem === null) continue;
         const advice = `--reencode encodes "decoded" with ${subject}; ${passThroughAdvice}`;
         return json === null ? problem : `${problem}. ${advice}`;

@@ -146,7 +146,7 @@ async function localConnection(dataDir: string): Promise<ClusterConnectionSettin
   // Use each broker's plaintext port, because the bootstrap address that the cluster reports may require a login.
   const { settings, secrets } = plaintextConnection(brokers.map(({ host, port }) => `${host}:${port}`).join(','));
   const registry: RegistrySettings | undefined = url ? { url, login: 'none', user: '', readOnly: false } : undefined;
-  const sockets = new ClusterDirectory(dataDir, nodeRuntime().disk).readRunning()?.socketDirectory;
+  const sockets = new ClusterDirectory(dataDir, nodeRuntime().disk).readRunningFile()?.socketDirectory;
   return {
     settings: { ...settings, registry },
     secrets,

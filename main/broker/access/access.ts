@@ -84,7 +84,7 @@ export class AccessControl {
     // List requests check DESCRIBE on every resource to filter their results, so DESCRIBE denials are routine and are
     // logged at DEBUG.
     const level = isAllowed ? 'TRACE' : operation === AclOperation.DESCRIBE ? 'DEBUG' : 'INFO';
-    if (log?.isOn(level) === true) log.log(level, formatDecision(requester, operation, type, name, isAllowed));
+    if (log?.isEnabled(level) === true) log.log(level, formatDecision(requester, operation, type, name, isAllowed));
     return isAllowed;
   }
 

@@ -101,7 +101,7 @@ export class ClientMetrics {
 
   connectionClosed(connectionId: string): void {
     const id = this.#instanceOfConnection.get(connectionId);
-    if (id !== undefined) this.#forget(id, connectionId);
+    if (id !== undefined) this.#removeInstance(id, connectionId);
   }
 
   close(): void {
@@ -115,7 +115,7 @@ export class ClientMetrics {
   ): Encodable<GetTelemetrySubscriptionsResponse> {
     const { random, settings } = this.#options;
     const id = request.clientInstanceId === zeroUuid ? randomUuid(random) : request.clientInstanceId;
-    const instance = this.#instance(id, context);
+    const instance = this.#getOrCreateInstance(id, context);
     const nowMs = this.#options.clock.monotonicMs();
     const isDue = nowMs - Math.max(instance.lastGetMs, instance.lastPushMs) >= instance.intervalMs;
     if (isDue) instance.lastGetMs = nowMs;
@@ -144,14 +144,14 @@ export class ClientMetrics {
     request: PushTelemetryRequest,
   ): Encodable<PushTelemetryResponse> | Promise<Encodable<PushTelemetryResponse>> {
     if (isReservedUuid(request.clientInstanceId)) return { errorCode: ErrorCode.INVALID_REQUEST };
-    const instance = this.#instance(request.clientInstanceId, context);
+    const instance = this.#getOrCreateInstance(request.clientInstanceId, context);
     const refusal = this.#validatePush(instance, request);
     instance.isTerminating = request.terminating;
     if (refusal !== ErrorCode.NONE) {
       instance.lastErrorCode = refusal;
       return { errorCode: refusal };
     }
-    if (request.metrics.length === 0) return this.#pushDone(instance, ErrorCode.NONE);
+    if (request.metrics.length === 0) return this.#completePush(instance, ErrorCode.NONE);
     const type = compressionTypeFromId(request.compressionType);
     if (isCompressionReady(type)) return this.#export(instance, type, request.metrics);
     // Copy the payload, because the connection may reuse the request's buffer while the codec loads.
@@ -185,20 +185,20 @@ export class ClientMetrics {
       const points = decodeMetricsData(decompress(type, metrics, { outputBytesMax }));
       this.#pushed.add(instance.id, instance.attributes.get('client_id') ?? '', points);
       instance.exportCount++;
-      return this.#pushDone(instance, ErrorCode.NONE);
+      return this.#completePush(instance, ErrorCode.NONE);
     } catch (error) {
       if (!(error instanceof RecordsError) && !(error instanceof MalformedProtobufError)) throw error;
       instance.exportErrorCount++;
-      return this.#pushDone(instance, ErrorCode.INVALID_RECORD);
+      return this.#completePush(instance, ErrorCode.INVALID_RECORD);
     }
   }
 
-  #pushDone(instance: Instance, errorCode: number): Encodable<PushTelemetryResponse> {
+  #completePush(instance: Instance, errorCode: number): Encodable<PushTelemetryResponse> {
     instance.lastErrorCode = errorCode;
     return { errorCode };
   }
 
-  #instance(id: string, context: RequestContext): Instance {
+  #getOrCreateInstance(id: string, context: RequestContext): Instance {
     const known = this.#instances.get(id);
     // If the broker's client metrics subscriptions (KIP-714) have changed, rebuild this client's state. That also
     // resets throttling, so the client can immediately ask which metrics to push.
@@ -208,7 +208,8 @@ export class ClientMetrics {
     this.#instances.delete(id);
     this.#instances.set(id, instance);
     const [oldest] = this.#instances.values();
-    if (this.#instances.size > instancesMax && oldest !== undefined) this.#forget(oldest.id, oldest.connectionId);
+    if (this.#instances.size > instancesMax && oldest !== undefined)
+      this.#removeInstance(oldest.id, oldest.connectionId);
     if (this.#expiryTimer === null) this.#scheduleExpiryCheck();
     return instance;
   }
@@ -235,7 +236,7 @@ export class ClientMetrics {
     };
   }
 
-  #forget(id: string, connectionId: string): void {
+  #removeInstance(id: string, connectionId: string): void {
     this.#instances.delete(id);
     this.#instanceOfConnection.delete(connectionId);
     this.#pushed.forget(id);
@@ -248,7 +249,7 @@ export class ClientMetrics {
       this.#expiryTimer = null;
       const nowMs = clock.monotonicMs();
       for (const { id, connectionId, lastActiveMs: lastHeardMs, intervalMs } of [...this.#instances.values()]) {
-        if (nowMs - lastHeardMs > Math.max(inactiveMsMax, 3 * intervalMs)) this.#forget(id, connectionId);
+        if (nowMs - lastHeardMs > Math.max(inactiveMsMax, 3 * intervalMs)) this.#removeInstance(id, connectionId);
       }
       if (this.#instances.size > 0) this.#scheduleExpiryCheck();
     });

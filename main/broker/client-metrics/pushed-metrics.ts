@@ -40,7 +40,7 @@ export class PushedMetrics {
       for (const { name, isCounter, labels, value } of series.values()) {
         const type = isCounter ? 'counter' : 'gauge';
         const all = { ...labels, client_instance_id: clientInstanceId, client_id: clientId };
-        readings.other(type, metricName(name), `pushed by clients: ${name}`, value, all);
+        readings.nonMBeanSample(type, metricName(name), `pushed by clients: ${name}`, value, all);
       }
     }
   }

@@ -63,7 +63,7 @@ export class BrokerFencingQueue {
     const now = image();
     if (brokerId === undefined || now === null) return;
     const { led, followed } = (this.#remaining ??= partitionsOfBroker(now, brokerId));
-    if (hasSession(brokerId)) this.#next(brokerId);
+    if (hasSession(brokerId)) this.#finishBroker(brokerId);
     else if (led.length + followed.length > partitionsPerRun) {
       const isLastOfLed = led.length > 0 && led.length <= partitionsPerRun;
       const partitions = (led.length > 0 ? led : followed).splice(0, partitionsPerRun);
@@ -77,12 +77,12 @@ export class BrokerFencingQueue {
         return broker === undefined || broker.isFenced ? [] : fenceBroker(view, broker);
       };
       void decide(fence, () => this.#options.onFenced(brokerId));
-      this.#next(brokerId);
+      this.#finishBroker(brokerId);
     }
     if (this.#brokers.length > 0) clock.soon(() => this.#step());
   }
 
-  #next(brokerId: number): void {
+  #finishBroker(brokerId: number): void {
     this.#brokers.shift();
     this.#remaining = null;
     this.#options.onFinished(brokerId);

@@ -142,13 +142,13 @@ export class ControllerHarness {
   }
 
   /** Stops sending the broker's heartbeats. */
-  silence(brokerId: number): void {
+  stopHeartbeats(brokerId: number): void {
     this.#heartbeats.get(brokerId)?.cancel();
     this.#heartbeats.delete(brokerId);
   }
 
   #keepAlive(brokerId: number, brokerEpoch: number): void {
-    this.silence(brokerId);
+    this.stopHeartbeats(brokerId);
     const { clock } = this.world.runtimeFor(1);
     const request = {
       brokerId,

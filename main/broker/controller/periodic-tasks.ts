@@ -34,7 +34,7 @@ export class PeriodicTasks {
   /** The interval between no-op records, or null if no-op records are disabled. */
   readonly #idleIntervalMs: number | null;
   readonly #timers = new Set<Timer>();
-  #session: { readonly timer: Timer; readonly atMs: number } | null = null;
+  #sessionCheck: { readonly timer: Timer; readonly atMs: number } | null = null;
   #isStopped = false;
 
   constructor(clock: Clock, settings: BrokerSettings, actions: PeriodicTaskCallbacks) {
@@ -50,7 +50,7 @@ export class PeriodicTasks {
   }
 
   start(sessionDeadlineMs: number | null): void {
-    this.sessionDeadline(sessionDeadlineMs);
+    this.scheduleSessionCheck(sessionDeadlineMs);
     this.#scheduleNoOp();
     const { balanceLeaders, electUncleanLeaders, removeExpiredTokens } = this.#actions;
     if (this.#balanceIntervalMs !== null) this.#repeat(this.#balanceIntervalMs, balanceLeaders);
@@ -60,25 +60,25 @@ export class PeriodicTasks {
 
   stop(): void {
     this.#isStopped = true;
-    this.#session?.timer.cancel();
+    this.#sessionCheck?.timer.cancel();
     for (const timer of this.#timers) timer.cancel();
     this.#timers.clear();
   }
 
   /** Schedules a session check for the earliest known session expiry. */
-  sessionDeadline(deadlineMs: number | null): void {
+  scheduleSessionCheck(deadlineMs: number | null): void {
     if (deadlineMs === null || this.#isStopped) return;
     // Keep the existing timer unless the new deadline is earlier. An early check is harmless, and resetting the timer
     // on every heartbeat would be wasteful.
-    if (this.#session !== null && this.#session.atMs <= deadlineMs) return;
-    this.#session?.timer.cancel();
+    if (this.#sessionCheck !== null && this.#sessionCheck.atMs <= deadlineMs) return;
+    this.#sessionCheck?.timer.cancel();
     const timer = this.#clock.at(deadlineMs, () => {
-      this.#session = null;
+      this.#sessionCheck = null;
       // Defer the check until the event loop has read the sockets, because heartbeats may have arrived while this
       // process was busy.
       this.#soon(() => this.#actions.checkSessions(this.#clock.monotonicMs() - deadlineMs));
     });
-    this.#session = { timer, atMs: deadlineMs };
+    this.#sessionCheck = { timer, atMs: deadlineMs };
   }
 
   #at(deadlineMs: number, action: () => void): void {

@@ -133,7 +133,7 @@ describe('a broker that stops heartbeating', () => {
       ([, each]) => each.leader === 2,
     );
     expect(ledByTwo.length).toBeGreaterThan(0);
-    cluster.silence(2);
+    cluster.stopHeartbeats(2);
     const startMs = cluster.world.nowMs;
     await cluster.world.runUntil(() => cluster.loader.image.cluster.brokers.get(2)?.isFenced === true, 20_000);
     expect(cluster.world.nowMs - startMs).toBeLessThanOrEqual(5001);
@@ -164,7 +164,7 @@ describe('a broker that stops heartbeating', () => {
         seen.push({ led, inSync, isFenced: image.cluster.brokers.get(2)?.isFenced === true });
       },
     });
-    cluster.silence(2);
+    cluster.stopHeartbeats(2);
     await cluster.world.runUntil(() => cluster.loader.image.cluster.brokers.get(2)?.isFenced === true, 20_000);
     expect(seen.filter(({ inSync }, index) => inSync !== seen[index - 1]?.inSync)).toEqual([
       { led: 1000, inSync: 3000, isFenced: false },
@@ -179,7 +179,7 @@ describe('a broker that stops heartbeating', () => {
     await create(topicRequest('orders', 3600, 3));
     const countIn = (image: MetadataImage | null, isCounted: (partition: PartitionRegistration) => boolean) =>
       [...(image?.topics.byName.get('orders')?.partitions.values() ?? [])].filter(isCounted).length;
-    cluster.silence(2);
+    cluster.stopHeartbeats(2);
     await cluster.world.runUntil(() => countIn(cluster.loader.image, ({ leader }) => leader === 2) === 0, 20_000);
     expect(countIn(cluster.controller.activeImage, ({ inSyncReplicas }) => inSyncReplicas.includes(2))).toBe(2400);
   });
@@ -192,7 +192,7 @@ describe('a broker that stops heartbeating', () => {
       [...(cluster.controller.activeImage?.topics.byName.get('orders')?.partitions.values() ?? [])].filter(
         ({ inSyncReplicas }) => inSyncReplicas.includes(2),
       ).length;
-    cluster.silence(2);
+    cluster.stopHeartbeats(2);
     await cluster.world.runUntil(() => inSync() < 3000, 20_000);
     await cluster.heartbeat(2, epoch);
     await cluster.world.runFor(1000);
@@ -203,7 +203,7 @@ describe('a broker that stops heartbeating', () => {
   it('can restart, rejoin the ISR and regain leadership in a preferred election', async () => {
     const { cluster, create, partition } = await threeBrokers(3);
     await create(topicRequest('orders', 3, 3));
-    cluster.silence(2);
+    cluster.stopHeartbeats(2);
     await cluster.world.runUntil(() => cluster.loader.image.cluster.brokers.get(2)?.isFenced === true, 20_000);
     await cluster.startBroker(2);
     const index = [0, 1, 2].find((each) => partition('orders', each).replicas[0] === 2) ?? 0;
@@ -250,7 +250,7 @@ describe('a broker that stops heartbeating', () => {
     // Simulate a controller stopped with SIGSTOP: its timers fire a minute late, and no heartbeats reach it.
     cluster.timerLagMs = 60_000;
     await cluster.world.runFor(5000);
-    for (const id of [1, 2, 3]) cluster.silence(id);
+    for (const id of [1, 2, 3]) cluster.stopHeartbeats(id);
     await cluster.world.runFor(58_000);
     const fenced = (): unknown[] => cluster.events.filter(({ entry }) => entry.kind === 'broker.fenced');
     expect(fenced()).toEqual([]);
@@ -265,13 +265,13 @@ describe('controlled shutdown', () => {
     const { cluster, create, partition } = await threeBrokers(5);
     await create(topicRequest('orders', 6, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(3)?.epoch ?? -1;
-    cluster.silence(3);
+    cluster.stopHeartbeats(3);
     let reply = await cluster.heartbeat(3, epoch, { wantShutDown: true });
-    cluster.silence(3);
+    cluster.stopHeartbeats(3);
     for (let tries = 0; !reply.shouldShutDown && tries < 20; tries++) {
       await cluster.world.runFor(500);
       reply = await cluster.heartbeat(3, epoch, { wantShutDown: true });
-      cluster.silence(3);
+      cluster.stopHeartbeats(3);
     }
     expect(reply.shouldShutDown).toBe(true);
     for (let index = 0; index < 6; index++) {

@@ -126,7 +126,7 @@ export class QuorumController {
     this.#pending.onCommit(
       batch,
       (change) => addMetadataChangeToJournal(journal, change),
-      () => this.#notController(),
+      () => this.#notControllerError(),
     );
   }
 
@@ -165,7 +165,7 @@ export class QuorumController {
   ): Promise<Response> {
     return new Promise((resolve, reject) => {
       const active = this.#active;
-      if (active === null) throw this.#notController();
+      if (active === null) throw this.#notControllerError();
       if (this.#pending.count >= pendingRequestsMax) {
         throw new ApiError(ErrorCode.REQUEST_TIMED_OUT, 'The controller has too many requests waiting.');
       }
@@ -176,7 +176,7 @@ export class QuorumController {
       const change = records.length === 0 ? null : this.#append(active, records, cause);
       const lastOffset = change?.after.provenance.lastContainedOffset ?? this.#pending.lastOffset;
       afterAppend?.(active.heartbeats, lastOffset);
-      active.tasks.sessionDeadline(active.heartbeats.deadlineMs);
+      active.tasks.scheduleSessionCheck(active.heartbeats.deadlineMs);
       // Respond immediately if the request wrote no records and no earlier write is pending. In that case the response
       // is based only on committed metadata.
       if (change === null && this.#pending.count === 0) resolve(response);
@@ -236,7 +236,7 @@ export class QuorumController {
     });
   }
 
-  #view(active: Active): ControllerDecisionContext {
+  #decisionContext(active: Active): ControllerDecisionContext {
     const { clock, random, clusterId, settings, raft, replicasMax } = this.#options;
     return {
       replicasMax,
@@ -258,7 +258,7 @@ export class QuorumController {
     decide: (view: ControllerDecisionContext) => ControllerResult<Response>,
   ): ControllerResult<Response> {
     try {
-      return decide(this.#view(active));
+      return decide(this.#decisionContext(active));
     } catch (error) {
       if (error instanceof AssertionFailure) this.#options.fatal(error);
       throw error;
@@ -304,13 +304,13 @@ export class QuorumController {
 
   #activate(epoch: LeaderEpoch): void {
     const { loader, settings, clock, journal } = this.#options;
-    this.#pending.rejectAll(this.#notController());
+    this.#pending.rejectAll(this.#notControllerError());
     const heartbeats = new BrokerHeartbeats(settings.number('broker.session.timeout.ms'));
     const nowMs = clock.monotonicMs();
     for (const broker of loader.image.cluster.brokers.values()) heartbeats.register(broker.id, broker.isFenced, nowMs);
     const tasks = new PeriodicTasks(clock, settings, {
       checkSessions: (lateMs) => this.#checkSessions(lateMs),
-      writeNoOp: () => void this.#inBackground('idle', () => [{ name: 'NoOpRecord', version: 0, value: {} }]),
+      writeNoOp: () => void this.#runInBackground('idle', () => [{ name: 'NoOpRecord', version: 0, value: {} }]),
       balanceLeaders: () => this.#runBatchedTask('leader rebalance', balanceLeaders),
       electUncleanLeaders: () => this.#runBatchedTask('unclean leader election check', electUncleanLeaders),
       removeExpiredTokens: () => this.#runBatchedTask('token expiry', removeExpiredTokens),
@@ -319,13 +319,13 @@ export class QuorumController {
       clock,
       image: () => (this.#active?.epoch === epoch ? this.#active.image : null),
       hasSession: (brokerId) => heartbeats.hasSession(brokerId, clock.monotonicMs()),
-      decide: (decision, onWritten) => this.#inBackground('session timeout', decision, onWritten),
+      decide: (decision, onWritten) => this.#runInBackground('session timeout', decision, onWritten),
       onFenced: (brokerId) => heartbeats.fence(brokerId),
       onFinished: (brokerId) => heartbeats.renewUnlessFenced(brokerId, clock.monotonicMs()),
     });
     this.#active = { epoch, heartbeats, tasks, departing, image: loader.image };
     journal.record({ kind: 'controller.active', epoch });
-    void this.#inBackground('activation', (view) =>
+    void this.#runInBackground('activation', (view) =>
       activationRecords(view, loader.isInTransaction, this.#options.bootstrapRecords),
     );
     tasks.start(heartbeats.deadlineMs);
@@ -339,7 +339,7 @@ export class QuorumController {
     this.#options.journal.record({ kind: 'controller.inactive', epoch: active.epoch });
   }
 
-  #notController(): ApiError {
+  #notControllerError(): ApiError {
     return notControllerError(this.#options.raft.leaderAndEpoch().leaderId);
   }
 
@@ -347,7 +347,7 @@ export class QuorumController {
    * Runs a write operation that the controller initiates itself. ApiErrors, such as lost leadership, are ignored; any
    * other error is fatal.
    */
-  #inBackground(
+  #runInBackground(
     cause: string,
     decide: (view: ControllerDecisionContext) => readonly MetadataRecord[],
     afterAppend?: AfterAppend,
@@ -370,7 +370,7 @@ export class QuorumController {
       count = records.length;
       return records;
     };
-    void this.#inBackground(cause, decideAndCount, () => {
+    void this.#runInBackground(cause, decideAndCount, () => {
       isWritten = true;
     });
     return isWritten && count >= recordsPerPeriodicTaskMax;
@@ -389,7 +389,7 @@ export class QuorumController {
       heartbeats.endSession(brokerId);
       departing.add(brokerId);
     }
-    active.tasks.sessionDeadline(heartbeats.deadlineMs);
+    active.tasks.scheduleSessionCheck(heartbeats.deadlineMs);
   }
 }
 

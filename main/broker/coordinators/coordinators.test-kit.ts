@@ -135,14 +135,14 @@ export class InMemoryPartitionAccess implements CoordinatorPartitionAccess {
     return partition;
   }
 
-  #led(index: number): InMemoryPartition {
+  #requireLeaderPartition(index: number): InMemoryPartition {
     const partition = this.partition(index);
     if (partition.leaderEpoch === null) throw new ReplicationError(ErrorCode.NOT_LEADER_OR_FOLLOWER, 'not the leader');
     return partition;
   }
 
   append(_topic: string, index: number, records: Buffer, leaderEpoch: LeaderEpoch): CoordinatorAppendResult {
-    const partition = this.#led(index);
+    const partition = this.#requireLeaderPartition(index);
     if (partition.leaderEpoch !== leaderEpoch) {
       throw new ReplicationError(ErrorCode.NOT_LEADER_OR_FOLLOWER, 'another epoch');
     }
@@ -151,7 +151,7 @@ export class InMemoryPartitionAccess implements CoordinatorPartitionAccess {
   }
 
   read(_topic: string, index: number, fromOffset: Offset, bytesMax: number): CoordinatorReadResult {
-    const partition = this.#led(index);
+    const partition = this.#requireLeaderPartition(index);
     return {
       records: partition.read(fromOffset, bytesMax),
       logStartOffset: toOffset(partition.logStartOffset),
@@ -161,7 +161,7 @@ export class InMemoryPartitionAccess implements CoordinatorPartitionAccess {
   }
 
   onHighWatermark(_topic: string, index: number, listener: (highWatermark: Offset) => void): () => void {
-    return this.#led(index).watch(listener);
+    return this.#requireLeaderPartition(index).watch(listener);
   }
 }
 
@@ -247,7 +247,7 @@ export class GroupHarness {
     return this.world.settle(Promise.resolve(pending));
   }
 
-  kinds(): JournalKind[] {
+  eventKinds(): JournalKind[] {
     return this.events.map(({ kind }) => kind);
   }
 
@@ -311,7 +311,7 @@ export class GroupHarness {
   mayDescribe: ((topic: string) => boolean) | null = null;
 
   /** Sends a ConsumerGroupHeartbeat. Omitted member metadata, such as the subscription, means "unchanged". */
-  beat(request: Partial<ConsumerGroupHeartbeatRequest>, clientId = 'client'): Promise<HeartbeatResult> {
+  consumerHeartbeat(request: Partial<ConsumerGroupHeartbeatRequest>, clientId = 'client'): Promise<HeartbeatResult> {
     const pending = this.coordinator.consumerGroupHeartbeat(
       { clientId, clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: this.mayDescribe },
       {
@@ -332,10 +332,10 @@ export class GroupHarness {
   }
 
   /** Sends a member's first heartbeat, which joins the group. */
-  enter(memberId: string, request: Partial<ConsumerGroupHeartbeatRequest> = {}): Promise<HeartbeatResult> {
+  joinConsumerGroup(memberId: string, request: Partial<ConsumerGroupHeartbeatRequest> = {}): Promise<HeartbeatResult> {
     const names = request.subscribedTopicRegex === undefined ? ['orders'] : null;
     const first = { memberId, rebalanceTimeoutMs: 60_000, subscribedTopicNames: names, topicPartitions: [] };
-    return this.beat({ ...first, ...request });
+    return this.consumerHeartbeat({ ...first, ...request });
   }
 
   heartbeat(memberId: string, generationId: number, groupInstanceId: string | null = null): Promise<number> {

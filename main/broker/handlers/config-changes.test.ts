@@ -36,8 +36,8 @@ it('a logger level change on the controller listener waits until the ACLs are lo
   const resources = [{ resourceType: ConfigResourceType.BROKER_LOGGER, resourceName: '1', configs }];
 
   const pending = handler(context, { resources, validateOnly: false });
-  expect(loggers.get('broker')?.isOn('DEBUG')).toBe(false);
+  expect(loggers.get('broker')?.isEnabled('DEBUG')).toBe(false);
   ready();
   expect(await pending).toMatchObject({ responses: [{ errorCode: ErrorCode.NONE }] });
-  expect(loggers.get('broker')?.isOn('DEBUG')).toBe(true);
+  expect(loggers.get('broker')?.isEnabled('DEBUG')).toBe(true);
 });

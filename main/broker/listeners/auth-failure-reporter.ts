@@ -26,7 +26,7 @@ export class AuthFailureReporter {
   }
 
   /** Returns a callback that reports authentication failures on outgoing connections to other nodes over `listener`. */
-  outgoing(listener: string): (peer: number, error: NetworkError) => void {
+  outgoingFailureHandler(listener: string): (peer: number, error: NetworkError) => void {
     return (peer, { message: reason }) => {
       if (!this.#shouldReport(`${listener} ${peer} ${reason}`)) return;
       this.#options.log(`authentication with node ${peer} on listener ${listener} failed: ${reason}`);
@@ -38,7 +38,7 @@ export class AuthFailureReporter {
    * Logs an incoming connection that failed authentication. `isForNodes` is true for the controller listener, whose
    * failures also appear in Highwater's event log.
    */
-  incoming(listener: string, address: string, reason: string, isForNodes: boolean): void {
+  reportIncomingFailure(listener: string, address: string, reason: string, isForNodes: boolean): void {
     if (!this.#shouldReport(`${listener} ${address} ${reason}`)) return;
     this.#options.log(`refused ${address} on ${listener}: ${reason}`);
     if (isForNodes) this.#options.journal.record({ kind: 'node.refused', listener, peer: null, reason });

@@ -38,7 +38,7 @@ export class ListenerRpcServers {
     const { runtime, settings, listeners, mutedUntilMs, onConnectionClosed, answers } = options;
     const { controller, clients, interBroker } = listeners;
     this.controller = new RpcServer({
-      ...this.#common(controller),
+      ...this.#commonServerOptions(controller),
       listener: 'controller',
       routes: options.controllerRoutes,
     });
@@ -53,7 +53,7 @@ export class ListenerRpcServers {
     };
     this.clients = clients.map((listener) => {
       const isProtected = listener === interBroker && clients.length > 1;
-      return new RpcServer({ ...this.#common(listener), ...shared, isProtected });
+      return new RpcServer({ ...this.#commonServerOptions(listener), ...shared, isProtected });
     });
   }
 
@@ -114,7 +114,7 @@ export class ListenerRpcServers {
     };
   }
 
-  #common(listener: NodeListener) {
+  #commonServerOptions(listener: NodeListener) {
     const { runtime, settings, security, onProblem } = this.#options;
     return {
       clock: runtime.clock,

@@ -35,7 +35,7 @@ async function createTopic(cluster: SimulatedCluster, name: string): Promise<voi
   const topics = [{ name, numPartitions: 3, replicationFactor: 3, assignments: [], configs: [] }];
   const created = await cluster.send(1, createTopicsApi, { topics, timeoutMs: 5000 });
   expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
-  for (const id of cluster.ids) await cluster.until(id, name, (partitions) => partitions.length === 3);
+  for (const id of cluster.ids) await cluster.waitForPartitions(id, name, (partitions) => partitions.length === 3);
 }
 
 describe('nodes that authenticate to each other with SASL', () => {
@@ -51,12 +51,14 @@ describe('nodes that authenticate to each other with SASL', () => {
       const victim = cluster.controllerId;
       const [witness = 1] = cluster.ids.filter((id) => id !== victim);
       cluster.world.kill(victim);
-      const moved = await cluster.until(witness, 'orders', (partitions) =>
+      const moved = await cluster.waitForPartitions(witness, 'orders', (partitions) =>
         partitions.every((each) => each.leaderId !== victim && each.leaderId >= 0),
       );
       expect(moved.tookMs).toBeLessThan(4000);
       await cluster.start(victim);
-      await cluster.until(witness, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
+      await cluster.waitForPartitions(witness, 'orders', (partitions) =>
+        partitions.every((each) => each.isrNodes.length === 3),
+      );
       await cluster.world.settle(writer.stop(), 20_000);
       for (const [partition, written] of writer.acknowledged.entries()) {
         expect(written.length).toBeGreaterThan(50);
@@ -129,5 +131,5 @@ it('brokers can authenticate at first startup with credentials from `kafka-stora
   }
   await cluster.startAll();
   await createTopic(cluster, 'orders');
-  await cluster.until(2, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
+  await cluster.waitForPartitions(2, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
 });

@@ -62,7 +62,7 @@ export class NodeSecurity {
   #peerAuthentication(listener: NodeListener, mechanismSetting: InterNodeSaslMechanismSetting): PeerAuthentication {
     const { settings, runtime } = this.#options;
     const tls = () => this.stores.of(listener)?.client ?? null;
-    if (!usesSasl(listener)) return { security: { tls, logIn: null }, principal: this.#nameByCertificate(listener) };
+    if (!usesSasl(listener)) return { security: { tls, logIn: null }, principal: this.#certificatePrincipal(listener) };
     const credentials = readPeerCredentials({ settings, listener }, mechanismSetting);
     return {
       security: { tls, logIn: (line) => logIn(line, credentials, runtime.random) },
@@ -75,7 +75,7 @@ export class NodeSecurity {
    * listener does not request client certificates. Otherwise it comes from this node's certificate, assuming that all
    * nodes use the same mapping rules.
    */
-  #nameByCertificate(listener: NodeListener): string {
+  #certificatePrincipal(listener: NodeListener): string {
     const server = this.stores.of(listener)?.server;
     if (server === undefined || server.context.clientAuth === 'none') return anonymousPrincipal;
     return server.principalOf({ certificate: server.context.certificate });

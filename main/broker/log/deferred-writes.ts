@@ -42,21 +42,21 @@ export class DeferredWriteQueue {
    */
   #delay(): void {
     const countBefore = this.#waiting.size;
-    this.#after(delayMs, () => (this.#waiting.size - countBefore >= burstSizeMin ? this.#delay() : this.#writeSome()));
+    this.#after(delayMs, () => (this.#waiting.size - countBefore >= burstSizeMin ? this.#delay() : this.#writeBatch()));
   }
 
   #after(ms: number, action: () => void): void {
     this.#timer = this.#clock.at(this.#clock.monotonicMs() + ms, action);
   }
 
-  #writeSome(): void {
+  #writeBatch(): void {
     let count = 0;
     for (const writer of this.#waiting) {
       if (count++ === writesPerIteration) break;
       this.#waiting.delete(writer);
       writer.writeDeferred();
     }
-    if (this.#waiting.size > 0) this.#after(pauseMs, () => this.#writeSome());
+    if (this.#waiting.size > 0) this.#after(pauseMs, () => this.#writeBatch());
     else this.#timer = null;
   }
 }

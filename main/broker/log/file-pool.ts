@@ -29,13 +29,13 @@ export class FilePool {
   }
 
   /** Called by PooledFile after it opens its file. */
-  opened(file: PooledFile): void {
+  onFileOpened(file: PooledFile): void {
     this.#open.add(file);
     if (this.#open.size > this.#openFilesMax) this.#evict(file);
   }
 
   /** Called by PooledFile after it closes its file. */
-  closed(file: PooledFile): void {
+  onFileClosed(file: PooledFile): void {
     this.#open.delete(file);
   }
 
@@ -159,7 +159,7 @@ export class PooledFile {
     const opening = this.#openHandle;
     if (opening === null) return;
     this.#openHandle = null;
-    this.#pool.closed(this);
+    this.#pool.onFileClosed(this);
     opening.isReleased = true;
     if (opening.syncs === 0) opening.file.close();
   }
@@ -186,7 +186,7 @@ export class PooledFile {
     this.#isKnownToExist = false;
     const opening = { file, syncs: 0, isReleased: false };
     this.#openHandle = opening;
-    this.#pool.opened(this);
+    this.#pool.onFileOpened(this);
     return opening;
   }
 }

@@ -22,7 +22,7 @@ export class IndexFile {
   #blockCount = 0;
   #isPreallocated = false;
   /**
-   * True if `forget` has discarded the entries but the file still holds them. The file must be truncated before the
+   * True if `resetLazily` has discarded the entries but the file still holds them. The file must be truncated before the
    * next write.
    */
   #isOutdated = false;
@@ -114,13 +114,13 @@ export class IndexFile {
 
   /** Discards all entries and truncates the file. */
   reset(): void {
-    this.forget();
+    this.resetLazily();
     this.#isOutdated = false;
     this.file.getForWrite().truncate(0);
   }
 
   /** Like `reset`, but defers truncating the file until the next write. */
-  forget(): void {
+  resetLazily(): void {
     this.#pendingCount = 0;
     this.#count = 0;
     this.#blockFirst = -1;

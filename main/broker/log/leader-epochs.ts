@@ -33,7 +33,7 @@ export class LeaderEpochs {
     assert(epoch >= 0 && startOffset >= 0, `epoch ${epoch} cannot begin at ${startOffset}`);
     const last = this.#entries.at(-1);
     if (last !== undefined && last.epoch === epoch && startOffset >= last.startOffset) return false;
-    while (this.#isContradicted(epoch, startOffset)) this.#entries.pop();
+    while (this.#conflictsWithLastEntry(epoch, startOffset)) this.#entries.pop();
     // Use `concat`, which allocates exactly the needed size. `push` and spread reserve 16 extra slots, which wastes
     // memory across thousands of partitions.
     this.#entries = this.#entries.concat({ epoch: toLeaderEpoch(epoch), startOffset: toOffset(startOffset) });
@@ -83,7 +83,7 @@ export class LeaderEpochs {
     return changed;
   }
 
-  #isContradicted(epoch: number, startOffset: number): boolean {
+  #conflictsWithLastEntry(epoch: number, startOffset: number): boolean {
     const last = this.#entries.at(-1);
     return last !== undefined && (last.epoch >= epoch || last.startOffset >= startOffset);
   }

@@ -149,7 +149,7 @@ export class LogDirectories {
    * Remembers that the partition's log should be created in `directory` later. Does nothing if `directory` already
    * holds the log or its future copy.
    */
-  prefer(topic: string, partition: PartitionId, directory: LogDirectory): void {
+  setPreferredDirectory(topic: string, partition: PartitionId, directory: LogDirectory): void {
     const name = partitionName(topic, partition);
     if (directory.logs.has(name) || directory.futures.has(name)) return;
     this.#preferred.set(name, directory);

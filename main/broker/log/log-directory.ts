@@ -362,7 +362,7 @@ export class LogDirectory {
     return Buffer.from(this.#options.random.bytes(16)).toString('hex');
   }
 
-  #everyLog(): PartitionLog[] {
+  #allLogs(): PartitionLog[] {
     // Use `concat`, because V8 is fast at spreading one iterator into an array literal but slow with several.
     return [...this.#logs.values()].concat([...this.#futures.values()]);
   }
@@ -403,7 +403,7 @@ export class LogDirectory {
     if (this.#isClosed) return Number.POSITIVE_INFINITY;
     let nextMs = this.#deletedLogs.removeDue(nowMs);
     const isRetentionDue = nowMs >= this.#nextRetentionMs;
-    for (const log of this.#everyLog()) {
+    for (const log of this.#allLogs()) {
       if (isRetentionDue && !log.config.isCompacted) log.deleteOldSegments(nowMs);
       nextMs = Math.min(nextMs, log.maintain(nowMs));
     }
@@ -421,7 +421,7 @@ export class LogDirectory {
 
   /** Applies retention to one topic now. Compacted logs are left to the cleaner, as in the periodic check. */
   checkRetention(topic: string, nowMs: number): void {
-    for (const log of this.#everyLog()) {
+    for (const log of this.#allLogs()) {
       if (log.topic === topic && !log.config.isCompacted) log.deleteOldSegments(nowMs);
     }
   }
@@ -431,7 +431,7 @@ export class LogDirectory {
   }
 
   removeExpiredProducers(nowMs: number): void {
-    for (const log of this.#everyLog()) log.removeExpiredProducers(nowMs);
+    for (const log of this.#allLogs()) log.removeExpiredProducers(nowMs);
   }
 
   usage(): { readonly totalBytes: number; readonly usableBytes: number } {
@@ -443,7 +443,7 @@ export class LogDirectory {
    * not thrown; check `failure`.
    */
   async syncForShutdown(): Promise<void> {
-    this.#partlySyncedLogs = await syncLogsForShutdown(this.#everyLog(), this.#options.clock);
+    this.#partlySyncedLogs = await syncLogsForShutdown(this.#allLogs(), this.#options.clock);
   }
 
   /**
@@ -452,7 +452,7 @@ export class LogDirectory {
    */
   get failure(): DiskError | null {
     if (this.#failure !== null) return this.#failure;
-    for (const log of this.#everyLog()) if (log.failure !== null) return log.failure;
+    for (const log of this.#allLogs()) if (log.failure !== null) return log.failure;
     return null;
   }
 
@@ -464,7 +464,7 @@ export class LogDirectory {
     if (this.#isClosed) return;
     if (this.failure !== null) return this.abandon();
     const logsToRecover: string[] = [];
-    for (const log of this.#everyLog()) {
+    for (const log of this.#allLogs()) {
       if (!this.#partlySyncedLogs.has(log)) log.close();
       else if (log.closeWithRecordsSynced()) logsToRecover.push(log.name);
     }
@@ -482,7 +482,7 @@ export class LogDirectory {
     if (this.#isClosed) return;
     if (hasFailed) this.#shutdownMarkers.removePowerMarker();
     this.#isClosed = true;
-    for (const log of this.#everyLog()) log.abandon();
+    for (const log of this.#allLogs()) log.abandon();
     for (const checkpoint of this.#checkpoints) checkpoint.abandon();
     this.#lock.release();
   }
@@ -559,7 +559,7 @@ export class LogDirectory {
    * Creates an offset checkpoint file for this directory's logs. `offsetOf` returns null for a log that needs no entry.
    */
   #checkpoint(name: string, offsetOf: (log: PartitionLog) => number | null): OffsetCheckpoint<PartitionLog> {
-    const logs = (): PartitionLog[] => this.#everyLog();
+    const logs = (): PartitionLog[] => this.#allLogs();
     return new OffsetCheckpoint({ disk: this.#options.disk, directory: this.path, name, logs, offsetOf });
   }
 

@@ -135,7 +135,7 @@ export class PartitionDirectory implements DeferredWriter {
       this.#write(partitionMetadataName, formatPartitionMetadata(id));
       this.#isTopicIdUnsynced = true;
     }
-    if (mayBePartiallyWritten && id !== null) this.#topicIds?.note(name, id);
+    if (mayBePartiallyWritten && id !== null) this.#topicIds?.enqueue(name, id);
     return id;
   }
 
@@ -233,7 +233,7 @@ export class PartitionDirectory implements DeferredWriter {
    * Defers creating the index files. Thousands of logs may be created at once, and their first appends should not wait
    * for these files.
    */
-  completeLater(files: LazyFileCreator): void {
+  deferFileCreation(files: LazyFileCreator): void {
     if (this.#deferredFileCreator !== null) return;
     this.#deferredFileCreator = files;
     this.#deferredWrites.add(this);

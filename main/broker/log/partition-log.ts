@@ -139,7 +139,7 @@ export class PartitionLog implements BackgroundErrorListener {
       marks: loaded.marks,
     });
     this.#lifecycle.removeLater(loaded.deletedPaths);
-    if (this.#directory.isNew) this.#directory.completeLater(this.#segments);
+    if (this.#directory.isNew) this.#directory.deferFileCreation(this.#segments);
     else if (isMissing && this.#epochs.entries.length === 0) this.#directory.createEpochFile();
     else this.#directory.correctEpochs(this.#epochs.entries);
     if (isDamaged) loaded.findings.push('leader-epoch-checkpoint was damaged');
@@ -408,7 +408,7 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   activeProducers(): ActiveProducer[] {
-    return this.#producers.state.active();
+    return this.#producers.state.activeProducers();
   }
 
   /**
@@ -679,7 +679,7 @@ export class PartitionLog implements BackgroundErrorListener {
     const { records, lastOffset } = validated;
     const segment = this.#segments.active;
     segment.append(records, lastOffset);
-    if (segment.isIncomplete) this.#directory.completeLater(this.#segments);
+    if (segment.isIncomplete) this.#directory.deferFileCreation(this.#segments);
     this.#tail.append(records, this.#logEndOffset, lastOffset + 1, isFollowing);
     this.#logEndOffset = toOffset(lastOffset + 1);
     const { state } = this.#producers;

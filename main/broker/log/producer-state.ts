@@ -54,7 +54,7 @@ export class ProducerState {
     return { lastDataOffset: entry.batches.at(-1)?.lastOffset ?? -1, producerEpoch: entry.producerEpoch };
   }
 
-  active(): ActiveProducer[] {
+  activeProducers(): ActiveProducer[] {
     return this.entries().map((entry) => ({
       producerId: entry.producerId,
       producerEpoch: entry.producerEpoch,

@@ -108,7 +108,7 @@ class Recovery {
     const checkpointed = epochs.entries.slice();
     // After a crash, the checkpointed leader epochs above the recovery point may be wrong. Discard them before
     // `#loadSegments`, which may validate batches against the epochs.
-    this.#forgetUncertainEpochs();
+    this.#truncateUnflushedEpochs();
     if (hadCleanShutdown) this.#marks.clear();
     this.#loadSegments(this.#names);
     if (!hadCleanShutdown) this.#recoverUnflushed(checkpointed);
@@ -255,7 +255,7 @@ class Recovery {
    * rebuilds them from the batches. leader-epoch-checkpoint may describe batches that never reached the disk. With such
    * epochs, a diverged log would appear to match the leader's.
    */
-  #forgetUncertainEpochs(): void {
+  #truncateUnflushedEpochs(): void {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
     const { epochs } = this.#preloaded;
     if (!hadCleanShutdown) epochs.truncateFromEnd(recoveryPoint);
@@ -267,7 +267,7 @@ class Recovery {
    */
   #recoverUnflushed(checkpointed: readonly EpochEntry[]): void {
     const { recoveryPoint } = this.#options;
-    this.#forgetUncertainEpochs();
+    this.#truncateUnflushedEpochs();
     const floor = this.#segments.findLastIndex((segment) => segment.baseOffset <= recoveryPoint);
     for (
       let index = this.#skipRolledSegments(Math.max(0, floor), checkpointed);

@@ -45,7 +45,7 @@ export function lastBatchMatchesEpochCheckpoint(
 
 /** Recovers the segment and returns the number of bytes truncated. */
 export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOptions): number {
-  if (recovery.isActive) segment.forgetIndexes();
+  if (recovery.isActive) segment.resetIndexesLazily();
   else segment.resetIndexes();
   let validBytes = 0;
   let lastIndexedAt = 0;

@@ -170,7 +170,7 @@ export class Segment {
   }
 
   get maxTimestamp(): TimestampOffset {
-    return (this.#maxTimestamp ??= this.#checkedLastTime());
+    return (this.#maxTimestamp ??= this.#verifiedLastTimeEntry());
   }
 
   /**
@@ -178,7 +178,7 @@ export class Segment {
    * and the index has no checksum, so the entry is compared with the batch that it points to. The indexes are rebuilt
    * on a mismatch.
    */
-  #checkedLastTime(): TimestampOffset {
+  #verifiedLastTimeEntry(): TimestampOffset {
     const last = this.timeIndex.lastEntry;
     if (last.timestamp < 0 && this.timeIndex.entries.count === 0) return last;
     let matchesBatch = false;
@@ -472,9 +472,9 @@ export class Segment {
   }
 
   /** Like `resetIndexes`, but the offset and time index files are truncated only when they are next written. */
-  forgetIndexes(): void {
-    this.offsetIndex.entries.forget();
-    this.timeIndex.entries.forget();
+  resetIndexesLazily(): void {
+    this.offsetIndex.entries.resetLazily();
+    this.timeIndex.entries.resetLazily();
     this.transactionIndex.reset();
     this.#isUnsealed = true;
     this.#changeCount++;

@@ -17,10 +17,10 @@ function begin(): SimulatedWorld {
 test('a power loss keeps only the topic ids that were added before the last sync', () => {
   const world = begin();
   const notes = new TopicIdFile(world.runtimeFor(1).disk, '/node');
-  notes.note('orders-0', first);
-  notes.note('orders-1', first);
+  notes.enqueue('orders-0', first);
+  notes.enqueue('orders-1', first);
   notes.syncIfQueued('orders-1');
-  notes.note('payments-0', second);
+  notes.enqueue('payments-0', second);
   expect(notes.find('payments-0')).toBe(second);
   world.crash(1);
   const after = new TopicIdFile(world.runtimeFor(1).disk, '/node');
@@ -31,7 +31,7 @@ test('the last id for a name wins, and a partially written line is ignored', () 
   const { disk } = begin().runtimeFor(1);
   const notes = new TopicIdFile(disk, '/node');
   for (const id of [first, second]) {
-    notes.note('orders-0', id);
+    notes.enqueue('orders-0', id);
     notes.syncIfQueued('orders-0');
   }
   const cut = disk.open(file, 'write');
@@ -39,7 +39,7 @@ test('the last id for a name wins, and a partially written line is ignored', () 
   cut.close();
   const after = new TopicIdFile(disk, '/node');
   expect(after.find('orders-0')).toBe(second);
-  after.note('orders-1', third);
+  after.enqueue('orders-1', third);
   after.syncIfQueued('orders-1');
   expect(new TopicIdFile(disk, '/node').find('orders-1')).toBe(third);
 });
@@ -47,7 +47,7 @@ test('the last id for a name wins, and a partially written line is ignored', () 
 test('trim removes deleted partitions from the topic id file once it has over 10,000 obsolete entries', () => {
   const { disk } = begin().runtimeFor(1);
   const notes = new TopicIdFile(disk, '/node');
-  for (let index = 0; index < 10_002; index++) notes.note(`orders-${index}`, first);
+  for (let index = 0; index < 10_002; index++) notes.enqueue(`orders-${index}`, first);
   notes.syncIfQueued('orders-0');
   notes.trim((name) => name === 'orders-7');
   expect(Buffer.from(disk.readFile(file)).toString()).toBe(`orders-7 ${first}\n`);

@@ -41,7 +41,7 @@ export class TopicIdFile {
   }
 
   /** Adds a log's topic id in memory. The id is not on disk until `syncIfQueued` writes it. */
-  note(name: string, id: TopicId): void {
+  enqueue(name: string, id: TopicId): void {
     if (this.#synced.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
   }
 

@@ -86,7 +86,13 @@ export class MBeanSampleCollector {
    * Adds a Prometheus sample that corresponds to no Kafka MBean. One name cannot be both a counter and a gauge, so a
    * sample that conflicts with an earlier one is dropped.
    */
-  other(type: PrometheusMetricType, name: string, help: string, value: number, labels: MetricLabels = {}): void {
+  nonMBeanSample(
+    type: PrometheusMetricType,
+    name: string,
+    help: string,
+    value: number,
+    labels: MetricLabels = {},
+  ): void {
     this.#add(type, name, () => help, labels, value);
   }
 

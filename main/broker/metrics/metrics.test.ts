@@ -39,7 +39,7 @@ async function clusterWithTopic(): Promise<SimulatedCluster> {
   await cluster.startAll();
   const topics = [{ name: 'orders', numPartitions: 3, replicationFactor: 3, assignments: [], configs: [] }];
   await cluster.send(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  for (const id of cluster.ids) await cluster.until(id, 'orders', (partitions) => partitions.length === 3);
+  for (const id of cluster.ids) await cluster.waitForPartitions(id, 'orders', (partitions) => partitions.length === 3);
   await cluster.world.runFor(500);
   return cluster;
 }
@@ -118,7 +118,7 @@ describe('broker metrics', () => {
     expect(valueOf(before, 'kafka_server_raft_metrics_current_leader')).toBe(victim);
     expect(valueOf(before, 'kafka_server_raft_metrics_current_state_info', { state: 'follower' })).toBe(1);
     cluster.world.kill(victim);
-    await cluster.until(witness, 'orders', (partitions) =>
+    await cluster.waitForPartitions(witness, 'orders', (partitions) =>
       partitions.every((each) => each.leaderId !== victim && !each.isrNodes.includes(victim)),
     );
     const living = cluster.ids.filter((id) => id !== victim);
@@ -135,7 +135,9 @@ describe('broker metrics', () => {
     expect(epoch(after[0])).toBeGreaterThan(epoch(before));
     // After the broker restarts, the leaders add it back to their ISRs.
     await cluster.start(victim);
-    await cluster.until(witness, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
+    await cluster.waitForPartitions(witness, 'orders', (partitions) =>
+      partitions.every((each) => each.isrNodes.length === 3),
+    );
     expect(await sums(cluster, 'kafka_server_replicamanager_isrexpands_total')).toBe(3);
     expect(await sums(cluster, 'kafka_server_replicamanager_underreplicatedpartitions')).toBe(0);
   });
@@ -143,7 +145,7 @@ describe('broker metrics', () => {
   it('the group coordinator reports its number of groups and committed offsets', async () => {
     const cluster = await clusterWithTopic();
     await cluster.send(1, findCoordinatorApi, { key: '', keyType: 0, coordinatorKeys: ['readers'] });
-    const ofGroup = await cluster.until(1, '__consumer_offsets', (partitions) =>
+    const ofGroup = await cluster.waitForPartitions(1, '__consumer_offsets', (partitions) =>
       partitions.every((each) => each.leaderId >= 0),
     );
     expect(ofGroup.partitions.length).toBeGreaterThan(0);

@@ -114,7 +114,7 @@ function isrStatus(partition: Partition) {
   if (role.kind !== 'leader') return null;
   const inSyncCount = role.inSync.inSync.length;
   const replicaCount = replicas.length;
-  const inSyncMin = partition.inSyncMin(role);
+  const inSyncMin = partition.effectiveMinIsr(role);
   return {
     inSyncCount,
     replicaCount,

@@ -42,10 +42,10 @@ export function collectServerMetrics(readings: MBeanSampleCollector, sources: Se
   }
   readings.gauge(kafkaServer, 'BrokerState', brokerState(sources.phase));
   const { cpuMs, residentBytes, longestTurnMs } = sources.usage;
-  readings.other('counter', 'process_cpu_seconds_total', 'CPU time of this broker in seconds', cpuMs / 1000);
-  readings.other('gauge', 'process_resident_memory_bytes', 'Memory of this broker in bytes', residentBytes);
+  readings.nonMBeanSample('counter', 'process_cpu_seconds_total', 'CPU time of this broker in seconds', cpuMs / 1000);
+  readings.nonMBeanSample('gauge', 'process_resident_memory_bytes', 'Memory of this broker in bytes', residentBytes);
   const pause = 'Longest event-loop stall of this broker in the last 30 seconds, in seconds';
-  readings.other('gauge', 'highwater_longest_pause_seconds', pause, longestTurnMs / 1000);
+  readings.nonMBeanSample('gauge', 'highwater_longest_pause_seconds', pause, longestTurnMs / 1000);
 }
 
 function readApi(

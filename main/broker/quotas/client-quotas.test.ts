@@ -34,19 +34,19 @@ function withQuotas(...quotas: Quota[]) {
 describe('ClientQuotas', () => {
   it("allows a burst of ten seconds' worth of quota and throttles anything beyond it", () => {
     const { quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
-    expect(quotas.use('producer_byte_rate', me, 10_000)).toBe(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', me, 10_000)).toBe(0);
     // The client has now sent 15,000 bytes in a ten-second window, which is 50% over its quota of 1,000 per second. The
     // throttle time is therefore 50% of the window.
-    expect(quotas.use('producer_byte_rate', me, 5000)).toBe(5000);
-    expect(quotas.use('consumer_byte_rate', me, 1e9)).toBe(0);
-    expect(quotas.use('producer_byte_rate', { ...me, clientId: 'other' }, 1e9)).toBe(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', me, 5000)).toBe(5000);
+    expect(quotas.recordAndGetThrottleMs('consumer_byte_rate', me, 1e9)).toBe(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', { ...me, clientId: 'other' }, 1e9)).toBe(0);
   });
 
   it('forgets usage that is older than the window', async () => {
     const { world, quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
-    expect(quotas.use('producer_byte_rate', me, 20_000)).toBeGreaterThan(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', me, 20_000)).toBeGreaterThan(0);
     await world.runFor(12_000);
-    expect(quotas.use('producer_byte_rate', me, 1000)).toBe(0);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', me, 1000)).toBe(0);
   });
 
   it("applies the most specific matching quota, and a user quota is shared by all of that user's clients", () => {
@@ -58,8 +58,8 @@ describe('ClientQuotas', () => {
     expect(quotas.maxInWindow('producer_byte_rate', me)).toBe(30_000);
     const other = { ...me, clientId: 'other' };
     expect(quotas.maxInWindow('producer_byte_rate', other)).toBe(20_000);
-    quotas.use('producer_byte_rate', other, 20_000);
-    expect(quotas.use('producer_byte_rate', { ...me, clientId: 'third' }, 20_000)).toBe(10_000);
+    quotas.recordAndGetThrottleMs('producer_byte_rate', other, 20_000);
+    expect(quotas.recordAndGetThrottleMs('producer_byte_rate', { ...me, clientId: 'third' }, 20_000)).toBe(10_000);
   });
 });
 

@@ -54,7 +54,7 @@ export class ClientQuotas {
    * Adds `amount` to the client's measured usage, and returns the throttle time in milliseconds. Returns 0 without
    * measuring if no quota applies to the client.
    */
-  use(kind: QuotaKind, client: QuotaClientIdentity, amount: number): number {
+  recordAndGetThrottleMs(kind: QuotaKind, client: QuotaClientIdentity, amount: number): number {
     const limit = this.#limit(kind, client);
     if (limit === null) return 0;
     const nowMs = this.#clock.monotonicMs();
@@ -64,7 +64,7 @@ export class ClientQuotas {
     return kind === 'request_percentage' ? Math.min(throttleMs, this.#sampleCount * this.#sampleMs) : throttleMs;
   }
 
-  /** Reverses a call to `use`. Called when the records of a throttled Fetch response are dropped instead of sent. */
+  /** Reverses a call to `recordAndGetThrottleMs`. Called when the records of a throttled Fetch response are dropped instead of sent. */
   unrecord(kind: QuotaKind, client: QuotaClientIdentity, amount: number): void {
     const limit = this.#limit(kind, client);
     if (limit === null) return;

@@ -60,14 +60,17 @@ function throttled(
     const responseThrottleMs = (response as { readonly throttleTimeMs?: number } | null)?.throttleTimeMs ?? 0;
     let throttleMs = Math.max(
       responseThrottleMs,
-      quotas.use('request_percentage', context, threadMs * percentOfThread),
+      quotas.recordAndGetThrottleMs('request_percentage', context, threadMs * percentOfThread),
     );
     let finished = response;
     if (route.api.key === produceApi.key) {
-      throttleMs = Math.max(throttleMs, quotas.use('producer_byte_rate', context, context.requestFrame.length));
+      throttleMs = Math.max(
+        throttleMs,
+        quotas.recordAndGetThrottleMs('producer_byte_rate', context, context.requestFrame.length),
+      );
     } else if (isFetch && response !== null) {
       const bytes = recordBytes(response as Encodable<FetchResponse>);
-      const bandwidthMs = quotas.use('consumer_byte_rate', context, bytes);
+      const bandwidthMs = quotas.recordAndGetThrottleMs('consumer_byte_rate', context, bytes);
       throttleMs = Math.max(throttleMs, bandwidthMs);
       if (throttleMs > 0) {
         // The consumer is over its byte rate or request quota, so drop the records from the response and stop counting

@@ -142,7 +142,7 @@ export class ElectionHandler {
       this.#core.observe(request.epoch, request.leader);
       const role = this.#core.role;
       if (role.name === 'follower' && role.leader === request.leader) {
-        role.leaderResigned(this.#core.nowMs + this.#successorDelayMs(request.preferredCandidates));
+        role.onLeaderResigned(this.#core.nowMs + this.#successorDelayMs(request.preferredCandidates));
       }
     }
     this.#replyEpoch(token, 'endQuorumEpoch', error ?? 'NONE');
@@ -217,7 +217,7 @@ export class ElectionHandler {
     if (this.#core.isFlushing) return;
     const preVote = role.name === 'prospective';
     const { epoch, self } = this.#core;
-    for (const voter of this.#core.others()) {
+    for (const voter of this.#core.otherVoters()) {
       if (role.tally.granted.has(voter) || (!preVote && role.tally.refused.has(voter))) continue;
       if (role.name === 'prospective' && !this.#core.isDue(role.retryAtMs.get(voter) ?? 0)) continue;
       const { lastEpoch, endOffset: lastOffset } = this.#core.log;

@@ -38,7 +38,7 @@ export class FollowerReplication {
   onFetchResponse(from: number, response: QuorumFetchResponse): void {
     const role = this.#core.role;
     if (role.name !== 'follower' || from !== role.leader || response.epoch !== role.epoch) return;
-    role.heardFromLeader(this.#core.nowMs);
+    role.onSuccessfulFetch(this.#core.nowMs);
     if (response.divergingEpoch !== null)
       return this.#truncateTo(computeTruncationOffset(this.#core.log, response.divergingEpoch));
     if (response.snapshotId !== null) {
@@ -72,7 +72,7 @@ export class FollowerReplication {
       // The leader reported a divergence, but there is nothing to truncate. The log is unchanged, so an immediate retry
       // would get the same response. Back off first.
       if (this.#core.role.leader !== null) {
-        this.#core.onFailed(this.#core.role.leader);
+        this.#core.onRequestFailed(this.#core.role.leader);
       }
       return;
     }
@@ -92,9 +92,9 @@ export class FollowerReplication {
     if (response.error !== 'NONE' || response.position !== fetching.position || response.chunk.length === 0) {
       // The snapshot was deleted or the chunk is unusable. The next Fetch response names the snapshot to download.
       role.fetchingSnapshot = null;
-      return this.#core.onFailed(from);
+      return this.#core.onRequestFailed(from);
     }
-    role.heardFromLeader(this.#core.nowMs);
+    role.onSuccessfulFetch(this.#core.nowMs);
     const { id, position } = fetching;
     this.#core.emit({ type: 'storeSnapshotChunk', snapshotId: id, position, chunk: response.chunk });
     const reached = position + response.chunk.length;
@@ -110,7 +110,7 @@ export class FollowerReplication {
     // Do not fetch while the log is being flushed. The fetch offset acknowledges all earlier records to the leader, so
     // those records must be synced first.
     if (this.#core.isFlushing) return;
-    if (role.isLeaderSilent) return this.discoverLeader();
+    if (role.hasFetchTimedOut) return this.discoverLeader();
     const { fetchingSnapshot: fetching, epoch, leader } = role;
     if (this.#sendOwnVoterChange(role)) return;
     const { id: replica, directoryId: replicaDirectory } = this.#core.selfKey;
@@ -126,7 +126,7 @@ export class FollowerReplication {
    */
   #sendOwnVoterChange(role: Follower): boolean {
     if (this.#core.isShuttingDown) return false;
-    const request = this.#changes.ownChange();
+    const request = this.#changes.ownVoterChangeRequest();
     if (request === null || !this.#core.isDue(role.updateVoterAtMs) || !this.#core.send(role.leader, request))
       return false;
     role.updateVoterAtMs = this.#core.nowMs + this.#core.timeouts.fetchTimeoutMs;
@@ -151,7 +151,7 @@ export class FollowerReplication {
    */
   discoverLeader(): void {
     const { role } = this.#core;
-    const known = this.#core.others();
+    const known = this.#core.otherVoters();
     // Also query the last known leader, even if it is not in this node's voter set. The leader may be removing itself
     // from the voters, or this node may not have replicated the record that added it.
     const leader = role.name === 'follower' && !known.includes(role.leader) ? [role.leader] : [];

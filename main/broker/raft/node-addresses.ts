@@ -59,7 +59,7 @@ export class NodeAddresses {
     return this.#learned.get(id) ?? this.#bootstrap.get(id) ?? null;
   }
 
-  note(nodes: readonly NodeAddress[]): void {
+  addDiscovered(nodes: readonly NodeAddress[]): void {
     for (const { nodeId, host, port } of nodes) {
       const known = this.#learned.get(nodeId);
       if (nodeId < 0 || host === '' || (known?.host === host && known.port === port)) continue;

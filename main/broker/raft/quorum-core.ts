@@ -2,7 +2,7 @@
 // transitions. Only QuorumStateMachine and its helper classes use it. No I/O.
 //
 // Three invariants are enforced here:
-// - The epoch never decreases (`enter`). Otherwise the node could vote again in an epoch that it has left.
+// - The epoch never decreases (`transitionTo`). Otherwise the node could vote again in an epoch that it has left.
 // - The high watermark never decreases (`commit`). Listeners have already applied the records below it.
 // - The epoch, leader and vote are persisted before any effect that depends on them (`emit`).
 
@@ -169,7 +169,7 @@ export class QuorumCore {
     // A leader that restarts must not keep leading in the same epoch. It may have lost unsynced records that followers
     // have already fetched, and would then write different records with the same offset and epoch.
     if (leader === this.self) {
-      return new ResignedRole(epoch, votedFor, this.newResignedDeadline(), this.others(), this.others());
+      return new ResignedRole(epoch, votedFor, this.newResignedDeadline(), this.otherVoters(), this.otherVoters());
     }
     if (this.canFollow(leader)) {
       return new Follower(epoch, leader, votedFor, this.nowMs, this.newFetchTimeout());
@@ -183,13 +183,13 @@ export class QuorumCore {
     // could postpone this node's election forever.
     const deadlineMs = before.name === 'unattached' ? before.electionDeadlineMs : this.newElectionDeadline();
     const votedFor = before.epoch === epoch ? before.votedFor : null;
-    this.enter(new UnattachedRole(epoch, leader, votedFor, deadlineMs));
+    this.transitionTo(new UnattachedRole(epoch, leader, votedFor, deadlineMs));
   }
 
   becomeProspective(reason: string): void {
     const { epoch, leader, votedFor } = this.role;
     const tally = this.newTally();
-    this.enter(new ProspectiveRole(epoch, leader, votedFor, this.newElectionDeadline(), tally));
+    this.transitionTo(new ProspectiveRole(epoch, leader, votedFor, this.newElectionDeadline(), tally));
     this.record({ kind: 'quorum.prospective', epoch, reason });
     if (tally.isWon) this.becomeCandidate();
   }
@@ -201,7 +201,7 @@ export class QuorumCore {
   becomeCandidate(): void {
     const epoch = this.role.epoch + 1;
     const tally = this.newTally();
-    this.enter(new CandidateRole(epoch, this.self, this.newElectionDeadline(), tally));
+    this.transitionTo(new CandidateRole(epoch, this.self, this.newElectionDeadline(), tally));
     this.record({ kind: 'quorum.candidate', epoch });
     if (tally.isWon) this.becomeLeader(tally);
   }
@@ -222,7 +222,9 @@ export class QuorumCore {
     const epochStartOffset = this.log.endOffset;
     const { nowMs } = this;
     const { ownVoter } = this.options;
-    this.enter(new Leader({ epoch, selfKey, voterSet, epochStartOffset, grantingVoters, nowMs, timeouts, ownVoter }));
+    this.transitionTo(
+      new Leader({ epoch, selfKey, voterSet, epochStartOffset, grantingVoters, nowMs, timeouts, ownVoter }),
+    );
     this.lostElections = 0;
     this.record({ kind: 'quorum.leaderElected', epoch, leader: self });
     // No flush is started here. After appending this record, RaftNode sends the state machine an `appended` input,
@@ -233,7 +235,7 @@ export class QuorumCore {
   becomeFollower(epoch: number, leader: number): void {
     assert(leader !== this.self, `node ${leader} can't follow itself`);
     const votedFor = this.role.epoch === epoch ? this.role.votedFor : null;
-    this.enter(new Follower(epoch, leader, votedFor, this.nowMs, this.newFetchTimeout()));
+    this.transitionTo(new Follower(epoch, leader, votedFor, this.nowMs, this.newFetchTimeout()));
     this.lostElections = 0;
     this.record({ kind: 'quorum.following', epoch, leader });
   }
@@ -242,7 +244,7 @@ export class QuorumCore {
     const role = this.role;
     assert(role.name === 'leader', 'only a leader can resign');
     const { successors, epoch, votedFor } = role;
-    this.enter(new ResignedRole(epoch, votedFor, this.newResignedDeadline(), successors, successors));
+    this.transitionTo(new ResignedRole(epoch, votedFor, this.newResignedDeadline(), successors, successors));
     this.record({ kind: 'quorum.resigned', epoch, reason });
   }
 
@@ -250,7 +252,7 @@ export class QuorumCore {
    * Switches to a new role and abandons the old role's outbound requests. A former leader also fails its parked fetches
    * and its pending voter change, so that their senders look for the new leader instead of waiting for a timeout.
    */
-  enter(role: QuorumRole): void {
+  transitionTo(role: QuorumRole): void {
     const before = this.role;
     assert(role.epoch >= before.epoch, `the epoch went back from ${before.epoch} to ${role.epoch}`);
     this.role = role;
@@ -390,7 +392,7 @@ export class QuorumCore {
     return this.voterSet.get(voter)?.directoryId ?? null;
   }
 
-  others(): number[] {
+  otherVoters(): number[] {
     return this.voters.filter((id) => id !== this.self);
   }
 
@@ -486,7 +488,7 @@ export class QuorumCore {
     this.emit({ type: 'flush', flush: ++this.flush });
   }
 
-  onFailed(id: number): void {
+  onRequestFailed(id: number): void {
     // An unattached node sends requests only to find the leader. Wait longer before the retry in that role, so that the
     // peer has time to learn who the leader is.
     const pauseMs = this.role.name === 'unattached' ? this.electionRetryMs : this.timeouts.retryBackoffMs;

@@ -31,16 +31,16 @@ export class QuorumStateMachine {
   readonly #core: QuorumCore;
   readonly #elections: ElectionHandler;
   readonly #changes: VoterChangeHandler;
-  readonly #leading: LeaderReplication;
-  readonly #following: FollowerReplication;
+  readonly #leaderReplication: LeaderReplication;
+  readonly #followerReplication: FollowerReplication;
   readonly #validator: RaftResponseValidator;
 
   constructor(options: QuorumOptions) {
     this.#core = new QuorumCore(options);
     this.#elections = new ElectionHandler(this.#core);
     this.#changes = new VoterChangeHandler(this.#core);
-    this.#leading = new LeaderReplication(this.#core, this.#changes);
-    this.#following = new FollowerReplication(this.#core, this.#changes);
+    this.#leaderReplication = new LeaderReplication(this.#core, this.#changes);
+    this.#followerReplication = new FollowerReplication(this.#core, this.#changes);
     this.#validator = new RaftResponseValidator(this.#core);
   }
 
@@ -160,19 +160,19 @@ export class QuorumStateMachine {
       case 'follower':
         if (core.nowMs < role.fetchDeadlineMs || core.isFlushing) return;
         // An observer cannot start an election, so it queries the other nodes for the leader.
-        if (!core.mayStartElection) return role.markLeaderSilent();
+        if (!core.mayStartElection) return role.markFetchTimedOut();
         return this.#startElection(
           role.hasLeaderResigned
             ? `leader ${role.leader} ended its epoch`
             : `leader ${role.leader} did not respond for ${core.timeouts.fetchTimeoutMs} ms`,
         );
       case 'leader':
-        if (core.nowMs >= role.checkQuorumDeadlineMs && core.isFlushing) role.allowForSync(core.nowMs);
+        if (core.nowMs >= role.checkQuorumDeadlineMs && core.isFlushing) role.extendCheckQuorumForSync(core.nowMs);
         if (core.nowMs >= role.checkQuorumDeadlineMs) {
           core.becomeResigned(`no majority fetched for ${core.timeouts.fetchTimeoutMs * 1.5} ms`);
         } else {
           this.#changes.expire(role);
-          this.#leading.completeExpiredFetches(role);
+          this.#leaderReplication.completeExpiredFetches(role);
         }
         return;
       case 'resigned':
@@ -208,9 +208,9 @@ export class QuorumStateMachine {
       case 'endQuorumEpoch':
         return this.#elections.onEndEpoch(token, request);
       case 'fetch':
-        return this.#leading.onFetch(token, request);
+        return this.#leaderReplication.onFetch(token, request);
       case 'fetchSnapshot':
-        return this.#leading.onFetchSnapshot(token, request);
+        return this.#leaderReplication.onFetchSnapshot(token, request);
       case 'addVoter':
         return this.#changes.onAddVoter(token, request);
       case 'removeVoter':
@@ -228,7 +228,7 @@ export class QuorumStateMachine {
   #onAppended(): void {
     const core = this.#core;
     core.beginFlush();
-    if (core.role.name === 'leader') this.#leading.completeReadyFetches(core.role);
+    if (core.role.name === 'leader') this.#leaderReplication.completeReadyFetches(core.role);
   }
 
   /**
@@ -245,8 +245,8 @@ export class QuorumStateMachine {
     const role = core.role;
     if (role.name === 'follower') role.extendFetchDeadline(core.nowMs - core.flushingSinceMs);
     if (role.name === 'leader') {
-      role.noteOwnEnd(core.syncedEndOffset);
-      this.#leading.advanceCommitOffset(role);
+      role.updateLocalEndOffset(core.syncedEndOffset);
+      this.#leaderReplication.advanceCommitOffset(role);
     } else if (role.name === 'follower' && role.pendingHighWatermark !== null) {
       core.commit(Math.min(role.pendingHighWatermark, core.syncedEndOffset));
       role.pendingHighWatermark = null;
@@ -263,10 +263,10 @@ export class QuorumStateMachine {
     const request = core.peers.finish(from, correlation);
     if (request === null || request.api !== response.api) return;
     if (response.api === 'apiVersions') return this.#changes.onVersions(from, response);
-    if (this.#validator.shouldIgnore(from, response)) return core.onFailed(from);
+    if (this.#validator.shouldIgnore(from, response)) return core.onRequestFailed(from);
     if (response.error !== 'OTHER' && core.observe(response.epoch, response.leader)) return;
     const isUsable = response.error === 'NONE' || response.api === 'fetchSnapshot';
-    if (!isUsable) return core.onFailed(from);
+    if (!isUsable) return core.onRequestFailed(from);
     switch (response.api) {
       case 'vote':
         return this.#elections.onVoteResponse(from, request, response);
@@ -276,14 +276,14 @@ export class QuorumStateMachine {
         if (core.role.name === 'resigned') core.role.unconfirmed.delete(from);
         return;
       case 'fetch':
-        return this.#following.onFetchResponse(from, response);
+        return this.#followerReplication.onFetchResponse(from, response);
       case 'fetchSnapshot':
-        return this.#following.onFetchSnapshotResponse(from, response);
+        return this.#followerReplication.onFetchSnapshotResponse(from, response);
       case 'updateVoter':
         // As in Kafka, a successful UpdateRaftVoter response from the leader resets the fetch timeout.
         if (core.role.name !== 'follower' || from !== core.role.leader) return;
         core.role.hasUpdatedLeader = true;
-        return core.role.heardFromLeader(core.nowMs);
+        return core.role.onSuccessfulFetch(core.nowMs);
       case 'addVoter':
       case 'removeVoter':
         // A successful AddRaftVoter or RemoveRaftVoter response needs no action, because only a voters record in the
@@ -298,7 +298,7 @@ export class QuorumStateMachine {
     const core = this.#core;
     const request = core.peers.finish(to, correlation);
     if (request === null) return;
-    core.onFailed(to);
+    core.onRequestFailed(to);
     if (request.api === 'apiVersions') this.#changes.onVersions(to, null);
   }
 
@@ -319,9 +319,9 @@ export class QuorumStateMachine {
         for (const voter of [...role.unconfirmed]) this.#elections.sendEndEpoch(role, voter);
         return;
       case 'follower':
-        return this.#following.fetchFromLeader(role);
+        return this.#followerReplication.fetchFromLeader(role);
       case 'unattached':
-        return this.#following.discoverLeader();
+        return this.#followerReplication.discoverLeader();
       default:
         unreachable(role);
     }

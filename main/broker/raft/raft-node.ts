@@ -66,7 +66,7 @@ export class RaftNode<R> {
   #lastToken = 0;
   #timer: { readonly timer: Timer; readonly atMs: number } | null = null;
   #isDeliveryDue = false;
-  #isAppendedDue = false;
+  #isAppendNotificationScheduled = false;
   #isClosed = false;
   #hasFailed = false;
   /** Set during shutdown. Called once the leadership handover is complete. */
@@ -111,7 +111,7 @@ export class RaftNode<R> {
       listenerName: options.listenerName,
       self: this.#addresses.of(this.nodeId),
       voterOf: (id) => this.#addresses.of(id),
-      noteAddresses: (nodes) => this.#addresses.note(nodes),
+      noteAddresses: (nodes) => this.#addresses.addDiscovered(nodes),
       config: {
         ...config,
         get requestTimeoutMs() {
@@ -120,7 +120,9 @@ export class RaftNode<R> {
       },
     };
     this.#snapshotPolicy = new SnapshotPolicy(config, clock.wallMs());
-    this.#listeners = new RaftListenerDispatcher(this.#log, codec, (bytes) => this.#snapshotPolicy.committed(bytes));
+    this.#listeners = new RaftListenerDispatcher(this.#log, codec, (bytes) =>
+      this.#snapshotPolicy.addCommittedBytes(bytes),
+    );
     this.requests = new RaftRequestHandlers(this.#wire, this.#requestDependencies());
     clock.soon(() => this.#handleInput({ type: 'tick' }));
   }
@@ -202,7 +204,7 @@ export class RaftNode<R> {
       );
     }
     const lastOffset = this.#guard(() => this.#log.appendAsLeader(batch, epoch));
-    this.#appendedSoon();
+    this.#scheduleAppendNotification();
     return toOffset(lastOffset);
   }
 
@@ -262,9 +264,9 @@ export class RaftNode<R> {
     this.#guard(() => {
       this.#log.snapshots.write(id, encodeSnapshot(id.epoch, contents, codec));
       this.#log.trim();
-      this.#voterHistory.forgetBefore(this.#log.earliestSnapshotId?.offset ?? 0);
+      this.#voterHistory.trimBefore(this.#log.earliestSnapshotId?.offset ?? 0);
     });
-    this.#snapshotPolicy.snapshotMade(timestampMs);
+    this.#snapshotPolicy.onSnapshotCreated(timestampMs);
     this.#handleInput({ type: 'tick' });
   }
 
@@ -368,11 +370,11 @@ export class RaftNode<R> {
    * Waits one event-loop iteration, then notifies the quorum of the new records. All appends until then share one flush
    * and one response to each waiting fetch.
    */
-  #appendedSoon(): void {
-    if (this.#isAppendedDue) return;
-    this.#isAppendedDue = true;
+  #scheduleAppendNotification(): void {
+    if (this.#isAppendNotificationScheduled) return;
+    this.#isAppendNotificationScheduled = true;
     this.#options.runtime.clock.soon(() => {
-      this.#isAppendedDue = false;
+      this.#isAppendNotificationScheduled = false;
       if (!this.#isClosed) this.#handleInput({ type: 'appended' });
     });
   }

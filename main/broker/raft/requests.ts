@@ -91,7 +91,7 @@ export class RaftRequestHandlers {
     const parsed = parseVoteRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const refused = (code: number): Encodable<VoteResponse> =>
-      buildVoteResponse(wire, { ...this.#refused(code), granted: false });
+      buildVoteResponse(wire, { ...this.#errorResponse(code), granted: false });
     return this.#handle(parsed, refused, (response) =>
       response.api === 'vote' ? buildVoteResponse(wire, response) : null,
     );
@@ -117,7 +117,7 @@ export class RaftRequestHandlers {
     const { log } = this.#host;
     const nothing = { highWatermark: -1, bytes: null, divergingEpoch: null, snapshotId: null };
     const refused = (code: number): Encodable<FetchResponse> =>
-      buildFetchResponse(wire, log.startOffset, { ...this.#refused(code), ...nothing });
+      buildFetchResponse(wire, log.startOffset, { ...this.#errorResponse(code), ...nothing });
     return this.#handle(parsed, refused, (response) => {
       if (response.api !== 'fetch') return null;
       return buildFetchResponse(wire, log.startOffset, { ...response, bytes: response.records?.bytes ?? null });
@@ -131,7 +131,7 @@ export class RaftRequestHandlers {
     const bytesMax = Math.max(0, request.maxBytes);
     const refused = (code: number): Encodable<FetchSnapshotResponse> => {
       const nothing = { snapshotId: { offset: 0, epoch: 0 }, position: 0, sizeBytes: 0, chunk: Buffer.alloc(0) };
-      return buildFetchSnapshotResponse(wire, { ...this.#refused(code), ...nothing });
+      return buildFetchSnapshotResponse(wire, { ...this.#errorResponse(code), ...nothing });
     };
     return this.#handle(parsed, refused, (response) => {
       if (response.api !== 'fetchSnapshot') return null;
@@ -257,7 +257,7 @@ export class RaftRequestHandlers {
 
   #handleEpochRequest(parsed: PartitionParsed<QuorumRequest>): EpochResponse | Promise<EpochResponse> {
     const wire = this.#wire;
-    const refused = (code: number): EpochResponse => buildQuorumEpochResponse(wire, this.#refused(code));
+    const refused = (code: number): EpochResponse => buildQuorumEpochResponse(wire, this.#errorResponse(code));
     return this.#handle(parsed, refused, (response) =>
       response.api === 'beginQuorumEpoch' || response.api === 'endQuorumEpoch'
         ? buildQuorumEpochResponse(wire, response)
@@ -277,7 +277,7 @@ export class RaftRequestHandlers {
     return response instanceof Promise ? response.then(finish) : finish(response);
   }
 
-  #refused(code: number): EpochAndLeader & { readonly error: 'OTHER'; readonly code: number } {
+  #errorResponse(code: number): EpochAndLeader & { readonly error: 'OTHER'; readonly code: number } {
     const { epoch, leader } = this.#host.quorum;
     return { error: 'OTHER', code, epoch, leader };
   }

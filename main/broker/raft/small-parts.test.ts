@@ -85,12 +85,12 @@ describe('SnapshotPolicy', () => {
   it('requests a snapshot once the byte or time limit is reached, but only if there are new records', () => {
     const policy = new SnapshotPolicy(limits, 0);
     expect(policy.dueReason(5000)).toBeNull();
-    policy.committed(99);
+    policy.addCommittedBytes(99);
     expect(policy.dueReason(999)).toBeNull();
     expect(policy.dueReason(1000)).toContain('time');
-    policy.committed(1);
+    policy.addCommittedBytes(1);
     expect(policy.dueReason(0)).toContain('bytes');
-    policy.snapshotMade(1000);
+    policy.onSnapshotCreated(1000);
     expect(policy.dueReason(9000)).toBeNull();
   });
 });

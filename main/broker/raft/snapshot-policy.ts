@@ -20,11 +20,11 @@ export class SnapshotPolicy {
     this.#sinceMs = nowMs;
   }
 
-  committed(bytes: number): void {
+  addCommittedBytes(bytes: number): void {
     this.#bytes += bytes;
   }
 
-  snapshotMade(nowMs: number): void {
+  onSnapshotCreated(nowMs: number): void {
     this.#bytes = 0;
     this.#sinceMs = nowMs;
   }

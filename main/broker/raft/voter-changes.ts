@@ -41,7 +41,7 @@ export class VoterChangeHandler {
    * pending.
    */
   onAddVoter(token: ReplyToken, request: AddVoterRequest): void {
-    const ready = this.#readyToChange('adding');
+    const ready = this.#checkChangeAllowed('adding');
     if ('error' in ready) return this.#reply(token, 'addVoter', ready);
     const { role, voters } = ready;
     const { voter } = request;
@@ -120,7 +120,7 @@ export class VoterChangeHandler {
    * keeps leading until the commit, because it must replicate the record.
    */
   onRemoveVoter(token: ReplyToken, request: RemoveVoterRequest): void {
-    const ready = this.#readyToChange('removing');
+    const ready = this.#checkChangeAllowed('removing');
     if ('error' in ready) return this.#reply(token, 'removeVoter', ready);
     const { role, voters } = ready;
     const without = voters.withoutVoter(request.voter);
@@ -191,7 +191,7 @@ export class VoterChangeHandler {
   /**
    * The request that this follower should send to add, remove or update its own voter entry, or null if none is needed.
    */
-  ownChange(): AddVoterRequest | RemoveVoterRequest | UpdateVoterRequest | null {
+  ownVoterChangeRequest(): AddVoterRequest | RemoveVoterRequest | UpdateVoterRequest | null {
     const { role, voterSet, isVoter, self, epoch, options } = this.#core;
     const { ownVoter, autoJoins, voters } = options;
     if (ownVoter === null) return null;
@@ -216,7 +216,7 @@ export class VoterChangeHandler {
    * - The leader has committed a record in its epoch.
    * - The latest voters record is committed, even if the request that wrote it has timed out.
    */
-  #readyToChange(what: 'adding' | 'removing'): { role: Leader; voters: VoterSet } | Refusal {
+  #checkChangeAllowed(what: 'adding' | 'removing'): { role: Leader; voters: VoterSet } | Refusal {
     const { role } = this.#core;
     if (role.name !== 'leader') return { error: 'NOT_LEADER_OR_FOLLOWER', message: null };
     const timedOut = (message: string): Refusal => ({ error: 'REQUEST_TIMED_OUT', message });

@@ -36,7 +36,7 @@ describe('VoterHistory', () => {
     expect(idsBefore(0)).toEqual([1]);
     expect(idsBefore(20)).toEqual([1]);
     expect(idsBefore(21)).toEqual([1, 2]);
-    history.forgetBefore(20);
+    history.trimBefore(20);
     expect(idsBefore(21)).toEqual([1, 2]);
     expect(history.kraftVersion).toBe(1);
   });
@@ -70,7 +70,7 @@ describe('VoterHistory', () => {
           history.truncateTo(end);
         } else {
           start += random.below(end - start + 1);
-          history.forgetBefore(start);
+          history.trimBefore(start);
         }
         expect(history.last.ids).toEqual([records.at(-1)?.id ?? 99]);
       }

@@ -66,7 +66,7 @@ export class VoterHistory {
    * Drops the history before `startOffset`, except for the last entry before that offset. That entry becomes current
    * again if all later entries are truncated.
    */
-  forgetBefore(startOffset: number): void {
+  trimBefore(startOffset: number): void {
     this.#voters = from(this.#voters, startOffset);
     this.#versions = from(this.#versions, startOffset);
   }

@@ -63,7 +63,7 @@ export class BrokerLifecycle {
   #wantsShutDown = false;
   #isCaughtUp = false;
   #isSending = false;
-  #sendsAgain = false;
+  #shouldSendAgain = false;
   #timer: Timer | null = null;
   #waiting: { readonly isMet: () => boolean; readonly resolve: () => void }[] = [];
   readonly #offlineDirectories = new Set<string>();
@@ -87,13 +87,13 @@ export class BrokerLifecycle {
     const { clock, registrationTimeoutMs } = this.#options;
     this.#registrationDeadlineMs = clock.monotonicMs() + registrationTimeoutMs;
     void this.#register();
-    await this.#until(() => this.#brokerEpoch !== null);
+    await this.#waitUntil(() => this.#brokerEpoch !== null);
     return this.#brokerEpoch ?? -1;
   }
 
   /** Resolves once the controller confirms that this broker has read the metadata log up to its own registration. */
-  caughtUp(): Promise<void> {
-    return this.#until(() => this.#isCaughtUp);
+  waitUntilCaughtUp(): Promise<void> {
+    return this.#waitUntil(() => this.#isCaughtUp);
   }
 
   /**
@@ -103,7 +103,7 @@ export class BrokerLifecycle {
   unfence(): Promise<void> {
     this.#isReadyToUnfence = true;
     this.#heartbeatNow();
-    return this.#until(() => this.#phase === 'running');
+    return this.#waitUntil(() => this.#phase === 'running');
   }
 
   /**
@@ -115,19 +115,19 @@ export class BrokerLifecycle {
     if (this.#phase === 'stopped') return;
     if (this.#brokerEpoch === null) return this.stop();
     this.#wantsShutDown = true;
-    this.#enter('stopping');
+    this.#transitionTo('stopping');
     this.#heartbeatNow();
     let timer: Timer | null = null;
     const timeout = new Promise<void>((resolve) => {
       timer = clock.at(clock.monotonicMs() + timeoutMs, resolve);
     });
-    await Promise.race([this.#until(() => this.#phase === 'stopped'), timeout]);
+    await Promise.race([this.#waitUntil(() => this.#phase === 'stopped'), timeout]);
     (timer as Timer | null)?.cancel();
     this.stop();
   }
 
   /** Sends a heartbeat immediately to notify the controller of a failed log directory. */
-  directoryFailed(directoryId: string): void {
+  onDirectoryFailed(directoryId: string): void {
     this.#offlineDirectories.add(directoryId);
     this.#heartbeatNow();
   }
@@ -136,7 +136,7 @@ export class BrokerLifecycle {
    * Sends a heartbeat immediately to report a change in the cordoned log directories. Does nothing until the broker has
    * caught up with the metadata log.
    */
-  cordonedChanged(): void {
+  onCordonedChanged(): void {
     if (this.#isCaughtUp) this.#heartbeatNow();
   }
 
@@ -144,7 +144,7 @@ export class BrokerLifecycle {
    * Call this method after applying metadata. A fenced broker that has just replayed its own registration then sends
    * its heartbeat early, so that it is unfenced sooner.
    */
-  metadataApplied(): void {
+  onMetadataApplied(): void {
     const waits = this.#phase === 'fenced' && (!this.#isCaughtUp || this.#isReadyToUnfence);
     const epoch = this.#brokerEpoch;
     if (waits && epoch !== null && this.#options.metadataOffset() >= epoch) this.#heartbeatNow();
@@ -153,15 +153,15 @@ export class BrokerLifecycle {
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
-    this.#enter('stopped');
+    this.#transitionTo('stopped');
   }
 
-  #until(isMet: () => boolean): Promise<void> {
+  #waitUntil(isMet: () => boolean): Promise<void> {
     if (isMet()) return Promise.resolve();
     return new Promise((resolve) => this.#waiting.push({ isMet, resolve }));
   }
 
-  #enter(phase: BrokerLifecyclePhase): void {
+  #transitionTo(phase: BrokerLifecyclePhase): void {
     if (this.#phase === 'stopped') return;
     const isNew = this.#phase !== phase;
     this.#phase = phase;
@@ -199,7 +199,7 @@ export class BrokerLifecycle {
     if (response?.errorCode === ErrorCode.NONE) {
       this.#brokerEpoch = response.brokerEpoch;
       this.#isCaughtUp = false;
-      this.#enter(this.#wantsShutDown ? 'stopping' : 'fenced');
+      this.#transitionTo(this.#wantsShutDown ? 'stopping' : 'fenced');
       this.#heartbeatNow();
       return;
     }
@@ -216,14 +216,14 @@ export class BrokerLifecycle {
 
   #heartbeatNow(): void {
     if (this.#brokerEpoch === null || this.#phase === 'stopped') return;
-    if (this.#isSending) this.#sendsAgain = true;
+    if (this.#isSending) this.#shouldSendAgain = true;
     else void this.#heartbeat();
   }
 
   async #heartbeat(): Promise<void> {
     const { channel, nodeId, sessionTimeoutMs, heartbeatIntervalMs } = this.#options;
     this.#isSending = true;
-    this.#sendsAgain = false;
+    this.#shouldSendAgain = false;
     this.#timer?.cancel();
     const request = {
       brokerId: nodeId,
@@ -244,7 +244,7 @@ export class BrokerLifecycle {
     if (this.#phase === 'stopped') return;
     if (response !== null && !this.#handleHeartbeatResponse(response)) return;
     if (response?.errorCode === ErrorCode.NONE && !response.isFenced) this.#options.onUnfencedHeartbeat?.(sentMs);
-    if (this.#sendsAgain) {
+    if (this.#shouldSendAgain) {
       void this.#heartbeat();
       return;
     }
@@ -274,7 +274,7 @@ export class BrokerLifecycle {
       response.errorCode === ErrorCode.BROKER_ID_NOT_REGISTERED
     ) {
       this.#registrationDeadlineMs = clock.monotonicMs() + registrationTimeoutMs;
-      this.#enter('starting');
+      this.#transitionTo('starting');
       void this.#register();
       return false;
     }
@@ -284,7 +284,7 @@ export class BrokerLifecycle {
       this.stop();
       return false;
     }
-    if (!this.#wantsShutDown) this.#enter(response.isFenced ? 'fenced' : 'running');
+    if (!this.#wantsShutDown) this.#transitionTo(response.isFenced ? 'fenced' : 'running');
     this.#wake();
     return true;
   }

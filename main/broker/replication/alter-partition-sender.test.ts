@@ -38,7 +38,7 @@ test('splits thousands of ISR changes into sequential requests of at most 1000 e
       topicId,
       partition: toPartitionId(index),
       isProposing: () => true,
-      alterPartitionDone: () => done.push(index) > 0,
+      handleAlterPartitionResult: () => done.push(index) > 0,
     };
     const epochs = { leaderEpoch: toLeaderEpoch(0), partitionEpoch: 1 };
     sender.submit({ partition, proposal, ...epochs, inSyncReplicas: [{ brokerId: toBrokerId(2), brokerEpoch: 3 }] });

@@ -25,7 +25,7 @@ export type IsrChangeProposer = {
   /** Whether the partition is still waiting for the outcome of this proposal. */
   isProposing(proposal: IsrState): boolean;
   /** Applies the controller's response. Returns false if the proposal must be sent again. */
-  alterPartitionDone(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean;
+  handleAlterPartitionResult(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean;
 };
 
 export type AlterPartitionItem = {
@@ -174,7 +174,7 @@ export class AlterPartitionSender {
     let mustRetry = false;
     for (const item of items) {
       const outcome = outcomes.get(`${item.partition.topicId}:${item.partition.partition}`);
-      if (outcome !== undefined && item.partition.alterPartitionDone(item, outcome)) continue;
+      if (outcome !== undefined && item.partition.handleAlterPartitionResult(item, outcome)) continue;
       this.retry(item);
       mustRetry = true;
     }

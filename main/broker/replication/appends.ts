@@ -116,14 +116,14 @@ export class LeaderAppender {
       };
       return { row, endOffset: result.lastOffset + 1 };
     } catch (error) {
-      const row = this.refused(partition, error);
+      const row = this.handleAppendError(partition, error);
       if (!isExpectedError(row.errorCode)) counters.failedProduceRequests++;
       if (row.errorCode === ErrorCode.MESSAGE_TOO_LARGE) counters.bytesRejected += records.length;
       return { row, endOffset: -1 };
     }
   }
 
-  private refused(partition: Partition, error: unknown): AppendOutcome {
+  private handleAppendError(partition: Partition, error: unknown): AppendOutcome {
     if (error instanceof DiskError) {
       this.onStorageError(partition, error);
       return failedAppendOutcome(ErrorCode.KAFKA_STORAGE_ERROR);
@@ -191,7 +191,7 @@ class AppendWait {
     });
   }
 
-  partSettled(): void {
+  onPartSettled(): void {
     this.openCount--;
     if (this.openCount > 0 || this.resolve === null) return;
     if (this.deadline !== null) this.deadlines.cancel(this.deadline);
@@ -221,6 +221,6 @@ class AppendPart implements HighWatermarkWaiter {
     if (this.isSettled) return;
     this.isSettled = true;
     this.row.errorCode = errorCode;
-    this.wait.partSettled();
+    this.wait.onPartSettled();
   }
 }

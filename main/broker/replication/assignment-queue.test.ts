@@ -52,7 +52,7 @@ test("applies 1000 partition changes in order and in chunks, but an internal top
   const { world, applied, queue } = setUp();
   queue.enqueue({ removed: [], changed: [...many('orders', 1000), assignment('__consumer_offsets', 7)] });
   expect(applied.map(({ changed }) => changed.map(({ topic }) => topic))).toEqual([['__consumer_offsets']]);
-  await world.settle(queue.done());
+  await world.settle(queue.waitUntilDrained());
   const later = applied.slice(1).map(({ changed }) => changed.length);
   expect(Math.max(...later)).toBe(replicaChangesPerChunk);
   expect(applied.slice(1).flatMap(({ changed }) => changed.map(({ partition }) => Number(partition)))).toEqual(
@@ -67,7 +67,7 @@ test("applies only a partition's latest change, and applies replica removals bef
   const [gone] = many('orders', 1);
   if (gone === undefined) throw new Error('no partition');
   queue.enqueue({ removed: [gone], changed: [{ ...gone, topicId: 'id-of-its-successor' as TopicId }] });
-  await world.settle(queue.done());
+  await world.settle(queue.waitUntilDrained());
   expect(applied[0]?.removed).toEqual([gone]);
   const changed = applied.flatMap((each) => each.changed);
   expect(changed).toHaveLength(60);

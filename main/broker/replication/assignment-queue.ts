@@ -76,7 +76,7 @@ export class ReplicaAssignmentQueue {
   }
 
   /** Resolves once the queue is empty. */
-  done(): Promise<void> {
+  waitUntilDrained(): Promise<void> {
     return this.isDone ? Promise.resolve() : new Promise((resolve) => this.#whenDone.push(resolve));
   }
 

@@ -116,7 +116,7 @@ export class FetchRequestHandler {
     const woken = this.woken.splice(0);
     for (const wait of woken) {
       wait.isQueued = false;
-      if (!wait.isDone && this.isEnough(wait)) this.finish(wait);
+      if (!wait.isDone && this.canComplete(wait)) this.finish(wait);
     }
   }
 
@@ -374,7 +374,7 @@ export class FetchRequestHandler {
    * Whether a parked fetch can be completed, because it now has `minBytes` or needs an immediate response. Only the
    * partitions that changed since the last check are inspected.
    */
-  private isEnough(wait: FetchWait): boolean {
+  private canComplete(wait: FetchWait): boolean {
     if (wait.isUrgent) return true;
     const { fetch } = wait;
     const nowMs = this.clock.monotonicMs();
@@ -440,7 +440,7 @@ class FetchWait implements FetchSessionWaiter {
     this.woken = woken;
   }
 
-  entryChanged(entry: FetchSessionEntry, change: PartitionChangeKind): void {
+  onEntryChanged(entry: FetchSessionEntry, change: PartitionChangeKind): void {
     if (change === 'watermark') {
       if (this.fetch.isFollower && !this.isWaitShortened) this.shortenWait();
       return;

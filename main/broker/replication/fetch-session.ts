@@ -34,7 +34,7 @@ export type FetchRequestPartitionFields = {
 };
 
 /** A fetch parked on a session. It is notified when one of the session's partitions changes. */
-export type FetchSessionWaiter = { entryChanged(entry: FetchSessionEntry, change: PartitionChangeKind): void };
+export type FetchSessionWaiter = { onEntryChanged(entry: FetchSessionEntry, change: PartitionChangeKind): void };
 
 /** The state of one partition in a fetch session. */
 export class FetchSessionEntry implements PartitionWatcher {
@@ -100,7 +100,7 @@ export class FetchSessionEntry implements PartitionWatcher {
 
   notify(change: PartitionChangeKind): void {
     this.session.markReady(this);
-    this.session.wait?.entryChanged(this, change);
+    this.session.wait?.onEntryChanged(this, change);
   }
 }
 
@@ -166,7 +166,7 @@ export class FetchSession {
     if (partitions.size === 0) this.topics.delete(key);
     this.count--;
     this.unmarkReady(entry);
-    this.leave(entry);
+    this.detachEntry(entry);
   }
 
   watchAll(): void {
@@ -175,7 +175,7 @@ export class FetchSession {
 
   /** Stops watching this session's partitions for changes. */
   unwatchAll(): void {
-    for (const entry of this.entries()) this.leave(entry);
+    for (const entry of this.entries()) this.detachEntry(entry);
   }
 
   markReady(entry: FetchSessionEntry): void {
@@ -205,7 +205,7 @@ export class FetchSession {
     this.markReady(entry);
   }
 
-  private leave(entry: FetchSessionEntry): void {
+  private detachEntry(entry: FetchSessionEntry): void {
     entry.unwatch();
     // All partitions of a session share one `contact` object, which holds the time of the last fetch. The leaving
     // partition gets a copy, so that later fetches do not count for it. Its follower may have gone offline, so it must

@@ -13,19 +13,19 @@ import type { Encodable } from '../../wire/protocol/schema.ts';
 import type { LeaderConnections } from './contract.ts';
 
 export class NetworkLeaderConnections implements LeaderConnections {
-  private readonly polls: NodeConnections;
+  private readonly fetchConnections: NodeConnections;
   private readonly offsetLookups: NodeConnections;
   private readonly timeoutMs: number;
 
   /** `timeoutMs` is `replica.socket.timeout.ms`, which must be at least `replica.fetch.wait.max.ms`. */
   constructor(polls: NodeConnections, offsetLookups: NodeConnections, timeoutMs: number) {
-    this.polls = polls;
+    this.fetchConnections = polls;
     this.offsetLookups = offsetLookups;
     this.timeoutMs = timeoutMs;
   }
 
   fetch(leader: BrokerId, request: Encodable<FetchRequest>): Promise<FetchResponse> {
-    return this.polls.send(leader, fetchApi, request, { timeoutMs: this.timeoutMs });
+    return this.fetchConnections.send(leader, fetchApi, request, { timeoutMs: this.timeoutMs });
   }
 
   listOffsets(leader: BrokerId, request: Encodable<ListOffsetsRequest>): Promise<ListOffsetsResponse> {

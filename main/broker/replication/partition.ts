@@ -84,7 +84,7 @@ export type PartitionContext = {
    */
   readonly lagging: Set<Partition>;
   /** Called after a partition's log is truncated. */
-  readonly truncated: (partition: Partition) => void;
+  readonly onTruncated: (partition: Partition) => void;
 };
 
 export type LeaderRole = {
@@ -280,7 +280,7 @@ export class Partition {
    */
   appendAsLeader(records: Buffer, acks: number, options: Omit<AppendAsLeaderOptions, 'leaderEpoch'>): AppendResult {
     const role = this.leaderRole();
-    const inSyncMin = this.inSyncMin(role);
+    const inSyncMin = this.effectiveMinIsr(role);
     const inSync = role.inSync.inSync;
     if (acks === -1 && inSync.length < inSyncMin) {
       throw new ReplicationError(
@@ -310,7 +310,7 @@ export class Partition {
    */
   whenCommitted(wait: HighWatermarkWaiter): void {
     if (this.role.kind !== 'leader') wait.settle(ErrorCode.NOT_LEADER_OR_FOLLOWER);
-    else if (this.log.highWatermark >= wait.requiredOffset) wait.settle(this.committedCode(this.role));
+    else if (this.log.highWatermark >= wait.requiredOffset) wait.settle(this.committedAppendErrorCode(this.role));
     else this.commitWaits.add(wait);
   }
 
@@ -380,7 +380,7 @@ export class Partition {
   }
 
   /** Applies the controller's response to a proposal. Returns false if the proposal must be sent again. */
-  alterPartitionDone(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean {
+  handleAlterPartitionResult(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean {
     const role = this.role;
     // Ignore the response if newer metadata has replaced the proposed ISR change, or the partition is closed.
     if (
@@ -390,7 +390,7 @@ export class Partition {
       this.leaderEpoch !== item.leaderEpoch
     )
       return true;
-    if (outcome.errorCode !== ErrorCode.NONE) return this.alterPartitionFailed(role, outcome.errorCode);
+    if (outcome.errorCode !== ErrorCode.NONE) return this.handleAlterPartitionError(role, outcome.errorCode);
     if (outcome.leaderEpoch !== this.leaderEpoch || outcome.partitionEpoch < this.partitionEpoch) {
       this.context.isrCounters.failedUpdates++;
       return true;
@@ -418,7 +418,7 @@ export class Partition {
    * The proposal is dropped only if the controller certainly did not apply it. If the leader dropped an expansion that
    * was applied, its high watermark would not wait for the new ISR member.
    */
-  private alterPartitionFailed(role: LeaderRole, errorCode: number): boolean {
+  private handleAlterPartitionError(role: LeaderRole, errorCode: number): boolean {
     this.context.isrCounters.failedUpdates++;
     switch (errorCode) {
       case ErrorCode.OPERATION_NOT_ATTEMPTED:
@@ -489,7 +489,7 @@ export class Partition {
   }
 
   /** `min.insync.replicas`, capped at the replication factor. */
-  inSyncMin(role: LeaderRole): number {
+  effectiveMinIsr(role: LeaderRole): number {
     return Math.min(this.log.config.minInsyncReplicas, role.followers.length + 1);
   }
 
@@ -504,26 +504,26 @@ export class Partition {
       leaderLogEndOffset: this.log.logEndOffset,
       followers: role.followers,
       inSync: role.inSync,
-      inSyncMin: this.inSyncMin(role),
+      inSyncMin: this.effectiveMinIsr(role),
       nowMs: this.context.clock.monotonicMs(),
       replicaLagTimeMaxMs: this.context.config.replicaLagTimeMaxMs,
       eligibility: this,
     });
     if (next <= this.log.highWatermark) return;
     this.log.updateHighWatermark(next);
-    this.commitWaits.release(next, this.committedCode(role));
+    this.commitWaits.release(next, this.committedAppendErrorCode(role));
     for (const watcher of this.followerWatchers) watcher.notify('watermark');
-    this.highWatermarkMoved();
+    this.notifyHighWatermarkChanged();
   }
 
-  private highWatermarkMoved(): void {
+  private notifyHighWatermarkChanged(): void {
     this.context.changed.add(this);
     for (const watcher of this.consumerWatchers) watcher.notify('data');
     for (const listener of this.highWatermarkListeners) listener(this.log.highWatermark);
   }
 
-  private committedCode(role: LeaderRole): number {
-    return this.inSyncMin(role) <= maximalIsr(role.inSync).length
+  private committedAppendErrorCode(role: LeaderRole): number {
+    return this.effectiveMinIsr(role) <= maximalIsr(role.inSync).length
       ? ErrorCode.NONE
       : ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
   }
@@ -544,13 +544,13 @@ export class Partition {
    */
   deleteRecordsBefore(offset: number, settle: (errorCode: number, lowWatermark: number) => void): void {
     const role = this.leaderRole();
-    if (this.log.incrementLogStartOffset(offset)) this.logStartMoved();
+    if (this.log.incrementLogStartOffset(offset)) this.notifyLogStartOffsetChanged();
     const lowWatermark = this.lowWatermark(role);
     if (lowWatermark >= offset) settle(ErrorCode.NONE, lowWatermark);
     else this.lowWatermarkWaits.push({ offset, settle });
   }
 
-  private logStartMoved(): void {
+  private notifyLogStartOffsetChanged(): void {
     this.context.changed.add(this);
     for (const watcher of this.followerWatchers) watcher.notify('watermark');
     for (const watcher of this.consumerWatchers) watcher.notify('watermark');
@@ -575,16 +575,16 @@ export class Partition {
     }
     const before = this.log.highWatermark;
     if (leaderHighWatermark > before && this.log.updateHighWatermark(leaderHighWatermark) > before)
-      this.highWatermarkMoved();
+      this.notifyHighWatermarkChanged();
     if (leaderLogStartOffset > this.log.logStartOffset && leaderLogStartOffset <= this.log.highWatermark) {
-      if (this.log.incrementLogStartOffset(leaderLogStartOffset)) this.logStartMoved();
+      if (this.log.incrementLogStartOffset(leaderLogStartOffset)) this.notifyLogStartOffsetChanged();
     }
   }
 
   truncateTo(offset: number): void {
     const from = this.log.logEndOffset;
     if (!this.log.truncateTo(offset)) return;
-    this.context.truncated(this);
+    this.context.onTruncated(this);
     const { topic, partition, leaderEpoch } = this;
     this.context.changed.add(this);
     this.context.journal.record({
@@ -600,7 +600,7 @@ export class Partition {
   truncateFullyAndStartAt(offset: number): void {
     const from = this.log.logEndOffset;
     this.log.truncateFullyAndStartAt(offset);
-    this.context.truncated(this);
+    this.context.onTruncated(this);
     const { topic, partition, leaderEpoch } = this;
     this.context.changed.add(this);
     this.context.journal.record({ kind: 'replica.truncated', topic, partition, from, to: offset, leaderEpoch });

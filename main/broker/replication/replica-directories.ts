@@ -63,7 +63,7 @@ export class ReplicaDirectories {
    * Called after a replica is opened. If it has a future log from an interrupted move between directories, resumes the
    * move. A future log from a deleted topic of the same name is deleted instead.
    */
-  opened(partition: Partition): void {
+  onReplicaOpened(partition: Partition): void {
     const future = this.logs.futureOf(partition.topic, partition.partition);
     if (future === null) return;
     future.updateConfig(partition.log.config);
@@ -83,7 +83,7 @@ export class ReplicaDirectories {
     this.#options.assignments.assign(partition.topicId, partition.partition, actual, () => undefined);
   }
 
-  removed(topic: string, topicId: TopicId, index: PartitionId, partition: Partition | null): void {
+  onReplicaRemoved(topic: string, topicId: TopicId, index: PartitionId, partition: Partition | null): void {
     if (partition !== null) this.moves.cancel(partition);
     const indexes = this.#offline.get(topicId);
     if (indexes?.delete(index) === true && indexes.size === 0) this.#offline.delete(topicId);
@@ -99,7 +99,7 @@ export class ReplicaDirectories {
    * Returns the log directory in which the disk error occurred, if the broker can continue without that directory.
    * Returns null if the error is in the metadata log's directory or outside all online directories.
    */
-  survivableDirectory(error: DiskError): LogDirectory | null {
+  nonFatalDirectoryOf(error: DiskError): LogDirectory | null {
     const directory = this.logs.online.find(({ path }) => error.path === path || error.path.startsWith(`${path}/`));
     return directory === undefined || directory === this.logs.main ? null : directory;
   }
@@ -135,7 +135,7 @@ export class ReplicaDirectories {
     if (partition === ErrorCode.KAFKA_STORAGE_ERROR) return ErrorCode.KAFKA_STORAGE_ERROR;
     if (index === null || typeof partition === 'number') {
       // Remember the directory, in case this broker is assigned the replica later.
-      if (index !== null) this.logs.prefer(topic, index, directory);
+      if (index !== null) this.logs.setPreferredDirectory(topic, index, directory);
       const isElsewhere = partition === ErrorCode.NOT_LEADER_OR_FOLLOWER;
       return isElsewhere ? ErrorCode.REPLICA_NOT_AVAILABLE : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }

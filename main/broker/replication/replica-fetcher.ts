@@ -168,12 +168,12 @@ export class ReplicaFetcher {
     const partitions = this.followed.get(partition.topicId);
     const entry = partitions?.get(partition.partition);
     if (partitions === undefined || entry === undefined) return;
-    this.leaveReady(entry, 'fenced');
+    this.markNotReady(entry, 'fenced');
     partitions.delete(partition.partition);
     if (partitions.size === 0) this.followed.delete(partition.topicId);
   }
 
-  private leaveReady(entry: FollowedPartition, state: 'delayed' | 'searching' | 'syncing' | 'fenced'): void {
+  private markNotReady(entry: FollowedPartition, state: 'delayed' | 'searching' | 'syncing' | 'fenced'): void {
     if (entry.state === 'ready') this.readyCount--;
     entry.state = state;
     if (entry.delay !== null) this.options.deadlines.cancel(entry.delay);
@@ -183,7 +183,7 @@ export class ReplicaFetcher {
     entry.isInSession = false;
   }
 
-  private enterReady(entry: FollowedPartition): void {
+  private markReady(entry: FollowedPartition): void {
     if (entry.state !== 'ready') this.readyCount++;
     entry.state = 'ready';
     this.changed.add(entry);
@@ -196,11 +196,11 @@ export class ReplicaFetcher {
   }
 
   private pauseEntry(entry: FollowedPartition, pauseMs: number): void {
-    this.leaveReady(entry, 'delayed');
+    this.markNotReady(entry, 'delayed');
     const { clock, deadlines } = this.options;
     entry.delay = deadlines.schedule(clock.monotonicMs() + pauseMs, () => {
       entry.delay = null;
-      this.enterReady(entry);
+      this.markReady(entry);
       this.fetchIfNeeded();
     });
   }
@@ -389,19 +389,19 @@ export class ReplicaFetcher {
           else this.append(entry, row);
           return;
         case ErrorCode.OFFSET_OUT_OF_RANGE:
-          void this.searchOffset(entry);
+          void this.handleOffsetOutOfRange(entry);
           return;
         case ErrorCode.FENCED_LEADER_EPOCH:
           // The leader has a newer epoch. Stop fetching the partition until that epoch arrives in this broker's
           // metadata.
-          this.leaveReady(entry, 'fenced');
+          this.markNotReady(entry, 'fenced');
           return;
         default:
           this.delayEntry(entry);
       }
     } catch (error) {
       if (error instanceof DiskError) {
-        this.leaveReady(entry, 'fenced');
+        this.markNotReady(entry, 'fenced');
         this.options.onStorageError(partition, error);
         return;
       }
@@ -458,7 +458,7 @@ export class ReplicaFetcher {
    * blocking fsync and stall the whole broker.
    */
   private async syncTruncation(entry: FollowedPartition): Promise<void> {
-    this.leaveReady(entry, 'syncing');
+    this.markNotReady(entry, 'syncing');
     const { partition } = entry;
     const isCurrent = (): boolean => !this.isClosed && entry.state === 'syncing' && !partition.isClosed;
     try {
@@ -469,7 +469,7 @@ export class ReplicaFetcher {
       return;
     }
     if (!isCurrent()) return;
-    this.enterReady(entry);
+    this.markReady(entry);
     this.fetchIfNeeded();
   }
 
@@ -478,8 +478,8 @@ export class ReplicaFetcher {
    * to the leader's log end offset. If the leader's log starts after the local log ends (because of retention),
    * restarts the local log at the leader's log start offset.
    */
-  private async searchOffset(entry: FollowedPartition): Promise<void> {
-    this.leaveReady(entry, 'searching');
+  private async handleOffsetOutOfRange(entry: FollowedPartition): Promise<void> {
+    this.markNotReady(entry, 'searching');
     const { partition } = entry;
     const epoch = partition.leaderEpoch;
     const isCurrent = (): boolean =>
@@ -501,7 +501,7 @@ export class ReplicaFetcher {
         if (earliest <= partition.log.logEndOffset) return this.delayEntry(entry);
         partition.truncateFullyAndStartAt(earliest);
       }
-      this.enterReady(entry);
+      this.markReady(entry);
       this.options.afterEvent();
       this.fetchIfNeeded();
     } catch (error) {

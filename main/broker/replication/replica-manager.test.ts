@@ -465,7 +465,7 @@ describe('telemetry', () => {
       [0, 2],
       [1, undefined],
     ]);
-    replicas.topicConfigChanged(testTopic);
+    replicas.onTopicConfigChanged(testTopic);
     expect(minima()).toContainEqual([0, 2]);
   });
 });

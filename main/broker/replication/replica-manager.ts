@@ -1,7 +1,7 @@
 // ReplicaManager is the entry point of replication and owns all partitions hosted by this broker. It applies metadata
 // changes, serves appends and fetches, and runs one fetcher per leader broker.
 //
-// Each change is applied synchronously. Waiting fetches are completed only by `endEvent`, so every operation that can
+// Each change is applied synchronously. Waiting fetches are completed only by `completeDelayedActions`, so every operation that can
 // change a partition must call it last.
 //
 // A partition belongs to at most one fetcher, and leaves it before this broker becomes the partition's leader.
@@ -90,9 +90,9 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     replicationBytesOut: 0,
   };
   readonly isrCounters: IsrCounters = { expands: 0, shrinks: 0, failedUpdates: 0 };
-  /** The counters of the hosted topics. `formerTopics` sums the counters of topics that are no longer hosted. */
+  /** The counters of the hosted topics. `removedTopicCounters` sums the counters of topics that are no longer hosted. */
   readonly topicCounters = new Map<string, TopicCounters>();
-  private readonly formerTopics = newTopicCounters();
+  private readonly removedTopicCounters = newTopicCounters();
   readonly metadata: ClusterMetadata;
   readonly nodeId: BrokerId;
   private readonly options: ReplicaManagerOptions;
@@ -125,7 +125,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       brokerEpoch,
       afterResponse: () => {
         this.checkInSync();
-        this.endEvent();
+        this.completeDelayedActions();
       },
     });
     this.reports = new ReplicaChangeTracker();
@@ -139,7 +139,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       alterPartitions: this.alterPartitions,
       changed: this.reports,
       lagging: new Set(),
-      truncated: (partition) => this.directories.moves.truncated(partition),
+      onTruncated: (partition) => this.directories.moves.onTruncated(partition),
     };
     this.directories = new ReplicaDirectories({
       clock,
@@ -150,9 +150,9 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       partitions: () => this.partitions(),
       takeOffline: (partition) => this.takeOffline(partition),
       onDirectoryFailed: options.onDirectoryFailed ?? (() => undefined),
-      onDiskError: (error) => this.diskFailed(error, null),
+      onDiskError: (error) => this.handleDiskError(error, null),
     });
-    const onStorageError = (partition: Partition, error: DiskError): void => this.diskFailed(error, partition);
+    const onStorageError = (partition: Partition, error: DiskError): void => this.handleDiskError(error, partition);
     this.appends = new LeaderAppender({
       clock,
       deadlines: this.deadlines,
@@ -188,15 +188,15 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     for (const each of changes.removed) {
       // If the log directory fails during the removal, the log stays on disk. It is deleted as a stray log once the
       // directory is back online.
-      this.guarded(each, () => this.removePartition(each.topic, each.topicId, each.partition));
+      this.catchDiskErrors(each, () => this.removePartition(each.topic, each.topicId, each.partition));
     }
     const following: LocalReplicaAssignment[] = [];
     for (const assignment of changes.changed) {
-      if (assignment.leader === this.nodeId) this.guarded(assignment, () => this.lead(assignment));
+      if (assignment.leader === this.nodeId) this.catchDiskErrors(assignment, () => this.makeLeader(assignment));
       else following.push(assignment);
     }
     const touched = new Set<ReplicaFetcher>();
-    for (const assignment of following) this.guarded(assignment, () => this.follow(assignment, touched));
+    for (const assignment of following) this.catchDiskErrors(assignment, () => this.makeFollower(assignment, touched));
     for (const fetcher of touched) fetcher.fetchIfNeeded();
     for (const { topicId, partition: index, directoryId } of changes.changed) {
       const partition = this.hosted.get(topicId)?.get(index);
@@ -206,18 +206,18 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     // The ISR check inspects every lagging partition, so run it only once, at the end of a metadata update that is
     // applied in several calls.
     if (!hasMore) this.checkInSync();
-    this.endEvent();
+    this.completeDelayedActions();
   }
 
   /** Rechecks the ISRs after a broker registration changed, because followers may have become eligible. */
-  brokersChanged(): void {
+  onBrokersChanged(): void {
     if (this.isClosed) return;
     this.checkInSync();
-    this.endEvent();
+    this.completeDelayedActions();
   }
 
   /** Applies a topic's changed configuration to its logs. */
-  topicConfigChanged(topic: string): void {
+  onTopicConfigChanged(topic: string): void {
     const topicId = this.topicIds.get(topic);
     const partitions = topicId === undefined ? undefined : this.hosted.get(topicId);
     if (partitions === undefined) return;
@@ -229,10 +229,10 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       partition.raiseHighWatermark();
       this.reports.add(partition);
     }
-    this.endEvent();
+    this.completeDelayedActions();
   }
 
-  private lead(assignment: LocalReplicaAssignment): void {
+  private makeLeader(assignment: LocalReplicaAssignment): void {
     const partition = this.open(assignment);
     if (partition === null) return;
     const wasFollowing = partition.role.kind === 'follower' ? partition.role.leader : -1;
@@ -241,7 +241,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     this.armInSyncCheck(this.options.config.replicaLagTimeMaxMs / 2);
   }
 
-  private follow(assignment: LocalReplicaAssignment, touched: Set<ReplicaFetcher>): void {
+  private makeFollower(assignment: LocalReplicaAssignment, touched: Set<ReplicaFetcher>): void {
     const partition = this.open(assignment);
     if (partition === null) return;
     const before = partition.role.kind === 'follower' ? partition.role.leader : -1;
@@ -270,8 +270,8 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
         brokerEpoch,
         throttle: this.options.throttles?.follower ?? null,
         onBytes: (count) => (this.counters.replicationBytesIn += count),
-        onStorageError: (partition, error) => this.diskFailed(error, partition),
-        afterEvent: () => this.endEvent(),
+        onStorageError: (partition, error) => this.handleDiskError(error, partition),
+        afterEvent: () => this.completeDelayedActions(),
       });
       this.fetchers.set(leader, fetcher);
     }
@@ -292,7 +292,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
       this.directories.noteOffline(topicId, index);
-      this.diskFailed(error, { topic, partition: index });
+      this.handleDiskError(error, { topic, partition: index });
       return null;
     }
     if (log === null) return null;
@@ -303,7 +303,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     if (partitions === undefined) this.hosted.set(topicId, (partitions = new Map()));
     partitions.set(index, partition);
     this.topicIds.set(topic, topicId);
-    this.directories.opened(partition);
+    this.directories.onReplicaOpened(partition);
     return partition;
   }
 
@@ -312,11 +312,11 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     const { topic, topicId, partition: index, role } = partition;
     if (role.kind === 'follower' && role.leader !== -1) this.fetchers.get(role.leader)?.remove(partition);
     partition.close(ErrorCode.KAFKA_STORAGE_ERROR);
-    this.unhost(topic, topicId, index);
-    this.reports.removed(partition.name);
+    this.removeFromHosted(topic, topicId, index);
+    this.reports.markRemoved(partition.name);
   }
 
-  private unhost(topic: string, topicId: TopicId, index: PartitionId): void {
+  private removeFromHosted(topic: string, topicId: TopicId, index: PartitionId): void {
     const partitions = this.hosted.get(topicId);
     partitions?.delete(index);
     if (partitions?.size !== 0) return;
@@ -328,39 +328,42 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
 
   private removePartition(topic: string, topicId: TopicId, index: PartitionId): void {
     const partition = this.hosted.get(topicId)?.get(index);
-    if (partition === undefined) return this.directories.removed(topic, topicId, index, null);
+    if (partition === undefined) return this.directories.onReplicaRemoved(topic, topicId, index, null);
     if (partition.role.kind === 'follower' && partition.role.leader !== -1) {
       this.fetchers.get(partition.role.leader)?.remove(partition);
     }
-    this.unhost(topic, topicId, index);
+    this.removeFromHosted(topic, topicId, index);
     const isTopicGone = this.metadata.topicName(topicId) === null;
     partition.close(isTopicGone ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.NOT_LEADER_OR_FOLLOWER);
-    this.reports.removed(partition.name);
-    this.directories.removed(topic, topicId, index, partition);
+    this.reports.markRemoved(partition.name);
+    this.directories.onReplicaRemoved(topic, topicId, index, partition);
   }
 
   /**
-   * Runs `action` for one partition. A disk error is passed to `diskFailed` instead of being thrown, so that the
+   * Runs `action` for one partition. A disk error is passed to `handleDiskError` instead of being thrown, so that the
    * changes to other partitions still run.
    */
-  private guarded(where: { readonly topic: string; readonly partition: PartitionId }, action: () => void): void {
+  private catchDiskErrors(
+    where: { readonly topic: string; readonly partition: PartitionId },
+    action: () => void,
+  ): void {
     try {
       action();
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
-      this.diskFailed(error, where);
+      this.handleDiskError(error, where);
     }
   }
 
   private forgetCounters(topic: string): void {
     const counters = this.topicCounters.get(topic);
-    if (counters !== undefined) addTopicCounters(this.formerTopics, counters);
+    if (counters !== undefined) addTopicCounters(this.removedTopicCounters, counters);
     this.topicCounters.delete(topic);
   }
 
   /** The sum of the traffic counters of all topics, including topics that this broker no longer hosts. */
   allTopicCounters(): TopicCounters {
-    const sum = { ...this.formerTopics };
+    const sum = { ...this.removedTopicCounters };
     for (const counters of this.topicCounters.values()) addTopicCounters(sum, counters);
     return sum;
   }
@@ -400,7 +403,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     appendOptions: AppendOptions,
   ): AppendOutcome[] | Promise<AppendOutcome[]> {
     const outcomes = this.appends.append(targets, appendOptions);
-    this.endEvent();
+    this.completeDelayedActions();
     return outcomes;
   }
 
@@ -411,7 +414,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     checkAccess: FetchParameters['checkAccess'] = null,
   ): Encodable<FetchResponse> | Promise<Encodable<FetchResponse>> {
     const response = this.fetches.handle(request, version, checkAccess);
-    this.endEvent();
+    this.completeDelayedActions();
     return response;
   }
 
@@ -446,7 +449,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       else if (error instanceof LogError) settleOnce(error.errorCode, -1);
       else throw error;
     }
-    this.endEvent();
+    this.completeDelayedActions();
   }
 
   /** Moves a replica to another log directory of this broker; see `ReplicaDirectories.alter`. */
@@ -455,7 +458,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       return this.directories.alter(topic, index, path, this.findByName(topic, index ?? -1));
     } catch (error) {
       if (!(error instanceof DiskError) || index === null) throw error;
-      this.diskFailed(error, { topic, partition: index });
+      this.handleDiskError(error, { topic, partition: index });
       return ErrorCode.KAFKA_STORAGE_ERROR;
     }
   }
@@ -467,7 +470,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     leaderEpoch: LeaderEpoch,
     appendOptions: TransactionalAppendOptions = {},
   ): CoordinatorAppendResult {
-    const hosted = this.led(topic, partition);
+    const hosted = this.requireLeaderPartition(topic, partition);
     if (hosted.leaderEpoch !== leaderEpoch) {
       throw new ReplicationError(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,
@@ -490,7 +493,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       };
       hosted.whenCommitted({ requiredOffset: lastOffset + 1, isSettled: false, settle });
     });
-    this.endEvent();
+    this.completeDelayedActions();
     return { firstOffset, lastOffset, committed };
   }
 
@@ -505,13 +508,13 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     } catch (error) {
       if (error instanceof LogError) throw new ReplicationError(error.errorCode, error.message);
       if (!(error instanceof DiskError)) throw error;
-      this.diskFailed(error, partition);
+      this.handleDiskError(error, partition);
       throw new ReplicationError(ErrorCode.KAFKA_STORAGE_ERROR, error.message);
     }
   }
 
   read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorReadResult {
-    const { log } = this.led(topic, partition);
+    const { log } = this.requireLeaderPartition(topic, partition);
     const { logStartOffset, logEndOffset, highWatermark } = log;
     if (fromOffset >= logEndOffset) return { records: [], logStartOffset, logEndOffset, highWatermark };
     try {
@@ -525,10 +528,10 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
   }
 
   onHighWatermark(topic: string, partition: PartitionId, listener: (highWatermark: Offset) => void): () => void {
-    return this.led(topic, partition).onHighWatermark(listener);
+    return this.requireLeaderPartition(topic, partition).onHighWatermark(listener);
   }
 
-  private led(topic: string, index: PartitionId): Partition {
+  private requireLeaderPartition(topic: string, index: PartitionId): Partition {
     const found = this.findByName(topic, index);
     if (typeof found === 'number')
       throw new ReplicationError(found, `${partitionName(topic, index)} is not hosted by this broker`);
@@ -548,7 +551,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     this.inSyncTimer = clock.at(dueMs, () => {
       this.inSyncTimer = null;
       this.checkInSync();
-      this.endEvent();
+      this.completeDelayedActions();
     });
   }
 
@@ -567,25 +570,25 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
    * Completes the waiting fetches that now have data, and schedules the ISR check. Must be called at the end of every
    * operation that can change a partition.
    */
-  private endEvent(): void {
+  private completeDelayedActions(): void {
     this.fetches.wakeAll();
     if (this.inSyncTimer === null) this.armInSyncCheck(this.options.config.replicaLagTimeMaxMs / 2);
   }
 
   /** Handles a disk error from background work: a flush, a checkpoint or maintenance. */
-  directoryFailed(error: DiskError): void {
-    this.diskFailed(error, null);
+  handleDirectoryFailure(error: DiskError): void {
+    this.handleDiskError(error, null);
   }
 
   /**
    * Takes the failed log directory offline, or reports a fatal error if the broker cannot run without it. The directory
    * goes offline in the next event-loop iteration, because the caller may still be iterating over its partitions.
    */
-  private diskFailed(
+  private handleDiskError(
     error: DiskError,
     where: { readonly topic: string; readonly partition: PartitionId } | null,
   ): void {
-    const directory = this.directories.survivableDirectory(error);
+    const directory = this.directories.nonFatalDirectoryOf(error);
     if (directory === null) {
       return this.options.onStorageError(where?.topic ?? metadataTopicName, where?.partition ?? 0, error);
     }
@@ -593,7 +596,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
       if (this.isClosed) return;
       this.directories.fail(directory, error);
       for (const fetcher of this.fetchers.values()) fetcher.fetchIfNeeded();
-      this.endEvent();
+      this.completeDelayedActions();
     });
   }
 

@@ -63,7 +63,7 @@ export class ReplicaLogMover {
   begin(partition: Partition, future: PartitionLog): void {
     const move: Move = { partition, future, state: 'copying', isAligned: false, timer: null };
     this.#moves.set(partition, move);
-    this.#soon(move);
+    this.#scheduleStep(move);
   }
 
   /** Stops a move. The caller decides whether to delete the future log. */
@@ -86,7 +86,7 @@ export class ReplicaLogMover {
    * Called when a replica's log is truncated. If the replica is being moved, its future log is truncated to match
    * before the next chunk is copied.
    */
-  truncated(partition: Partition): void {
+  onTruncated(partition: Partition): void {
     const move = this.#moves.get(partition);
     if (move !== undefined) move.isAligned = false;
   }
@@ -96,7 +96,7 @@ export class ReplicaLogMover {
     this.#moves.clear();
   }
 
-  #soon(move: Move, delayMs = 0): void {
+  #scheduleStep(move: Move, delayMs = 0): void {
     const { clock } = this.#options;
     move.timer?.cancel();
     const run = (): void => {
@@ -109,7 +109,7 @@ export class ReplicaLogMover {
   #run(move: Move): void {
     if (this.#moves.get(move.partition) !== move) return;
     const waitMs = this.#options.throttle?.waitMs() ?? 0;
-    if (waitMs > 0) return this.#soon(move, waitMs);
+    if (waitMs > 0) return this.#scheduleStep(move, waitMs);
     try {
       this.#step(move);
     } catch (error) {
@@ -124,7 +124,7 @@ export class ReplicaLogMover {
     if (!move.isAligned) align(future, log);
     move.isAligned = true;
     this.#copy(future, log);
-    if (future.logEndOffset < log.logEndOffset) return this.#soon(move);
+    if (future.logEndOffset < log.logEndOffset) return this.#scheduleStep(move);
     if (move.state === 'accepted') return this.#finish(move);
     if (move.state === 'assigning') return;
     move.state = 'assigning';
@@ -132,7 +132,7 @@ export class ReplicaLogMover {
     this.#options.assignments.assign(partition.topicId, partition.partition, directory.meta.directoryId, () => {
       if (move.state !== 'assigning') return;
       move.state = 'accepted';
-      this.#soon(move);
+      this.#scheduleStep(move);
     });
   }
 

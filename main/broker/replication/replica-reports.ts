@@ -29,7 +29,7 @@ export class ReplicaChangeTracker {
     this.changed.delete(partition);
   }
 
-  removed(name: string): void {
+  markRemoved(name: string): void {
     this.removedNames.add(name);
   }
 
@@ -61,6 +61,6 @@ function reportOf(replica: Partition): ReplicaReport {
     highWatermark: log.highWatermark,
     sizeBytes: log.sizeBytes,
     inSyncReplicas: role.kind === 'leader' ? role.inSync.inSync : null,
-    ...(role.kind === 'leader' ? { inSyncMin: replica.inSyncMin(role) } : {}),
+    ...(role.kind === 'leader' ? { inSyncMin: replica.effectiveMinIsr(role) } : {}),
   };
 }

@@ -38,9 +38,9 @@ export class BrokerLoggers extends LoggerRegistry {
   }
 
   /** Logs an event, such as an election or ISR change, at DEBUG. The event's kind selects the logger. */
-  note(entry: JournalEntry): void {
+  logEvent(entry: JournalEntry): void {
     const logger = this.of(componentOf(entry.kind));
-    if (!logger.isOn('DEBUG')) return;
+    if (!logger.isEnabled('DEBUG')) return;
     const { kind, ...facts } = entry;
     logger.log('DEBUG', `${kind} ${JSON.stringify(facts)}`);
   }

@@ -18,7 +18,7 @@ async function start(): Promise<SimulatedCluster> {
 
 async function levels(cluster: SimulatedCluster): Promise<Record<string, string | null>> {
   const resources = [{ resourceType: loggerResource, resourceName: '1', configurationKeys: null }];
-  const { results } = await cluster.ask(1, describeConfigsApi, { resources });
+  const { results } = await cluster.sendWithRetry(1, describeConfigsApi, { resources });
   expect(results[0]?.errorCode).toBe(ErrorCode.NONE);
   return Object.fromEntries((results[0]?.configs ?? []).map(({ name, value }) => [name, value]));
 }

@@ -11,10 +11,12 @@ export function wrapRoutesWithRequestLog(routes: readonly Route[], logger: Logge
     return {
       ...route,
       handler: (context, request) => {
-        if (!logger.isOn('DEBUG')) return handler(context, request);
+        if (!logger.isEnabled('DEBUG')) return handler(context, request);
         // Copy the request for logging before calling the handler, because the Produce handler modifies record batches
         // in place.
-        const loggedBody = logger.isOn('TRACE') ? { request: toLoggableValue(request, secretFields[api.name]) } : {};
+        const loggedBody = logger.isEnabled('TRACE')
+          ? { request: toLoggableValue(request, secretFields[api.name]) }
+          : {};
         const result = handler(context, request);
         const completed = <Result>(response: Result): Result => {
           logger.log('DEBUG', `Completed request:${lineOf(api.name, context, clock.monotonicMs(), loggedBody)}`);

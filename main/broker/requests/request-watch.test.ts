@@ -181,7 +181,7 @@ test('still counts unsupported requests after the limit on detailed error report
   watch.watch(5000, false);
   const source = { connectionId: 'one', clientAddress: '127.0.0.1', principal: 'User:ANONYMOUS', clientSoftware: null };
   const frame = encodeRawRequestFrame(ApiKey.Metadata, 99, 7).subarray(4);
-  for (let count = 0; count < 21; count++) watch.refused(frame, source);
+  for (let count = 0; count < 21; count++) watch.onRequestRefused(frame, source);
   await until(() => requests.length === 20);
   expect(connections.get('one')).toMatchObject({ requests: 21, errors: 21, unreported: 1 });
 });

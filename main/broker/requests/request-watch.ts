@@ -84,7 +84,7 @@ export class RequestMonitor implements RequestTap {
         if (each.clientId === null) continue;
         const { connectionId, clientId, clientSoftware, clientAddress, principal } = each;
         const { listenerName } = server.router;
-        this.#watched({ connectionId, clientId, clientSoftware, clientAddress, principal, listenerName });
+        this.#trackConnection({ connectionId, clientId, clientSoftware, clientAddress, principal, listenerName });
       }
     }
     this.#schedule();
@@ -101,7 +101,7 @@ export class RequestMonitor implements RequestTap {
 
   begin(request: DecodedRequest): RequestProgressCallbacks | null {
     const { context } = request;
-    const watched = this.#connections.get(context.connectionId) ?? this.#watched(context);
+    const watched = this.#connections.get(context.connectionId) ?? this.#trackConnection(context);
     const { report } = watched;
     if (report.isBroker && !this.#withBrokers) return null;
     report.requests++;
@@ -121,11 +121,11 @@ export class RequestMonitor implements RequestTap {
     return trace;
   }
 
-  refused(frame: Buffer, source: RequestSource): void {
+  onRequestRefused(frame: Buffer, source: RequestSource): void {
     if (frame.length < headerBytesMin) return;
     const { connectionId, clientAddress, principal, clientSoftware } = source;
     const client = { connectionId, clientAddress, principal, clientSoftware, clientId: null, listenerName: '' };
-    const watched = this.#connections.get(connectionId) ?? this.#watched(client);
+    const watched = this.#connections.get(connectionId) ?? this.#trackConnection(client);
     watched.report.requests++;
     watched.report.errors++;
     watched.isChanged = true;
@@ -148,12 +148,12 @@ export class RequestMonitor implements RequestTap {
     });
   }
 
-  closed(connectionId: string): void {
+  onConnectionClosed(connectionId: string): void {
     const watched = this.#connections.get(connectionId);
     if (watched === undefined) return;
     watched.report.isOpen = false;
     watched.isChanged = true;
-    for (const trace of this.#inProgress) if (trace.watched === watched) trace.lost();
+    for (const trace of this.#inProgress) if (trace.watched === watched) trace.reportLost();
   }
 
   get nowMs(): number {
@@ -163,7 +163,7 @@ export class RequestMonitor implements RequestTap {
   captureRequest({ context, body, route }: DecodedRequest): CapturedBytes | null {
     if (this.#capturedChars >= capturedCharsMax || apisWithSensitiveRequests.has(route.api.key)) return null;
     const { records } = route.api.key === ApiKey.Produce ? collectErrorCodesAndRecordSets(body as object) : nothing;
-    return this.#counted(captureFrame(context.requestFrame, records));
+    return this.#countCaptured(captureFrame(context.requestFrame, records));
   }
 
   captureResponse(
@@ -174,10 +174,10 @@ export class RequestMonitor implements RequestTap {
     const { key } = route.api;
     if (this.#capturedChars >= capturedCharsMax || apisWithSensitiveResponses.has(key)) return null;
     if (key !== ApiKey.Fetch || context.listener === 'client')
-      return this.#counted(captureResponse(encodedResponse, records));
+      return this.#countCaptured(captureResponse(encodedResponse, records));
     const frame = Buffer.concat(encodedResponse.chunks, encodedResponse.size).subarray(lengthPrefixBytes);
     const kept = captureFetchResponse(frame, context.apiVersion);
-    return kept && this.#counted(kept);
+    return kept && this.#countCaptured(kept);
   }
 
   /**
@@ -188,19 +188,19 @@ export class RequestMonitor implements RequestTap {
     return this.#errorsDescribed++ < errorReportsMax;
   }
 
-  ended(trace: Trace, report: RequestReport | null): void {
+  onRequestEnded(trace: Trace, report: RequestReport | null): void {
     // Ignore requests that finish after the watch has stopped.
     if (this.#timer === null) return;
     this.#inProgress.delete(trace);
     if (report !== null) this.#reports.push(report);
   }
 
-  #counted(bytes: CapturedBytes): CapturedBytes {
+  #countCaptured(bytes: CapturedBytes): CapturedBytes {
     this.#capturedChars += bytes.bytes.length;
     return bytes;
   }
 
-  #watched(
+  #trackConnection(
     client: Pick<DecodedRequest['context'], 'connectionId' | 'clientAddress' | 'principal' | 'clientSoftware'> & {
       readonly clientId: string | null;
       readonly listenerName: string;
@@ -268,37 +268,37 @@ class Trace implements RequestProgressCallbacks {
   isDescribed = false;
   request: CapturedBytes | null = null;
   readonly #watch: RequestMonitor;
-  readonly #opened: DecodedRequest;
+  readonly #decodedRequest: DecodedRequest;
   readonly #number: number;
   #isReported = false;
-  #waitsMs: number | null = null;
-  #decidedMs = 0;
-  #found = nothing;
+  #delayedAtMs: number | null = null;
+  #responseReadyAtMs = 0;
+  #responseContents = nothing;
   #throttleMs = 0;
 
   constructor(watch: RequestMonitor, watched: Watched, opened: DecodedRequest, number: number, startedMs: number) {
     this.#watch = watch;
     this.watched = watched;
-    this.#opened = opened;
+    this.#decodedRequest = opened;
     this.#number = number;
     this.startedMs = startedMs;
   }
 
-  waits(): void {
-    this.#waitsMs = this.#watch.nowMs;
+  onResponseDelayed(): void {
+    this.#delayedAtMs = this.#watch.nowMs;
   }
 
-  decided(response: unknown): void {
-    this.#decidedMs = this.#watch.nowMs;
+  onResponseReady(response: unknown): void {
+    this.#responseReadyAtMs = this.#watch.nowMs;
     if (typeof response !== 'object' || response === null) return;
-    this.#found = collectErrorCodesAndRecordSets(response);
+    this.#responseContents = collectErrorCodesAndRecordSets(response);
     const { throttleTimeMs } = response as { readonly throttleTimeMs?: number };
     this.#throttleMs = throttleTimeMs ?? 0;
   }
 
-  sent(encodedResponse: EncodedChunks | null): void {
+  onResponseQueued(encodedResponse: EncodedChunks | null): void {
     const { report } = this.watched;
-    const { errors, records } = this.#found;
+    const { errors, records } = this.#responseContents;
     const bytes = encodedResponse?.size ?? 0;
     report.bytesOut += bytes;
     report.throttledMs += this.#throttleMs;
@@ -307,28 +307,29 @@ class Trace implements RequestProgressCallbacks {
       report.errors++;
       if (!this.isDescribed && this.#watch.reserveErrorSlot()) {
         this.isDescribed = true;
-        this.request = this.#watch.captureRequest(this.#opened);
+        this.request = this.#watch.captureRequest(this.#decodedRequest);
         report.unreported--;
       }
     }
     if (!this.isDescribed) return;
     const outcome = {
-      ...this.#durations(this.#decidedMs),
+      ...this.#durations(this.#responseReadyAtMs),
       kind: encodedResponse === null ? ('none' as const) : ('answered' as const),
-      heldMs: this.#watch.nowMs - this.#decidedMs,
+      heldMs: this.#watch.nowMs - this.#responseReadyAtMs,
       bytes,
       errors,
       throttleMs: this.#throttleMs,
-      answer: encodedResponse === null ? null : this.#watch.captureResponse(this.#opened, encodedResponse, records),
+      answer:
+        encodedResponse === null ? null : this.#watch.captureResponse(this.#decodedRequest, encodedResponse, records),
     };
-    this.#watch.ended(this, this.#report(outcome));
+    this.#watch.onRequestEnded(this, this.#report(outcome));
   }
 
   /** Reports the request as lost, because its connection closed before the response was sent. */
-  lost(): void {
+  reportLost(): void {
     const durations = this.#durations(this.#watch.nowMs);
     const rest = { heldMs: 0, bytes: 0, errors: [], throttleMs: 0, answer: null };
-    this.#watch.ended(this, this.#report({ kind: 'lost', ...durations, ...rest }));
+    this.#watch.onRequestEnded(this, this.#report({ kind: 'lost', ...durations, ...rest }));
   }
 
   /** Returns a report for a request that has no response yet. Returns null if the request has already been reported. */
@@ -337,12 +338,12 @@ class Trace implements RequestProgressCallbacks {
   }
 
   #durations(untilMs: number): { handledMs: number; waitedMs: number } {
-    const handledUntilMs = this.#waitsMs ?? untilMs;
+    const handledUntilMs = this.#delayedAtMs ?? untilMs;
     return { handledMs: handledUntilMs - this.startedMs, waitedMs: untilMs - handledUntilMs };
   }
 
   #report(outcome: RequestReport['outcome']): RequestReport {
-    const { context } = this.#opened;
+    const { context } = this.#decodedRequest;
     const request = this.#isReported ? null : this.request;
     this.#isReported = true;
     return {

@@ -273,10 +273,10 @@ describe('loading state and log retention', () => {
   it('never delivers records below the log start offset', () => {
     acquire('a', { count: 2 });
     settle('a', 0, 19, 'release');
-    records.startAt(15);
+    records.updateLogStartOffset(15);
     expect(records.startOffset).toBe(15);
     expect(records.nextFetchOffset).toBe(15);
-    records.startAt(40);
+    records.updateLogStartOffset(40);
     expect(records.nextOffset).toBe(40);
   });
 });

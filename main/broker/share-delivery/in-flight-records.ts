@@ -177,7 +177,7 @@ export class InFlightRecords {
     }
     if (room <= 0) return [];
     // Archive offsets that compaction has removed from the log, since they cannot be delivered.
-    this.#archiveFree(fetchOffset, firstRead - 1);
+    this.#archiveAvailable(fetchOffset, firstRead - 1);
     const acquiredRanges: DeliveredOffsetRange[] = [];
     const isThrottled = this.#acquireInFlight(wanted, limits, { first: firstRead, last, room }, acquiredRanges);
     const taken = countOf(acquiredRanges);
@@ -267,7 +267,7 @@ export class InFlightRecords {
     );
   }
 
-  #archiveFree(first: number, last: number): void {
+  #archiveAvailable(first: number, last: number): void {
     this.#map(first, last, (part) =>
       isAcquirable(part) ? { ...part, ...fresh('archived', part.deliveryCount) } : part,
     );
@@ -374,7 +374,7 @@ export class InFlightRecords {
   }
 
   /** Drops the in-flight records below the new log start offset, because they can no longer be delivered. */
-  startAt(logStartOffset: number): void {
+  updateLogStartOffset(logStartOffset: number): void {
     if (logStartOffset <= this.startOffset) return;
     this.#dropBefore(logStartOffset);
     this.nextOffset = Math.max(this.nextOffset, logStartOffset);

@@ -118,7 +118,7 @@ export class SharePartitionManager {
     const rows = await this.#reads.read({ ...read, partitions, maxWaitMs, isReadCommitted });
     for (const { partition, errorCode } of rows) if (errorCode !== ErrorCode.NONE) this.#evict(partition);
     const delivered = rows.filter(({ acquired }) => acquired.length > 0).map(({ partition }) => partition);
-    this.sessions.delivered(groupId, read.memberId, delivered);
+    this.sessions.rotateDeliveredPartitions(groupId, read.memberId, delivered);
     return { rows, unreadable };
   }
 

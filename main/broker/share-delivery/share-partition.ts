@@ -228,8 +228,8 @@ export class SharePartition {
   }
 
   /** Drops the in-flight records below the log start offset. */
-  startAt(logStartOffset: number): void {
-    this.#records.startAt(logStartOffset);
+  updateLogStartOffset(logStartOffset: number): void {
+    this.#records.updateLogStartOffset(logStartOffset);
   }
 
   // ── acquisition locks ──

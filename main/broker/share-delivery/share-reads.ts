@@ -169,7 +169,7 @@ export class ShareFetchReader {
     if (typeof led === 'number') return { partition, errorCode: led, errorMessage: null };
     const limit: ReadUpperBound = isReadCommitted ? 'last-stable' : 'high-watermark';
     // Drop any in-flight records that retention or DeleteRecords has removed from the log.
-    partition.startAt(led.log.logStartOffset);
+    partition.updateLogStartOffset(led.log.logStartOffset);
     const offset = Math.max(partition.nextFetchOffset, led.log.logStartOffset);
     try {
       return { partition, offset, result: led.log.read(offset, bytesMax, limit, true) };

@@ -116,7 +116,7 @@ export class ShareSessionCache {
    * Moves the partitions that just delivered records to the end of the session's fetch order, so that a busy partition
    * does not starve the others.
    */
-  delivered(groupId: string, memberId: string, partitions: readonly ShareSessionPartition[]): void {
+  rotateDeliveredPartitions(groupId: string, memberId: string, partitions: readonly ShareSessionPartition[]): void {
     const session = this.#sessions.get(keyOf(groupId, memberId));
     if (session === undefined) return;
     for (const each of partitions) {

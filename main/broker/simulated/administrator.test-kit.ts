@@ -16,7 +16,7 @@ export type ExpectedTopicState = { readonly exists: boolean; readonly partitions
 
 export class TopicAdminWorkload {
   readonly expected = new Map<string, ExpectedTopicState>();
-  readonly wrong: string[] = [];
+  readonly unexpectedErrors: string[] = [];
   requestCount = 0;
   unknownCount = 0;
   readonly #send: RoundRobinRequestSender;
@@ -29,14 +29,14 @@ export class TopicAdminWorkload {
 
   /**
    * Creates topics, adds a partition to each, and deletes every second topic. A topic is abandoned after its first
-   * failed request. All requests are valid, so any error other than a timeout is recorded in `wrong`.
+   * failed request. All requests are valid, so any error other than a timeout is recorded in `unexpectedErrors`.
    */
-  async work(topicCount: number): Promise<void> {
+  async run(topicCount: number): Promise<void> {
     for (let index = 0; index < topicCount; index++) {
       const name = `${this.#name}-${index}`;
       const topics = [{ name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
       if (!(await this.#tryOperation(name, { exists: true, partitions: 1 }, () => this.#create(topics)))) continue;
-      if (!(await this.#tryOperation(name, { exists: true, partitions: 2 }, () => this.#grow(name)))) continue;
+      if (!(await this.#tryOperation(name, { exists: true, partitions: 2 }, () => this.#addPartition(name)))) continue;
       if (index % 2 === 0) await this.#tryOperation(name, { exists: false, partitions: 0 }, () => this.#delete(name));
     }
   }
@@ -53,7 +53,7 @@ export class TopicAdminWorkload {
     this.requestCount++;
     const code = await send();
     if (code === ErrorCode.REQUEST_TIMED_OUT) this.unknownCount++;
-    else if (code !== ErrorCode.NONE) this.wrong.push(`${name}: ${errorName(code ?? -1)}`);
+    else if (code !== ErrorCode.NONE) this.unexpectedErrors.push(`${name}: ${errorName(code ?? -1)}`);
     this.expected.set(name, code === ErrorCode.NONE ? after : 'unknown');
     return code === ErrorCode.NONE;
   }
@@ -62,7 +62,7 @@ export class TopicAdminWorkload {
     return (await this.#send(this.requestCount, createTopicsApi, { topics, timeoutMs })).topics[0]?.errorCode;
   }
 
-  async #grow(name: string) {
+  async #addPartition(name: string) {
     const request = { topics: [{ name, count: 2, assignments: null }], timeoutMs, validateOnly: false };
     return (await this.#send(this.requestCount, createPartitionsApi, request)).results[0]?.errorCode;
   }

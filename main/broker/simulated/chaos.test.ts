@@ -61,7 +61,7 @@ it.each([1, 2, 3])(
     const { world } = cluster;
     await cluster.startAll();
     const topic = { numPartitions: partitionCount, replicationFactor: 3, assignments: [], configs: [] };
-    await cluster.ask(1, createTopicsApi, { topics: [{ ...topic, name: 'orders' }], timeoutMs: 5000 });
+    await cluster.sendWithRetry(1, createTopicsApi, { topics: [{ ...topic, name: 'orders' }], timeoutMs: 5000 });
     const writer = cluster.writer('orders', partitionCount);
     writer.start();
     for (let round = 0; round < rounds; round++) {
@@ -70,7 +70,7 @@ it.each([1, 2, 3])(
       for (const id of cluster.ids) {
         const isFullyReplicated = (each: { isrNodes: readonly number[]; leaderId: number }) =>
           each.isrNodes.length === 3 && each.leaderId > 0;
-        await cluster.until(
+        await cluster.waitForPartitions(
           id,
           'orders',
           (all) => all.length === partitionCount && all.every(isFullyReplicated),
@@ -80,9 +80,12 @@ it.each([1, 2, 3])(
       await world.runUntil(() => writer.count > before + partitionCount, 30_000);
       const name = `round-${round}`;
       const brokerId = 1 + world.random.below(3);
-      const created = await cluster.ask(brokerId, createTopicsApi, { topics: [{ ...topic, name }], timeoutMs: 5000 });
+      const created = await cluster.sendWithRetry(brokerId, createTopicsApi, {
+        topics: [{ ...topic, name }],
+        timeoutMs: 5000,
+      });
       expect(created.topics[0]?.errorCode, `${what}: topic created`).toBe(ErrorCode.NONE);
-      const gone = await cluster.ask(brokerId, deleteTopicsApi, {
+      const gone = await cluster.sendWithRetry(brokerId, deleteTopicsApi, {
         topics: [{ name }],
         topicNames: [],
         timeoutMs: 5000,

@@ -26,7 +26,8 @@ beforeAll(async () => {
     (faults = new InjectedErrorRegistry(clock, (id, failed) => reported.set(id, failed)));
   await cluster.startAll();
   const topics = ['orders', 'audit', 'sample'].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
-  for (const { name, topicId } of (await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 })).topics) {
+  for (const { name, topicId } of (await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 }))
+    .topics) {
     topicIds.set(name, topicId);
   }
   await cluster.world.runFor(500);

@@ -17,7 +17,7 @@ async function clusterWithTopic(
   const topics = [{ name: 'orders', numPartitions: 6, replicationFactor: 3, assignments: [], configs: [] }];
   const created = await cluster.send(1, createTopicsApi, { topics, timeoutMs: 5000 });
   expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
-  for (const id of cluster.ids) await cluster.until(id, 'orders', (partitions) => partitions.length === 6);
+  for (const id of cluster.ids) await cluster.waitForPartitions(id, 'orders', (partitions) => partitions.length === 6);
   // Wait for the brokers to report their events, from which `cluster.controllerId` finds the active controller.
   await cluster.world.runFor(500);
   return cluster;
@@ -31,12 +31,12 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     const [victim = 1] = others(cluster, cluster.controllerId);
     const [witness = 1] = others(cluster, victim);
     cluster.world.kill(victim);
-    const moved = await cluster.until(witness, 'orders', (partitions) =>
+    const moved = await cluster.waitForPartitions(witness, 'orders', (partitions) =>
       partitions.every((each) => each.leaderId !== victim && each.leaderId >= 0),
     );
     expect(moved.tookMs).toBeLessThan(1500);
     await cluster.start(victim);
-    const back = await cluster.until(witness, 'orders', (partitions) =>
+    const back = await cluster.waitForPartitions(witness, 'orders', (partitions) =>
       partitions.every((each) => each.isrNodes.length === 3),
     );
     expect(back.tookMs).toBeLessThan(5000);
@@ -47,7 +47,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     const victim = cluster.controllerId;
     const [witness = 1] = others(cluster, victim);
     cluster.world.kill(victim);
-    const moved = await cluster.until(witness, 'orders', (partitions) =>
+    const moved = await cluster.waitForPartitions(witness, 'orders', (partitions) =>
       partitions.every((each) => each.leaderId !== victim && each.leaderId >= 0),
     );
     // The failover takes a controller election plus a full broker session timeout, because the new controller restarts
@@ -64,12 +64,14 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     const victim = cluster.controllerId;
     const [witness = 1] = others(cluster, victim);
     cluster.world.pause(victim);
-    await cluster.until(witness, 'orders', (partitions) =>
+    await cluster.waitForPartitions(witness, 'orders', (partitions) =>
       partitions.every((each) => each.leaderId !== victim && each.leaderId >= 0),
     );
     cluster.world.resume(victim);
-    await cluster.until(witness, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
-    await cluster.until(victim, 'orders', (partitions) =>
+    await cluster.waitForPartitions(witness, 'orders', (partitions) =>
+      partitions.every((each) => each.isrNodes.length === 3),
+    );
+    await cluster.waitForPartitions(victim, 'orders', (partitions) =>
       partitions.every((each) => each.isrNodes.length === 3 && each.errorCode === 0),
     );
   });
@@ -94,7 +96,9 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     const isInSync = async (): Promise<boolean> =>
       (await cluster.metadata(witness, 'orders')).partitions.some(({ isrNodes }) => isrNodes.includes(stopped));
     expect(await isInSync()).toBe(true);
-    await cluster.until(witness, 'orders', (partitions) => partitions.every(({ leaderId }) => leaderId !== stopped));
+    await cluster.waitForPartitions(witness, 'orders', (partitions) =>
+      partitions.every(({ leaderId }) => leaderId !== stopped),
+    );
     expect(await isInSync()).toBe(false);
   });
 
@@ -105,7 +109,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     const assignments = [{ partitionIndex: 0, brokerIds: [survivor] }];
     const single = { ...alone, assignments, configs: [{ name: 'min.insync.replicas', value: '1' }] };
     await cluster.send(survivor, createTopicsApi, { topics: [single], timeoutMs: 5000 });
-    await cluster.until(survivor, 'alone', (partitions) => partitions.length === 1);
+    await cluster.waitForPartitions(survivor, 'alone', (partitions) => partitions.length === 1);
     const gone = others(cluster, survivor);
     for (const id of gone) cluster.world.kill(id);
     // Wait longer than any session or election timeout.
@@ -126,7 +130,9 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     expect((await cluster.metadata(survivor, 'never')).errorCode).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
 
     await cluster.start(...gone);
-    await cluster.until(survivor, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
+    await cluster.waitForPartitions(survivor, 'orders', (partitions) =>
+      partitions.every((each) => each.isrNodes.length === 3),
+    );
   });
 
   it('producer ids from different brokers never collide', async () => {

@@ -17,7 +17,7 @@ async function administer(seed: number, responseFaults: ResponseFaults) {
   const send: RoundRobinRequestSender = (requestIndex, api, request) =>
     cluster.request(1 + (requestIndex % cluster.ids.length), api, request);
   const admins = Array.from({ length: adminCount }, (_, index) => new TopicAdminWorkload(send, `admin-${index}`));
-  await cluster.world.settle(Promise.all(admins.map((admin) => admin.work(topicsEach))), 3_600_000);
+  await cluster.world.settle(Promise.all(admins.map((admin) => admin.run(topicsEach))), 3_600_000);
   const sum = (of: (admin: TopicAdminWorkload) => number): number =>
     admins.reduce((total, each) => total + of(each), 0);
   const misreported: string[] = [];
@@ -31,7 +31,7 @@ async function administer(seed: number, responseFaults: ResponseFaults) {
   return {
     counts,
     misreported,
-    wrong: admins.flatMap((admin) => admin.wrong),
+    wrong: admins.flatMap((admin) => admin.unexpectedErrors),
     requests: sum((admin) => admin.requestCount),
     unknown: sum((admin) => admin.unknownCount),
   };

@@ -31,10 +31,10 @@ async function start(
 
 async function create(cluster: SimulatedCluster, name: string, numPartitions: number, replicationFactor: number) {
   const topics = [{ name, numPartitions, replicationFactor, assignments: [], configs: [] }];
-  const created = await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  const created = await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
   expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
   for (const id of cluster.ids) {
-    await cluster.until(
+    await cluster.waitForPartitions(
       id,
       name,
       (each) => each.length === numPartitions && each.every(({ leaderId }) => leaderId > 0),
@@ -50,7 +50,7 @@ async function describeLocations(
   cluster: SimulatedCluster,
   id: number,
 ): Promise<Record<string, readonly ReplicaLocation[] | null>> {
-  const { results } = await cluster.ask(id, describeLogDirsApi, { topics: null });
+  const { results } = await cluster.sendWithRetry(id, describeLogDirsApi, { topics: null });
   return Object.fromEntries(
     results.map(({ logDir, errorCode, topics }) => [
       logDir,
@@ -73,7 +73,7 @@ const indexesIn = (locations: readonly ReplicaLocation[] | null | undefined): nu
 
 async function alter(cluster: SimulatedCluster, id: number, path: string, partitions: readonly number[], name = topic) {
   const dirs = [{ path, topics: [{ name, partitions }] }];
-  const { results } = await cluster.ask(id, alterReplicaLogDirsApi, { dirs });
+  const { results } = await cluster.sendWithRetry(id, alterReplicaLogDirsApi, { dirs });
   return results.flatMap((each) => each.partitions.map(({ errorCode }) => errorCode));
 }
 
@@ -110,7 +110,7 @@ describe('new replicas', () => {
     await cluster.start(2);
     const locations = await describeLocations(cluster, 2);
     expect([...indexesIn(locations[first]), ...indexesIn(locations[second])].sort()).toEqual([0, 1, 2, 3, 4, 5]);
-    await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
+    await cluster.waitForPartitions(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
   });
 
   it('are placed in the directory that AlterReplicaLogDirs requested before the topic existed', async () => {
@@ -185,18 +185,22 @@ describe('moving a replica between log directories', () => {
 
   it('the former leader rejoins the ISR after the new leader moves an empty replica to another log directory', async () => {
     const cluster = await start(4, 3, 1, 3);
-    const { partitions } = await cluster.until(1, topic, (each) => each.length === 1);
+    const { partitions } = await cluster.waitForPartitions(1, topic, (each) => each.length === 1);
     const former = partitions[0]?.leaderId ?? 0;
     cluster.world.isolate(former);
     const survivor = cluster.ids.find((id) => id !== former) ?? 0;
-    const now = await cluster.until(survivor, topic, ([each]) => each !== undefined && each.leaderId !== former);
+    const now = await cluster.waitForPartitions(
+      survivor,
+      topic,
+      ([each]) => each !== undefined && each.leaderId !== former,
+    );
     const leader = now.partitions[0]?.leaderId ?? 0;
     const locations = await describeLocations(cluster, leader);
     await alter(cluster, leader, locations[first]?.length === 1 ? second : first, [0]);
     await untilMoved(cluster, leader);
     cluster.world.healAll();
     // The former leader first fetches with its old leader epoch. It must still be able to rejoin the ISR.
-    await cluster.until(leader, topic, ([each]) => each?.isrNodes.length === 3);
+    await cluster.waitForPartitions(leader, topic, ([each]) => each?.isrNodes.length === 3);
   });
 
   it('leaves the replica only in the original directory if the move is reversed while in progress', async () => {
@@ -307,7 +311,7 @@ describe('a log directory failure', () => {
       const disk = cluster.world.disk(victim);
       disk.faultUnder = second;
       disk.fault = 'io';
-      await cluster.until(witness, topic, (partitions) =>
+      await cluster.waitForPartitions(witness, topic, (partitions) =>
         partitions.every(({ partitionIndex, leaderId, isrNodes, offlineReplicas }) =>
           lost.includes(partitionIndex)
             ? leaderId !== victim && !isrNodes.includes(victim) && offlineReplicas.includes(victim)
@@ -328,7 +332,7 @@ describe('a log directory failure', () => {
       disk.fault = null;
       cluster.world.kill(victim);
       await cluster.start(victim);
-      await cluster.until(witness, topic, (partitions) =>
+      await cluster.waitForPartitions(witness, topic, (partitions) =>
         partitions.every(({ isrNodes, offlineReplicas }) => isrNodes.length === 3 && offlineReplicas.length === 0),
       );
       await cluster.world.settle(writer.stop(), 30_000);
@@ -359,7 +363,7 @@ describe('a log directory failure', () => {
     writer.start();
     const [moved = 0] = indexesIn((await describeLocations(cluster, 1))[first]);
     expect(await alter(cluster, 1, second, [moved])).toEqual([ErrorCode.NONE]);
-    await cluster.until(1, topic, (each) => each.every(({ leaderId }) => leaderId !== 1));
+    await cluster.waitForPartitions(1, topic, (each) => each.every(({ leaderId }) => leaderId !== 1));
     await cluster.world.runFor(1000);
     const { topicId } = await cluster.metadata(1, topic);
     const partitions = [{ partition: moved, fetchOffset: 0, partitionMaxBytes: 1024 }];
@@ -378,7 +382,7 @@ describe('a log directory failure', () => {
     await cluster.start(1);
     const broken = indexesIn((await describeLocations(cluster, 1))[second]);
     const isLed = ({ leaderId }: { leaderId: number }): boolean => leaderId === 1;
-    await cluster.until(1, topic, (each) => each.length === 4 && each.every(isLed));
+    await cluster.waitForPartitions(1, topic, (each) => each.length === 4 && each.every(isLed));
     const disk = cluster.world.disk(1);
     disk.faultUnder = second;
     disk.fault = 'io';
@@ -388,7 +392,9 @@ describe('a log directory failure', () => {
     const partitions = [{ partition: broken[0] ?? 0, fetchOffset: 0, partitionMaxBytes: 1024 }];
     const read = await cluster.send(1, fetchApi, { maxWaitMs: 0, minBytes: 0, topics: [{ topicId, partitions }] });
     expect(read.responses[0]?.partitions[0]?.errorCode).toBe(ErrorCode.KAFKA_STORAGE_ERROR);
-    await cluster.until(1, topic, (each) => each.every((one) => isLed(one) !== broken.includes(one.partitionIndex)));
+    await cluster.waitForPartitions(1, topic, (each) =>
+      each.every((one) => isLed(one) !== broken.includes(one.partitionIndex)),
+    );
   });
 
   it('a directory that fails at startup is skipped, and its replicas are not recreated elsewhere', async () => {
@@ -403,7 +409,7 @@ describe('a log directory failure', () => {
     const locations = await describeLocations(cluster, victim);
     expect(locations[second]).toBeNull();
     expect(indexesIn(locations[first])).toEqual(indexesIn(before[first]));
-    const { partitions } = await cluster.until(1, topic, (each) =>
+    const { partitions } = await cluster.waitForPartitions(1, topic, (each) =>
       each.every(
         ({ partitionIndex, isrNodes }) =>
           indexesIn(before[second]).includes(partitionIndex) || isrNodes.includes(victim),
@@ -417,7 +423,7 @@ describe('a log directory failure', () => {
     disk.fault = null;
     cluster.world.kill(victim);
     await cluster.start(victim);
-    await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
+    await cluster.waitForPartitions(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
   });
 
   it.each([
@@ -433,10 +439,12 @@ describe('a log directory failure', () => {
     const writer = cluster.writer(topic, 4);
     if (failsBefore) {
       writer.start();
-      await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
+      await cluster.waitForPartitions(1, topic, (each) =>
+        each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)),
+      );
       await cluster.world.settle(writer.stop(), 30_000);
     }
-    const deleted = await cluster.ask(1, deleteTopicsApi, {
+    const deleted = await cluster.sendWithRetry(1, deleteTopicsApi, {
       topics: [{ name: topic }],
       topicNames: [],
       timeoutMs: 5000,
@@ -451,7 +459,7 @@ describe('a log directory failure', () => {
     disk.faultUnder = null;
     await cluster.stop(victim);
     await cluster.start(victim);
-    await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
+    await cluster.waitForPartitions(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
     const locations = await describeLocations(cluster, victim);
     expect([indexesIn(locations[first]), indexesIn(locations[second])]).toEqual([[0, 1, 2, 3], []]);
   });
@@ -461,7 +469,7 @@ describe('a log directory failure', () => {
     const victim = 3;
     await cluster.stop(victim);
     const deletion = { topics: [{ name: topic }], topicNames: [], timeoutMs: 5000 };
-    expect((await cluster.ask(1, deleteTopicsApi, deletion)).responses[0]?.errorCode).toBe(ErrorCode.NONE);
+    expect((await cluster.sendWithRetry(1, deleteTopicsApi, deletion)).responses[0]?.errorCode).toBe(ErrorCode.NONE);
     const started = cluster.launch(victim);
     // Fail the disk after the broker has opened its logs, but before it learns that the topic was deleted.
     const disk = cluster.world.disk(victim);
@@ -483,7 +491,9 @@ describe('a log directory failure', () => {
     // Force leader elections. A new leader writes its leader epoch checkpoint, which hits the disk fault even though no
     // records are produced.
     cluster.world.kill(1);
-    await cluster.until(victim, topic, (each) => each.every(({ leaderId }) => leaderId === 2 || leaderId === victim));
+    await cluster.waitForPartitions(victim, topic, (each) =>
+      each.every(({ leaderId }) => leaderId === 2 || leaderId === victim),
+    );
     await cluster.world.runFor(10_000);
     expect(cluster.world.failures).toEqual([]);
     expect((await describeLocations(cluster, victim))[second]).toBeNull();

@@ -14,17 +14,19 @@ it('an idle producer’s state expires after producer.id.expiration.ms', async (
   });
   await cluster.startAll();
   const [name, topic] = ['orders', { name: 'orders', numPartitions: 1, replicationFactor: 1 }];
-  await cluster.ask(1, createTopicsApi, { topics: [topic], timeoutMs: 5000 });
-  await cluster.until(1, name, ([partition]) => partition !== undefined && partition.leaderId === 1);
+  await cluster.sendWithRetry(1, createTopicsApi, { topics: [topic], timeoutMs: 5000 });
+  await cluster.waitForPartitions(1, name, ([partition]) => partition !== undefined && partition.leaderId === 1);
   const { topicId } = await cluster.metadata(1, name);
   const timestamp = cluster.world.runtimeFor(1).clock.wallMs();
   const records = buildBatch({ producerId: 7, producerEpoch: 0, baseSequence: 0 }, [
     { key: null, value: Buffer.from('a'), timestamp },
   ]);
   const topicData = [{ topicId, partitionData: [{ index: 0, records }] }];
-  await cluster.ask(1, produceApi, { acks: -1, timeoutMs: 5000, topicData });
+  await cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData });
   const producers = async () => {
-    const { topics } = await cluster.ask(1, describeProducersApi, { topics: [{ name, partitionIndexes: [0] }] });
+    const { topics } = await cluster.sendWithRetry(1, describeProducersApi, {
+      topics: [{ name, partitionIndexes: [0] }],
+    });
     return topics[0]?.partitions[0]?.activeProducers.map(({ producerId }) => Number(producerId));
   };
   expect(await producers()).toEqual([7]);

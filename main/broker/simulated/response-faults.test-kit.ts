@@ -24,7 +24,7 @@ class FaultyResponseConnection implements Connection {
   readonly #counts: ResponseFaultCounts;
   #isForwarding = false;
   #timer: Timer | null = null;
-  #behind: Uint8Array[][] = [];
+  #queuedWrites: Uint8Array[][] = [];
 
   constructor(inner: Connection, runtime: Runtime, faults: ResponseFaults, counts: ResponseFaultCounts) {
     this.#inner = inner;
@@ -62,7 +62,7 @@ class FaultyResponseConnection implements Connection {
   }
 
   write(chunks: readonly Uint8Array[]): boolean {
-    if (this.#timer !== null) return this.#behind.push([...chunks]) < 0;
+    if (this.#timer !== null) return this.#queuedWrites.push([...chunks]) < 0;
     if (!this.#isForwarding) return this.#inner.write(chunks);
     const { clock, random } = this.#runtime;
     const { late, lost, doubled, lateMsMax } = this.#faults;
@@ -83,7 +83,7 @@ class FaultyResponseConnection implements Connection {
     this.#timer = clock.at(clock.monotonicMs() + random.below(lateMsMax), () => {
       this.#timer = null;
       this.#inner.write(copy);
-      for (const each of this.#behind.splice(0)) this.#inner.write(each);
+      for (const each of this.#queuedWrites.splice(0)) this.#inner.write(each);
     });
     return true;
   }

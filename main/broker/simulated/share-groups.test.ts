@@ -21,11 +21,11 @@ async function clusterWithJobs(seed: number): Promise<SimulatedCluster> {
   const cluster = new SimulatedCluster(seed);
   await cluster.startAll();
   const topics = [{ name: topic, numPartitions: partitionCount, replicationFactor: 3, assignments: [], configs: [] }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  for (const id of cluster.ids) await cluster.until(id, topic, (all) => all.length === partitionCount);
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  for (const id of cluster.ids) await cluster.waitForPartitions(id, topic, (all) => all.length === partitionCount);
   const configs = [{ name: 'share.auto.offset.reset', configOperation: setOperation, value: 'earliest' }];
   const resources = [{ resourceType: groupResource, resourceName: group, configs }];
-  await cluster.ask(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
+  await cluster.sendWithRetry(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
   return cluster;
 }
 
@@ -39,7 +39,7 @@ async function until(cluster: SimulatedCluster, isDone: () => boolean, what: () 
 
 async function coordinatorOf(cluster: SimulatedCluster): Promise<number> {
   for (;;) {
-    const response = await cluster.ask(1, findCoordinatorApi, { keyType: 0, coordinatorKeys: [group] });
+    const response = await cluster.sendWithRetry(1, findCoordinatorApi, { keyType: 0, coordinatorKeys: [group] });
     const [found] = response.coordinators;
     if (found?.errorCode === ErrorCode.NONE) return found.nodeId;
     await cluster.world.runFor(100);
@@ -108,7 +108,7 @@ it('deleting a share group removes its offsets', async () => {
   await work(cluster, null);
   const describeOffsets = async () => {
     const coordinator = await coordinatorOf(cluster);
-    const response = await cluster.ask(coordinator, describeShareGroupOffsetsApi, {
+    const response = await cluster.sendWithRetry(coordinator, describeShareGroupOffsetsApi, {
       groups: [{ groupId: group, topics: null }],
     });
     return response.groups[0];
@@ -120,7 +120,7 @@ it('deleting a share group removes its offsets', async () => {
   const coordinator = await coordinatorOf(cluster);
   // The members have stopped sending heartbeats, so wait for their sessions to expire.
   await cluster.world.runFor(60_000);
-  const deleted = await cluster.ask(coordinator, deleteGroupsApi, { groupsNames: [group] });
+  const deleted = await cluster.sendWithRetry(coordinator, deleteGroupsApi, { groupsNames: [group] });
   expect(deleted.results[0]?.errorCode).toBe(ErrorCode.NONE);
   expect((await describeOffsets())?.topics).toEqual([]);
 });

@@ -204,7 +204,7 @@ export class SimulatedCluster {
   }
 
   /** Sends a request and, like a real client, retries after network errors. */
-  async ask<Q, P>(id: number, api: Api<Q, P>, request: Encodable<Q>, timeoutMs = 10_000): Promise<P> {
+  async sendWithRetry<Q, P>(id: number, api: Api<Q, P>, request: Encodable<Q>, timeoutMs = 10_000): Promise<P> {
     const deadlineMs = this.world.nowMs + timeoutMs;
     for (;;) {
       try {
@@ -217,7 +217,10 @@ export class SimulatedCluster {
   }
 
   async metadata(id: number, topic: string): Promise<MetadataResponse['topics'][number]> {
-    const response = await this.ask(id, metadataApi, { topics: [{ name: topic }], allowAutoTopicCreation: false });
+    const response = await this.sendWithRetry(id, metadataApi, {
+      topics: [{ name: topic }],
+      allowAutoTopicCreation: false,
+    });
     const [found] = response.topics;
     if (found === undefined) throw new Error(`the Metadata response does not include ${topic}`);
     return found;
@@ -227,7 +230,7 @@ export class SimulatedCluster {
    * Polls a broker's metadata until the topic's partitions satisfy `isExpected`. Returns the partitions and the elapsed
    * time.
    */
-  async until(
+  async waitForPartitions(
     id: number,
     topic: string,
     isExpected: (partitions: MetadataResponse['topics'][number]['partitions']) => boolean,

@@ -163,11 +163,11 @@ export class SimulatedShareMember {
       return;
     }
     session.epoch++;
-    this.#confirm(held, response);
-    this.#take(session, response);
+    this.#recordAcknowledgements(held, response);
+    this.#collectAcquiredRecords(session, response);
   }
 
-  #confirm(held: readonly Held[], response: ShareFetchResponse): void {
+  #recordAcknowledgements(held: readonly Held[], response: ShareFetchResponse): void {
     for (const { partitions } of response.responses) {
       for (const { partitionIndex, acknowledgeErrorCode } of partitions) {
         if (acknowledgeErrorCode !== ErrorCode.NONE) continue;
@@ -180,7 +180,7 @@ export class SimulatedShareMember {
     }
   }
 
-  #take(session: Session, response: ShareFetchResponse): void {
+  #collectAcquiredRecords(session: Session, response: ShareFetchResponse): void {
     for (const { partitions } of response.responses) {
       for (const { partitionIndex, records, acquiredRecords } of partitions) {
         const isGiven = (offset: number): boolean =>

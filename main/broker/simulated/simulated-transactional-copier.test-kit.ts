@@ -82,10 +82,10 @@ export class SimulatedTransactionalCopier {
     this.#options = options;
     this.#producer = new TransactionalProducer(
       {
-        toCoordinator: (to, api, request, version) => this.#coordinated(to, api, request, version),
-        toLeader: async (topic, partition, request, version) =>
+        sendToCoordinator: (to, api, request, version) => this.#sendToCoordinator(to, api, request, version),
+        sendToLeader: async (topic, partition, request, version) =>
           this.#send(await this.#leader(topic, partition), produceApi, request, version),
-        retry: (step, attempt) => this.#until(step, attempt),
+        retry: (step, attempt) => this.#retry(step, attempt),
       },
       { ...options, transactionTimeoutMs: 60_000, produceTimeoutMs: 2000 },
     );
@@ -140,10 +140,10 @@ export class SimulatedTransactionalCopier {
 
   async #committedOffset(): Promise<number> {
     let offset = -1;
-    await this.#until('OffsetFetch', async () => {
+    await this.#retry('OffsetFetch', async () => {
       const topics = [{ name: this.#options.input, partitionIndexes: [0] }];
       const request = { groups: [{ groupId: group, topics }], requireStable: true };
-      const found = (await this.#coordinated({ keyType: 0, key: group }, offsetFetchApi, request, 9))?.groups[0];
+      const found = (await this.#sendToCoordinator({ keyType: 0, key: group }, offsetFetchApi, request, 9))?.groups[0];
       const row = found?.topics[0]?.partitions[0];
       offset = row?.committedOffset ?? -1;
       return found === undefined ? null : found.errorCode || (row?.errorCode ?? null);
@@ -170,7 +170,7 @@ export class SimulatedTransactionalCopier {
    * Retries `attempt` until it returns NONE. `attempt` returns an error code, or null if there was no response. Throws
    * FatalRequestError after a non-retriable error or too many attempts.
    */
-  async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
+  async #retry(what: string, attempt: () => Promise<number | null>): Promise<void> {
     for (let count = 0; count < attemptsMax; count++) {
       const code = await attempt();
       if (code === ErrorCode.NONE) return;
@@ -180,7 +180,7 @@ export class SimulatedTransactionalCopier {
     throw new FatalRequestError(`${what}: still failing after ${attemptsMax} attempts`);
   }
 
-  async #coordinated<Q, P>(
+  async #sendToCoordinator<Q, P>(
     { keyType, key }: CoordinatorKey,
     api: Api<Q, P>,
     request: Encodable<Q>,

@@ -17,8 +17,8 @@ async function clusterWithTopics(seed: number): Promise<SimulatedCluster> {
     { ...topic, name: 'input', numPartitions: 1 },
     { ...topic, name: 'output', numPartitions: outputPartitions },
   ];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  for (const id of cluster.ids) await cluster.until(id, 'output', (all) => all.length === outputPartitions);
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  for (const id of cluster.ids) await cluster.waitForPartitions(id, 'output', (all) => all.length === outputPartitions);
   return cluster;
 }
 

@@ -54,28 +54,28 @@ export class AutoTopicCreation {
   }
 
   async #create(names: readonly string[]): Promise<void> {
-    const topics = names.map((name) => this.#creatable(name));
+    const topics = names.map((name) => this.#toCreatableTopic(name));
     const request = { topics, timeoutMs };
     try {
       const response = await this.#channel.send(createTopicsApi, request, { timeoutMs });
       for (const { name, errorCode, errorMessage: reason } of response.topics) {
         if (errorCode === ErrorCode.NONE || errorCode === ErrorCode.TOPIC_ALREADY_EXISTS) this.#failures.delete(name);
-        else this.#failed(name, `with error '${errorName(errorCode)}': ${reason ?? ''}`);
+        else this.#recordFailure(name, `with error '${errorName(errorCode)}': ${reason ?? ''}`);
       }
     } catch (error) {
-      for (const name of names) this.#failed(name, `with exception: ${errorMessage(error)}`);
+      for (const name of names) this.#recordFailure(name, `with exception: ${errorMessage(error)}`);
     }
     for (const name of names) this.#inFlight.delete(name);
   }
 
-  #failed(name: string, reason: string): void {
+  #recordFailure(name: string, reason: string): void {
     if (this.#failures.get(name) === reason) return;
     if (this.#failures.size >= failuresMax) this.#failures.clear();
     this.#failures.set(name, reason);
     this.#warn(`Auto topic creation failed for ${name} ${reason}`);
   }
 
-  #creatable(name: string): CreatableTopic {
+  #toCreatableTopic(name: string): CreatableTopic {
     const setting = (key: string): string => this.#settings.text(key) ?? '';
     const topic = (partitions: string, factor: string, configs: Readonly<Record<string, string>>): CreatableTopic => ({
       name,

@@ -62,17 +62,17 @@ export class StreamsTopicCreator {
       const response = await this.#channel.send(createTopicsApi, request, { timeoutMs: requestTimeoutMs });
       for (const { name, errorCode, errorMessage } of response.topics) {
         if (errorCode === ErrorCode.NONE || errorCode === ErrorCode.TOPIC_ALREADY_EXISTS) continue;
-        this.#remember(name, errorMessage ?? errorName(errorCode), retryAfterMs);
+        this.#recordFailure(name, errorMessage ?? errorName(errorCode), retryAfterMs);
       }
     } catch (error) {
       const message = errorMessage(error);
-      for (const { name } of topics) this.#remember(name, message, retryAfterMs);
+      for (const { name } of topics) this.#recordFailure(name, message, retryAfterMs);
     } finally {
       for (const { name } of topics) this.#inFlight.delete(name);
     }
   }
 
-  #remember(name: string, message: string, retryAfterMs: number): void {
+  #recordFailure(name: string, message: string, retryAfterMs: number): void {
     if (this.#failures.size >= failuresMax) {
       const [oldest] = this.#failures.keys();
       if (oldest !== undefined) this.#failures.delete(oldest);

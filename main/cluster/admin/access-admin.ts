@@ -55,18 +55,18 @@ export class AccessAdmin {
 
   handlers(): Pick<EndpointHandlers, keyof AccessEndpointOutputs> {
     return {
-      'access.acls': () => this.#acls(),
+      'access.acls': () => this.#describeAcls(),
       'access.createAcls': ({ acls }) => this.#createAcls(acls),
       'access.deleteAcl': (acl) => this.#deleteAcl(acl),
-      'access.users': () => this.#users(),
+      'access.users': () => this.#describeUsers(),
       'access.setPassword': ({ user, password, isNew = false }) => this.#setPassword(user, password, isNew),
       'access.deleteUser': ({ user }) => this.#deleteUser(user),
-      'access.quotas': () => this.#quotas(),
+      'access.quotas': () => this.#describeQuotas(),
       'access.setQuota': (input) => this.#setQuota(input),
     };
   }
 
-  async #acls(): Promise<AclList> {
+  async #describeAcls(): Promise<AclList> {
     const response = await this.#client.sendToAny(describeAclsApi, {
       resourceTypeFilter: matchAny,
       resourceNameFilter: null,
@@ -106,7 +106,7 @@ export class AccessAdmin {
     for (const { errorCode, errorMessage } of results) requireOk(errorCode, errorMessage);
     const wanted = acls.map(aclKey);
     await pollUntil(this.#runtime.clock, async () => {
-      const known = new Set((await this.#acls()).acls.map(aclKey));
+      const known = new Set((await this.#describeAcls()).acls.map(aclKey));
       return wanted.every((each) => known.has(each));
     });
     return null;
@@ -125,13 +125,13 @@ export class AccessAdmin {
     const { filterResults } = await this.#client.sendToAny(deleteAclsApi, { filters: [filter] });
     for (const { errorCode, errorMessage } of filterResults) requireOk(errorCode, errorMessage);
     await pollUntil(this.#runtime.clock, async () => {
-      const { acls } = await this.#acls();
+      const { acls } = await this.#describeAcls();
       return !acls.some((each) => aclKey(each) === aclKey(acl));
     });
     return null;
   }
 
-  async #users(): Promise<readonly ScramUserView[]> {
+  async #describeUsers(): Promise<readonly ScramUserView[]> {
     const response = await this.#client.sendToAny(describeUserScramCredentialsApi, { users: allUsers });
     requireOk(response.errorCode, response.errorMessage);
     return response.results.map(({ user, credentialInfos }) => ({
@@ -148,7 +148,7 @@ export class AccessAdmin {
    * mechanisms. Kafka requires one request per mechanism.
    */
   async #setPassword(name: string, password: string, isNew: boolean): Promise<null> {
-    const before = (await this.#users()).find(({ user }) => user === name)?.credentials ?? [];
+    const before = (await this.#describeUsers()).find(({ user }) => user === name)?.credentials ?? [];
     if (isNew && before.length > 0) {
       throw new ClusterError('USER_EXISTS', `user ${name} already exists`, 'change that user’s password instead');
     }
@@ -161,19 +161,19 @@ export class AccessAdmin {
       await this.#alterUser({ deletions: [], upsertions });
     }
     await pollUntil(this.#runtime.clock, async () => {
-      const known = (await this.#users()).find(({ user }) => user === name);
+      const known = (await this.#describeUsers()).find(({ user }) => user === name);
       return known?.credentials.length === chosen.length;
     });
     return null;
   }
 
   async #deleteUser(name: string): Promise<null> {
-    const known = (await this.#users()).find(({ user }) => user === name);
+    const known = (await this.#describeUsers()).find(({ user }) => user === name);
     for (const { mechanism } of known?.credentials ?? []) {
       const type = scramMechanisms.find((each) => each.name === mechanism)?.type ?? 0;
       await this.#alterUser({ deletions: [{ name, mechanism: type }], upsertions: [] });
     }
-    await pollUntil(this.#runtime.clock, async () => !(await this.#users()).some(({ user }) => user === name));
+    await pollUntil(this.#runtime.clock, async () => !(await this.#describeUsers()).some(({ user }) => user === name));
     return null;
   }
 
@@ -182,7 +182,7 @@ export class AccessAdmin {
     for (const { errorCode, errorMessage } of results) requireOk(errorCode, errorMessage);
   }
 
-  async #quotas(): Promise<readonly QuotaView[]> {
+  async #describeQuotas(): Promise<readonly QuotaView[]> {
     const response = await this.#client.sendToAny(describeClientQuotasApi, { components: [], strict: false });
     requireOk(response.errorCode, response.errorMessage);
     return (response.entries ?? []).map(({ entity, values }) => ({
@@ -208,7 +208,7 @@ export class AccessAdmin {
     });
     for (const { errorCode, errorMessage } of entries) requireOk(errorCode, errorMessage);
     await pollUntil(this.#runtime.clock, async () => {
-      const known = (await this.#quotas()).find((each) =>
+      const known = (await this.#describeQuotas()).find((each) =>
         entityParts.every((part) => each.entity[part] === entity[part]),
       );
       return ops.every(

@@ -44,23 +44,23 @@ export class BrokerInspectionHandlers {
 
   handlers(): BrokerHandlers {
     return {
-      'broker.configs': async ({ brokerId }) => ({ configs: await this.#configs(brokerId) }),
+      'broker.configs': async ({ brokerId }) => ({ configs: await this.#describeConfigs(brokerId) }),
       'broker.alterConfig': async ({ brokerId, name, value, validateOnly }) => {
         await this.#alterConfig(brokerId, name, value, validateOnly);
         return null;
       },
-      'broker.logDirs': ({ brokerId }) => this.#logDirs(brokerId),
+      'broker.logDirs': ({ brokerId }) => this.#describeLogDirs(brokerId),
       'broker.loggers': ({ brokerId }) => fetchBrokerLoggers(this.#client, brokerId),
       'broker.setLogLevel': async ({ brokerId, logger, level }) => {
         await setLogLevel(this.#client, brokerId, { logger, level });
         return null;
       },
-      'broker.logTail': ({ brokerId, from }) => this.#logTail(brokerId, from),
+      'broker.logTail': ({ brokerId, from }) => this.#readLogTail(brokerId, from),
     };
   }
 
   /** Fetches a broker's configs from that broker itself, because no other broker knows its static configs. */
-  async #configs(brokerId: number): Promise<readonly ConfigView[]> {
+  async #describeConfigs(brokerId: number): Promise<readonly ConfigView[]> {
     await requireKnownBroker(this.#client, brokerId);
     const request = buildDescribeAllConfigsRequest(configResourceType.broker, String(brokerId));
     const response = await this.#client.send(brokerId, describeConfigsApi, request);
@@ -86,7 +86,7 @@ export class BrokerInspectionHandlers {
   async #isConfigChangeVisible(brokerId: number | null, name: string, value: string | null): Promise<boolean> {
     const source = brokerId === null ? 'cluster' : 'broker';
     const isVisibleOn = async (id: number): Promise<boolean> => {
-      const found = (await this.#configs(id)).find((config) => config.name === name);
+      const found = (await this.#describeConfigs(id)).find((config) => config.name === name);
       const given = found?.synonyms.find((synonym) => synonym.source === source);
       if (given === undefined || value === null) return given === undefined && value === null;
       return found?.sensitive === true || given.value === value;
@@ -96,7 +96,7 @@ export class BrokerInspectionHandlers {
     return shown.every(Boolean);
   }
 
-  async #logDirs(brokerId: number): Promise<readonly LogDirView[]> {
+  async #describeLogDirs(brokerId: number): Promise<readonly LogDirView[]> {
     await requireKnownBroker(this.#client, brokerId);
     const response = await this.#client.send(brokerId, describeLogDirsApi, { topics: null });
     requireOk(response.errorCode);
@@ -122,7 +122,7 @@ export class BrokerInspectionHandlers {
     });
   }
 
-  #logTail(brokerId: number, from: number | null): LogTail {
+  #readLogTail(brokerId: number, from: number | null): LogTail {
     const path = this.#logFile(brokerId);
     let file;
     try {

@@ -28,8 +28,8 @@ beforeEach(async () => {
   });
   await cluster.startAll();
   const topic = { name: 'ledger', numPartitions: 2, replicationFactor: 3, assignments: [], configs: [] };
-  await cluster.ask(1, createTopicsApi, { topics: [topic], timeoutMs: 5000 });
-  for (const id of cluster.ids) await cluster.until(id, 'ledger', (all) => all.length === 2);
+  await cluster.sendWithRetry(1, createTopicsApi, { topics: [topic], timeoutMs: 5000 });
+  for (const id of cluster.ids) await cluster.waitForPartitions(id, 'ledger', (all) => all.length === 2);
   const runtime = cluster.world.runtimeFor(101);
   const bootstrap = cluster.ids.map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   client = new ClusterClient({ runtime, bootstrap, clientId: 'admin' });
@@ -84,7 +84,7 @@ test('an open transaction is listed with its partitions, last stable offsets and
   expect(transactions).toMatchObject([
     { transactionalId, state: 'Ongoing', timeoutMs: 60_000, partitions: [{ topic: 'ledger', partitions: [0] }] },
   ]);
-  expect(await settle(admin.partitions(transactionalId))).toEqual([
+  expect(await settle(admin.describePartitions(transactionalId))).toEqual([
     { topic: 'ledger', partition: 0, firstOffset: 0, lastStableOffset: 0, highWatermark: 5, problem: null },
   ]);
 });
@@ -93,10 +93,14 @@ test('still reports the last stable offset of a transaction’s partition after 
   await write(await begin(), 5);
   const before = client.leaderOf('ledger', 0);
   await cluster.stop(before);
-  await cluster.until(cluster.ids.find((id) => id !== before) ?? 0, 'ledger', ([first]) => first?.leaderId !== before);
+  await cluster.waitForPartitions(
+    cluster.ids.find((id) => id !== before) ?? 0,
+    'ledger',
+    ([first]) => first?.leaderId !== before,
+  );
   // Retry, because the stopped broker may also have been the coordinator.
   for (;;) {
-    const partitions = await settle(admin.partitions(transactionalId).catch(() => null));
+    const partitions = await settle(admin.describePartitions(transactionalId).catch(() => null));
     if (partitions === null) await cluster.world.runFor(100);
     else {
       expect(partitions).toMatchObject([{ lastStableOffset: 0, highWatermark: 5 }]);
@@ -177,7 +181,7 @@ test('an unresponsive partition leader is reported as a problem instead of faili
   const { found, unseen } = await settle(hanging(0));
   expect(found).toEqual([]);
   expect(unseen.map(({ reason }) => reason)).toEqual([`broker ${silent} is not responding`]);
-  expect(await settle(admin.partitions(transactionalId))).toMatchObject([
+  expect(await settle(admin.describePartitions(transactionalId))).toMatchObject([
     { firstOffset: null, highWatermark: 6, problem: `broker ${silent} is not responding` },
   ]);
 });

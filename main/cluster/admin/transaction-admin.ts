@@ -52,7 +52,7 @@ export class TransactionAdmin {
   handlers(): Pick<EndpointHandlers, keyof TransactionEndpointOutputs> {
     return {
       'transactions.list': () => this.list(),
-      'transactions.partitions': ({ transactionalId }) => this.partitions(transactionalId),
+      'transactions.partitions': ({ transactionalId }) => this.describePartitions(transactionalId),
       'transactions.fence': ({ transactionalId }) => this.fence(transactionalId).then(() => null),
       'transactions.hanging': ({ openForMs }) =>
         findHangingTransactions(this.#client, this.#clock.wallMs() - openForMs),
@@ -78,8 +78,8 @@ export class TransactionAdmin {
   }
 
   /** Returns the transaction's partitions with their last stable offsets and high watermarks. */
-  async partitions(transactionalId: string): Promise<readonly TransactionPartition[]> {
-    const coordinator = await this.#coordinatorOf(transactionalId);
+  async describePartitions(transactionalId: string): Promise<readonly TransactionPartition[]> {
+    const coordinator = await this.#findCoordinator(transactionalId);
     const [view] = await describeTransactions(this.#client, coordinator, [transactionalId]);
     if (view === undefined) {
       throw new ClusterError('TRANSACTIONAL_ID_NOT_FOUND', `transactional id ${transactionalId} no longer exists`);
@@ -116,7 +116,7 @@ export class TransactionAdmin {
   async fence(transactionalId: string): Promise<void> {
     const deadlineMs = this.#clock.monotonicMs() + fencingTimeoutMs;
     for (;;) {
-      const { errorCode } = await this.#client.send(await this.#coordinatorOf(transactionalId), initProducerIdApi, {
+      const { errorCode } = await this.#client.send(await this.#findCoordinator(transactionalId), initProducerIdApi, {
         transactionalId,
         transactionTimeoutMs: fencingTimeoutMs,
       });
@@ -153,7 +153,7 @@ export class TransactionAdmin {
       throw clusterErrorFromCode(errorCode, `the transaction on ${topic}-${partition} could not be aborted`);
   }
 
-  async #coordinatorOf(transactionalId: string): Promise<number> {
+  async #findCoordinator(transactionalId: string): Promise<number> {
     await this.#client.refresh([]);
     const response = await this.#client.sendToAny(findCoordinatorApi, (version) =>
       version < 4

@@ -74,12 +74,12 @@ test('a full refresh keeps a cached leader whose epoch is newer than the epoch i
   await cluster.startAll();
   const { world } = cluster;
   const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 1 }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  await cluster.until(1, 'orders', ([only]) => only?.leaderId === 1);
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.waitForPartitions(1, 'orders', ([only]) => only?.leaderId === 1);
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime: world.runtimeFor(clientNode), bootstrap, clientId: 'screens' });
   expect(await world.settle(client.refresh(null))).toBe(true);
-  client.noteLeader('orders', 0, { leader: 2, leaderEpoch: 5 });
+  client.updateLeader('orders', 0, { leader: 2, leaderEpoch: 5 });
   expect(await world.settle(client.refresh(null))).toBe(false);
   expect(client.leaderOf('orders', 0)).toBe(2);
 });
@@ -98,8 +98,8 @@ test('re-authenticates before the SASL session expires, so that no acks=0 write 
   await cluster.startAll();
   const { world } = cluster;
   const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 1 }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  await cluster.until(1, 'orders', (partitions) => partitions[0]?.leaderId === 1);
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.waitForPartitions(1, 'orders', (partitions) => partitions[0]?.leaderId === 1);
   const { topicId } = await cluster.metadata(1, 'orders');
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime: world.runtimeFor(clientNode), bootstrap, clientId: 'app', credentials });
@@ -114,6 +114,6 @@ test('re-authenticates before the SASL session expires, so that no acks=0 write 
   }
 
   const latest = [{ name: 'orders', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
-  const offsets = await cluster.ask(1, listOffsetsApi, { replicaId: -1, topics: latest });
+  const offsets = await cluster.sendWithRetry(1, listOffsetsApi, { replicaId: -1, topics: latest });
   expect(offsets.topics[0]?.partitions[0]?.offset).toBe(10);
 });

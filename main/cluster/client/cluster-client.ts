@@ -95,7 +95,7 @@ export class ClusterClient {
    * The node to try first for a request that any broker can serve. It is normally the node that served the previous
    * such request.
    */
-  #preferred: number | null = null;
+  #preferredNodeId: number | null = null;
 
   constructor(options: ClusterClientOptions) {
     this.#options = options;
@@ -149,7 +149,7 @@ export class ClusterClient {
   }
 
   /** Updates a partition's cached leader from the leader hint in a response (KIP-951), if the hint's epoch is newer. */
-  noteLeader(topic: string, partition: number, leader: PartitionLeader): void {
+  updateLeader(topic: string, partition: number, leader: PartitionLeader): void {
     const known = this.#topics.get(topic);
     const before = known?.partitions[partition];
     if (known === undefined || before === undefined || before.leaderEpoch >= leader.leaderEpoch) return;
@@ -183,7 +183,7 @@ export class ClusterClient {
     // Close the broker's connection, so that its pending requests fail now. Close the bootstrap connections too,
     // because they may lead to the same broker.
     for (const id of [nodeId, ...this.#bootstrapIds]) this.#connections.close(id);
-    if (this.#preferred === nodeId || (this.#preferred ?? 0) < 0) this.#preferred = null;
+    if (this.#preferredNodeId === nodeId || (this.#preferredNodeId ?? 0) < 0) this.#preferredNodeId = null;
   }
 
   isUnresponsive(nodeId: number): boolean {
@@ -204,7 +204,7 @@ export class ClusterClient {
     const response = await this.#sendTo(nodeId, api, body, options);
     // Prefer this broker over the bootstrap address only after it has responded, because its advertised address may be
     // unreachable from this machine.
-    if ((this.#preferred ?? -1) < 0) this.#preferred = nodeId;
+    if ((this.#preferredNodeId ?? -1) < 0) this.#preferredNodeId = nodeId;
     this.#closeBootstrap();
     return response;
   }
@@ -243,7 +243,7 @@ export class ClusterClient {
    */
   async post<Q, P>(nodeId: number, api: Api<Q, P>, body: Encodable<Q>): Promise<boolean> {
     this.requireSameCluster();
-    return this.#connections.post(nodeId, api, body);
+    return this.#connections.sendWithoutResponse(nodeId, api, body);
   }
 
   /**
@@ -271,7 +271,7 @@ export class ClusterClient {
 
   async #sendOnce<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     await this.refresh([]);
-    const respondingNodeId = this.#preferred ?? -1;
+    const respondingNodeId = this.#preferredNodeId ?? -1;
     const trackedBody = new TrackedRequestBody(body);
     try {
       return await this.#connections.send(respondingNodeId, api, trackedBody.write, { timeoutMs });
@@ -294,7 +294,7 @@ export class ClusterClient {
     timeoutsMax = Infinity,
   ): Promise<P> {
     const candidates = new Set([
-      ...(this.#preferred === null ? [] : [this.#preferred]),
+      ...(this.#preferredNodeId === null ? [] : [this.#preferredNodeId]),
       ...[...this.#nodes.keys()].filter((id) => !this.#unresponsive.has(id)),
       ...this.#bootstrapIds,
     ]);
@@ -305,7 +305,7 @@ export class ClusterClient {
         const response = await this.#sendTo(nodeId, api, body, { timeoutMs });
         const keepsBroker = this.#options.closesBootstrap === true && nodeId < 0 && this.#isPreferredBrokerConnected;
         if (keepsBroker) this.#closeBootstrap();
-        else this.#preferred = nodeId;
+        else this.#preferredNodeId = nodeId;
         return response;
       } catch (error) {
         // Do not try further brokers after a failed login or an unsupported API version, because they would most likely
@@ -317,7 +317,7 @@ export class ClusterClient {
         if (timeouts >= timeoutsMax) throw controllerUnreachableError(error);
       }
     }
-    this.#preferred = null;
+    this.#preferredNodeId = null;
     throw clusterUnreachableError(lastError);
   }
 
@@ -326,8 +326,8 @@ export class ClusterClient {
    * directly to the controller. With KRaft it goes to any broker, which forwards it.
    */
   async sendToController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
-    if (this.#preferred === null) await this.refresh([]);
-    if (this.serves(describeQuorumApi as Api)) {
+    if (this.#preferredNodeId === null) await this.refresh([]);
+    if (this.supportsApi(describeQuorumApi as Api)) {
       return isNonIdempotent(api)
         ? this.sendToAny(api, body, timeoutMs)
         : this.sendViaBrokerToController(api, body, timeoutMs);
@@ -340,8 +340,8 @@ export class ClusterClient {
    * Whether the cluster supports an API, judging by the broker that `sendToAny` would try first. Returns true if that
    * broker's API versions are unknown.
    */
-  serves(api: Api): boolean {
-    return this.#preferred === null || this.#connections.serves(this.#preferred, api);
+  supportsApi(api: Api): boolean {
+    return this.#preferredNodeId === null || this.#connections.supportsApi(this.#preferredNodeId, api);
   }
 
   /**
@@ -386,7 +386,7 @@ export class ClusterClient {
   }
 
   get #isPreferredBrokerConnected(): boolean {
-    return this.#preferred !== null && this.#preferred >= 0 && this.isConnected(this.#preferred);
+    return this.#preferredNodeId !== null && this.#preferredNodeId >= 0 && this.isConnected(this.#preferredNodeId);
   }
 
   get #bootstrapIds(): readonly number[] {

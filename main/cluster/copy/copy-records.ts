@@ -97,7 +97,7 @@ async function locateTopics(
   const states: TopicCopyState[] = [];
   for (const topic of new Set(options.topics)) {
     onTopic(topic);
-    const [range, targetEnds] = [await reader.locate(topic), await targetEndsOf(options, topic)];
+    const [range, targetEnds] = [await reader.resolveRange(topic), await targetEndsOf(options, topic)];
     states.push(initialState(topic, range, targetEnds, groupOffsets));
   }
   return states;

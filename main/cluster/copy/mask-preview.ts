@@ -65,7 +65,7 @@ async function newestRecords(messages: MessageEndpointHandlers, topic: string): 
     isolation: 'read_committed',
     from: { kind: 'last', count: sampledMax },
   });
-  const read = await messages.search.committedRecords({
+  const read = await messages.search.readCommittedRecords({
     topic,
     positions,
     until: [],

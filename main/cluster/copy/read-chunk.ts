@@ -22,7 +22,7 @@ export async function readRange(
   messages: MessageEndpointHandlers,
   input: InputOf<'copy.read'>,
 ): Promise<OutputOf<'copy.read'>> {
-  const read = await messages.search.committedRecords(input).catch(rethrowAsInvalidFilter);
+  const read = await messages.search.readCommittedRecords(input).catch(rethrowAsInvalidFilter);
   if (read.failedLookups > 0) throw registryError(input.topic, 'the filter needs a schema that could not be loaded');
   const { positions, atEnd, problems, gaps, scanned, scannedBytes } = read;
   const portion = await pack(messages, input.topic, read.records, input.masking);

@@ -26,7 +26,7 @@ const cancelCheckMs = 100;
 export class SourceReader {
   readonly #options: CopyOptions;
   /** The earliest monotonic time at which the rate limit allows the next request. */
-  #dueMs = 0;
+  #nextRequestAtMs = 0;
 
   constructor(options: CopyOptions) {
     this.#options = options;
@@ -36,7 +36,7 @@ export class SourceReader {
    * Determines the offset range to copy from a topic. The end offsets are fixed now, so that the copy finishes even if
    * producers keep writing.
    */
-  async locate(topic: string): Promise<ReadRange> {
+  async resolveRange(topic: string): Promise<ReadRange> {
     const { count, sinceMs, expression } = this.#options.slice;
     const client = { request: this.#request };
     const scope = { topic, partitions: null, isolation: 'read_committed' } as const;
@@ -90,14 +90,14 @@ export class SourceReader {
     const { source, clock, signal, bytesPerSecond } = this.#options;
     for (;;) {
       signal?.throwIfAborted();
-      const leftMs = this.#dueMs - clock.monotonicMs();
+      const leftMs = this.#nextRequestAtMs - clock.monotonicMs();
       if (leftMs <= 0) break;
       await pause(clock, Math.min(leftMs, cancelCheckMs));
     }
     const startedMs = clock.monotonicMs();
     const output = await source(endpoint, input);
     const bytes = typeof output === 'object' && output !== null && 'scannedBytes' in output ? output.scannedBytes : 0;
-    if (bytesPerSecond !== null) this.#dueMs = startedMs + (Number(bytes) * 1000) / bytesPerSecond;
+    if (bytesPerSecond !== null) this.#nextRequestAtMs = startedMs + (Number(bytes) * 1000) / bytesPerSecond;
     return output;
   };
 }

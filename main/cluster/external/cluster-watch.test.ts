@@ -32,8 +32,10 @@ async function watched(seed: number, slowMs = 0) {
   const cluster = new SimulatedCluster(seed);
   await cluster.startAll();
   const topics = [{ name: 'orders', numPartitions: 6, replicationFactor: 3 }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  await cluster.until(1, 'orders', (partitions) => partitions.every(({ isrNodes }) => isrNodes.length === 3));
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.waitForPartitions(1, 'orders', (partitions) =>
+    partitions.every(({ isrNodes }) => isrNodes.length === 3),
+  );
   const runtime = cluster.world.runtimeFor(200);
   const bootstrap = [1, 2, 3].map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'watch' });
@@ -77,7 +79,10 @@ async function commitFor(groupIds: readonly string[], { cluster, client }: Watch
       );
       await cluster.world.runFor(100);
     }
-    await cluster.ask(coordinator, offsetCommitApi, { groupId, topics: [{ name: 'orders', topicId, partitions }] });
+    await cluster.sendWithRetry(coordinator, offsetCommitApi, {
+      groupId,
+      topics: [{ name: 'orders', topicId, partitions }],
+    });
   }
 }
 
@@ -139,8 +144,8 @@ test('pollNow() updates the view before resolving, even if no page is open', asy
   await cluster.world.runFor(5000);
   const topics = [{ name: 'invoices', numPartitions: 1, replicationFactor: 3 }];
   const startedMs = watch.view.view().wallMs;
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  await cluster.until(1, 'invoices', (partitions) => partitions.length === 1);
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.waitForPartitions(1, 'invoices', (partitions) => partitions.length === 1);
   await cluster.world.settle(watch.pollNow(), 10_000);
   const { topics: seen, wallMs } = watch.view.view();
   expect(seen.map(({ topic }) => topic).sort()).toEqual(['invoices', 'orders']);
@@ -158,7 +163,7 @@ test('the view keeps the members of a KIP-848 group during a coordinator change'
   const before = await client.coordinatorOf('new');
   const joining = { groupId: 'new', memberId: 'member', memberEpoch: 0, rebalanceTimeoutMs: 60_000 };
   const subscribed = { ...joining, subscribedTopicNames: ['orders'], topicPartitions: [] };
-  const { errorCode } = await cluster.ask(before, consumerGroupHeartbeatApi, subscribed);
+  const { errorCode } = await cluster.sendWithRetry(before, consumerGroupHeartbeatApi, subscribed);
   expect(errorCode).toBe(0);
   await cluster.world.runFor(5000);
   const seen = () => watch.view.view().groups.map(({ coordinator, members }) => ({ coordinator, members }));
@@ -177,10 +182,12 @@ test('a broker that was unregistered while down is queried again after restartin
   const { cluster, watch, client } = await watched(8);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);
-  await cluster.ask(1, unregisterBrokerApi, { brokerId: 3 });
+  await cluster.sendWithRetry(1, unregisterBrokerApi, { brokerId: 3 });
   await cluster.world.runFor(5000);
   await cluster.start(3);
-  await cluster.until(1, 'orders', (partitions) => partitions.every(({ isrNodes }) => isrNodes.length === 3));
+  await cluster.waitForPartitions(1, 'orders', (partitions) =>
+    partitions.every(({ isrNodes }) => isrNodes.length === 3),
+  );
   await cluster.world.runFor(10_000);
   expect(processesOf({ watch })).toEqual(['running', 'running', 'running']);
   const { groups } = await cluster.world.settle(client.send(3, listGroupsApi, {}), 10_000);
@@ -194,7 +201,7 @@ test('min.insync.replicas is not fetched until a topic is under-replicated', asy
   const minimaOf = () => new Set(watch.view.view().partitions.map(({ inSyncMin }) => inSyncMin));
   const set = { name: 'min.insync.replicas', configOperation: 0, value: '3' };
   const resources = [{ resourceType: configResourceType.topic, resourceName: 'orders', configs: [set] }];
-  await cluster.ask(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
+  await cluster.sendWithRetry(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
   await cluster.world.runFor(5000);
   expect(minimaOf()).toEqual(new Set([undefined]));
   cluster.world.kill(3);

@@ -52,7 +52,7 @@ export class ClusterWatcher {
   readonly #options: ClusterWatcherOptions;
   readonly #observer: ExternalClusterPoller;
   readonly #messagesIn: ReceivedRecordsByBroker = new Map();
-  #last: ClusterObservation | null = null;
+  #lastObservation: ClusterObservation | null = null;
   #timer: Timer | null = null;
   #isPolling = false;
   #isStopped = false;
@@ -65,7 +65,7 @@ export class ClusterWatcher {
   #failure: string | null = null;
   readonly #healthCheck: BrokerHealthCheck;
   /** The state last published for each broker, as JSON. */
-  readonly #published = new Map<number, string>();
+  readonly #publishedBrokerStates = new Map<number, string>();
   /**
    * The number of times that any broker has become unresponsive. If it rises during a poll, that poll probably waited
    * for a timeout, so its duration is not used to set the polling interval.
@@ -74,8 +74,8 @@ export class ClusterWatcher {
   #failures = 0;
   #events = 0;
   #pollCount = 0;
-  #endedMs = 0;
-  #tookMs = 0;
+  #lastPollEndMs = 0;
+  #lastPollDurationMs = 0;
 
   constructor(options: ClusterWatcherOptions) {
     this.#options = options;
@@ -119,7 +119,7 @@ export class ClusterWatcher {
    * when a page opens.
    */
   reschedule(): void {
-    if (this.#last !== null && !this.#isPolling) this.#schedulePoll();
+    if (this.#lastObservation !== null && !this.#isPolling) this.#schedulePoll();
     this.#healthCheck.reschedule();
   }
 
@@ -140,9 +140,9 @@ export class ClusterWatcher {
   }
 
   /** Returns the partition's last observed high watermark, or null if none was observed. */
-  lastEndOf(topic: string, partition: number): number | null {
-    const known = this.#last?.topics.get(topic);
-    return known === undefined ? null : this.#observer.lastEndOf(known.topicId, partition);
+  lastHighWatermark(topic: string, partition: number): number | null {
+    const known = this.#lastObservation?.topics.get(topic);
+    return known === undefined ? null : this.#observer.lastHighWatermark(known.topicId, partition);
   }
 
   /** Whether message rates can be computed yet, which requires at least two polls. */
@@ -161,7 +161,7 @@ export class ClusterWatcher {
     if (this.#isStopped) return;
     const { clock } = this.#options;
     if (everyMs > 0) this.#publishInterval(everyMs);
-    this.#timer = clock.at(Math.max(clock.monotonicMs(), this.#endedMs + everyMs), () => {
+    this.#timer = clock.at(Math.max(clock.monotonicMs(), this.#lastPollEndMs + everyMs), () => {
       this.#poll().then(
         () => this.#schedulePoll(this.#isStale ? 0 : undefined),
         (error: unknown) => {
@@ -180,7 +180,7 @@ export class ClusterWatcher {
   #pollIntervalMs(): number {
     if (this.#failures > 0) return Math.min(retryMs * 2 ** (this.#failures - 1), retryMsMax);
     const wanted = this.#options.isWatched() ? watchedIntervalMs : unwatchedIntervalMs;
-    return Math.max(wanted, this.#tookMs * pauseFactor);
+    return Math.max(wanted, this.#lastPollDurationMs * pauseFactor);
   }
 
   #publishInterval(everyMs: number): void {
@@ -203,16 +203,16 @@ export class ClusterWatcher {
       if (this.#isStopped) return;
       this.#applyObservation(observation);
       this.#failures = 0;
-      // The polling interval grows with `#tookMs`, so record only a typical poll's duration. Skip the first poll, which
+      // The polling interval grows with `#lastPollDurationMs`, so record only a typical poll's duration. Skip the first poll, which
       // also opens the connections, and any poll that may have waited for a timeout.
       const isRepresentative =
         this.#pollCount > 1 &&
         brokerFailureCount === this.#brokerFailureCount &&
         !observation.gaps.hasUnansweredRequest;
-      if (isRepresentative) this.#tookMs = clock.monotonicMs() - startedMs;
+      if (isRepresentative) this.#lastPollDurationMs = clock.monotonicMs() - startedMs;
     } finally {
       this.#isPolling = false;
-      this.#endedMs = clock.monotonicMs();
+      this.#lastPollEndMs = clock.monotonicMs();
       this.#lastFinishedPoll = round;
     }
     onPoll();
@@ -237,7 +237,7 @@ export class ClusterWatcher {
     const isUnresponsive = this.#healthCheck.isUnresponsive(id);
     if (isUnresponsive) this.#brokerFailureCount += 1;
     for (const each of new Set([client, controllerClient, ...otherClients])) each.setUnresponsive(id, isUnresponsive);
-    if (this.#last !== null) this.#publishBrokers(this.#last);
+    if (this.#lastObservation !== null) this.#publishBrokers(this.#lastObservation);
     this.#publishProblem();
     // When a broker responds again, schedule a full poll, because the cached log start offsets and sizes may be stale.
     if (!isUnresponsive) this.#observer.scheduleFullPoll();
@@ -246,7 +246,7 @@ export class ClusterWatcher {
   }
 
   #publishProblem(): void {
-    const ids = [...(this.#last?.brokers.keys() ?? [])];
+    const ids = [...(this.#lastObservation?.brokers.keys() ?? [])];
     const isEveryBrokerUnreachable = ids.length > 0 && ids.every((id) => this.#healthCheck.isUnresponsive(id));
     const problem =
       this.#failure ?? (isEveryBrokerUnreachable ? 'No broker is reachable at its advertised address.' : null);
@@ -257,8 +257,8 @@ export class ClusterWatcher {
   #applyObservation(observation: ClusterObservation): void {
     const { clock } = this.#options;
     const [monotonicMs, wallMs] = [clock.monotonicMs(), clock.wallMs()];
-    const before = this.#last;
-    this.#last = observation;
+    const before = this.#lastObservation;
+    this.#lastObservation = observation;
     this.#pollCount += 1;
     this.#failure = null;
     this.#options.healthCheckClient.replaceNodes(observation.brokers.values());
@@ -293,12 +293,12 @@ export class ClusterWatcher {
     const assigned = new Set(
       [...topics.values()].flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas)),
     );
-    for (const id of new Set([...brokers.keys(), ...assigned, ...this.#published.keys()])) {
+    for (const id of new Set([...brokers.keys(), ...assigned, ...this.#publishedBrokerStates.keys()])) {
       const now = brokers.get(id);
       const isUnresponsive = this.#healthCheck.isUnresponsive(id);
       const current = JSON.stringify([now, isUnresponsive]);
-      if (this.#published.get(id) === current) continue;
-      this.#published.set(id, current);
+      if (this.#publishedBrokerStates.get(id) === current) continue;
+      this.#publishedBrokerStates.set(id, current);
       const known = now ?? this.view.brokerFacts(id) ?? { host: '', port: 0, rack: null };
       const { host, port, rack }: Pick<ObservedBroker, 'host' | 'port' | 'rack'> = known;
       const lastSeenWallMs = isUnresponsive ? this.#healthCheck.lastResponseWallMs(id) : null;

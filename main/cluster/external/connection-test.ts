@@ -123,17 +123,17 @@ class ConnectionTest {
   async run(where: NodeEndpoint): Promise<Pick<ConnectionReport, 'brokers' | 'clusterId'>> {
     const { settings } = this.#options;
     const target = formatHostAndPort(where);
-    const addresses = await this.#stage('resolve', target, async () => {
+    const addresses = await this.#runStage('resolve', target, async () => {
       const found = await this.#resolve(where.host);
       return { value: found, message: found.join(', ') };
     });
-    await this.#stage('tcp', target, () => this.#tcp(where));
-    if (settings.tls !== null) await this.#stage('tls', target, () => this.#tls(where));
-    const client = await this.#stage('api-versions', target, () => this.#versions(where));
+    await this.#runStage('tcp', target, () => this.#checkTcp(where));
+    if (settings.tls !== null) await this.#runStage('tls', target, () => this.#checkTls(where));
+    const client = await this.#runStage('api-versions', target, () => this.#checkApiVersions(where));
     try {
       const { credentials } = settings;
       if (credentials !== null) {
-        await this.#stage('sasl', target, async () => {
+        await this.#runStage('sasl', target, async () => {
           const login = logIn(client, credentials, this.#options.runtime.random);
           await login.catch((error: unknown) => fail(explainLoginFailure(error, credentials.mechanism)));
           const { user, mechanism } = credentials;
@@ -143,7 +143,7 @@ class ConnectionTest {
           return { value: null, message: `logged in as ${user} with ${mechanism}${warning}` };
         });
       }
-      const metadata = await this.#stage('metadata', target, () => this.#metadata(client, where));
+      const metadata = await this.#runStage('metadata', target, () => this.#checkMetadata(client, where));
       const { protocol } = settings;
       const reached = { where, address: addresses[0] ?? where.host, protocol };
       const checker = {
@@ -188,7 +188,7 @@ class ConnectionTest {
     }
   }
 
-  async #tcp(where: NodeEndpoint): Promise<StageResult<null>> {
+  async #checkTcp(where: NodeEndpoint): Promise<StageResult<null>> {
     try {
       const connection = await this.#options.runtime.network.connect({ ...where, timeoutMs: this.#timeoutMs });
       const message = `connected to ${connection.remoteAddress}`;
@@ -199,7 +199,7 @@ class ConnectionTest {
     }
   }
 
-  async #tls(where: NodeEndpoint): Promise<StageResult<null>> {
+  async #checkTls(where: NodeEndpoint): Promise<StageResult<null>> {
     const { tls } = this.#options.settings;
     if (tls === null) return { value: null, message: 'not encrypted' };
     const handshake = await tlsHandshake({ ...where, timeoutMs: this.#timeoutMs }, tls).catch((error: unknown) =>
@@ -220,7 +220,7 @@ class ConnectionTest {
     return { value: null, message: `${version}: ${subject}, signed by ${issuer}, until ${until} (${days} days)` };
   }
 
-  async #versions(where: NodeEndpoint): Promise<StageResult<RpcClient>> {
+  async #checkApiVersions(where: NodeEndpoint): Promise<StageResult<RpcClient>> {
     try {
       const client = await this.#connect(where);
       return { value: client, message: brokerText(client.apiVersions) };
@@ -232,13 +232,13 @@ class ConnectionTest {
     }
   }
 
-  async #metadata(client: RpcClient, where: NodeEndpoint): Promise<StageResult<MetadataResponse>> {
+  async #checkMetadata(client: RpcClient, where: NodeEndpoint): Promise<StageResult<MetadataResponse>> {
     try {
       const response = await client.send(metadataApi, { topics: [], allowAutoTopicCreation: false });
       const count = response.brokers.length;
       // With KRaft, the controller id in a Metadata response is that of an arbitrary broker, so show it only for
       // ZooKeeper clusters.
-      const showsController = !client.serves(describeQuorumApi as Api);
+      const showsController = !client.supportsApi(describeQuorumApi as Api);
       const named = response.controllerId < 0 ? ', no controller reported' : `, controller ${response.controllerId}`;
       const cluster = response.clusterId ?? 'without an id';
       return {
@@ -247,12 +247,12 @@ class ConnectionTest {
       };
     } catch (error) {
       const isAnonymous = this.#options.settings.credentials === null;
-      return fail(explainMetadataFailure(error, isAnonymous ? await this.#mechanisms(where) : null));
+      return fail(explainMetadataFailure(error, isAnonymous ? await this.#discoverSaslMechanisms(where) : null));
     }
   }
 
   /** Discovers the listener's SASL mechanisms. Returns null if it needs no login or if they cannot be determined. */
-  async #mechanisms(where: NodeEndpoint): Promise<readonly string[] | null> {
+  async #discoverSaslMechanisms(where: NodeEndpoint): Promise<readonly string[] | null> {
     try {
       const client = await this.#connect(where);
       try {
@@ -269,8 +269,8 @@ class ConnectionTest {
 
   async #tryConnect(where: NodeEndpoint): Promise<FailureExplanation | null> {
     try {
-      await this.#tcp(where);
-      if (this.#options.settings.tls !== null) await this.#tls(where);
+      await this.#checkTcp(where);
+      if (this.#options.settings.tls !== null) await this.#checkTls(where);
       return null;
     } catch (error) {
       if (error instanceof ExplainedFailure) return error;
@@ -291,7 +291,7 @@ class ConnectionTest {
     });
   }
 
-  async #stage<T>(stage: ConnectionStage, target: string, work: () => Promise<StageResult<T>>): Promise<T> {
+  async #runStage<T>(stage: ConnectionStage, target: string, work: () => Promise<StageResult<T>>): Promise<T> {
     const startedMs = this.#nowMs();
     const took = () => this.#nowMs() - startedMs;
     try {

@@ -17,7 +17,7 @@ async function observed() {
   await cluster.startAll();
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
   const topics = [{ name: 'orders', numPartitions: -1, replicationFactor: -1, assignments }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
   await cluster.stop(4);
   await cluster.world.runFor(5000);
   const runtime = cluster.world.runtimeFor(200);
@@ -83,7 +83,7 @@ test('a reassignment that only adds a replica ends when that replica is in sync'
   await move([1, 2, 4]);
   expect(await poll()).toEqual({ factor: 2, replicas: [1, 2, 4], move: { adding: [4], removing: [] } });
   await cluster.start(4);
-  await cluster.until(1, 'orders', ([partition]) => partition?.isrNodes.length === 3);
+  await cluster.waitForPartitions(1, 'orders', ([partition]) => partition?.isrNodes.length === 3);
   await cluster.world.runFor(2000);
   expect(await poll()).toEqual({ factor: 3, replicas: [1, 2, 4], move: undefined });
 });

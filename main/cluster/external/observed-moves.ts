@@ -50,7 +50,7 @@ export class ReassignmentObserver {
    * Returns `topics` with the reassignments added to their partitions. `reported` holds the reassignments that the
    * controller just listed, or null if they could not be fetched.
    */
-  join(topics: ClusterObservation['topics'], reported: Moves | null): ClusterObservation['topics'] {
+  mergeIntoTopics(topics: ClusterObservation['topics'], reported: Moves | null): ClusterObservation['topics'] {
     const earlier = this.#last;
     this.#last = reported ?? earlier;
     if (earlier.size === 0 && this.#last.size === 0) return topics;

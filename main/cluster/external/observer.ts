@@ -45,26 +45,26 @@ export class ExternalClusterPoller {
   readonly #client: ClusterClient;
   readonly #controllerClient: ClusterClient;
   readonly #groups = new GroupObserver();
-  readonly #hidden: UnauthorizedTopicDetector;
-  readonly #moves: ReassignmentObserver;
+  readonly #unauthorizedTopics: UnauthorizedTopicDetector;
+  readonly #reassignments: ReassignmentObserver;
   #pollCount = 0;
   #topics: ReadonlySet<string> = new Set();
   #sizes: ClusterObservation['sizes'] = new Map();
-  #sizesGap: string | null = null;
+  #missingSizesReason: string | null = null;
   /**
    * True if the DescribeLogDirs request to a broker failed although that broker passes its health checks. The next poll
    * then requests the sizes again.
    */
   #areSizesMissing = false;
-  #starts = new Map<string, number>();
+  #logStartOffsets = new Map<string, number>();
   /** Last observed high watermarks, keyed by {@link endKey}. They are kept while a partition has no leader. */
-  #lastEnds = new Map<string, number>();
+  #lastHighWatermarks = new Map<string, number>();
 
   constructor(client: ClusterClient, controllerClient: ClusterClient) {
     this.#client = client;
     this.#controllerClient = controllerClient;
-    this.#hidden = new UnauthorizedTopicDetector(client);
-    this.#moves = new ReassignmentObserver(controllerClient);
+    this.#unauthorizedTopics = new UnauthorizedTopicDetector(client);
+    this.#reassignments = new ReassignmentObserver(controllerClient);
   }
 
   /** Makes the next poll also fetch log start offsets and log sizes, which most polls skip. */
@@ -83,30 +83,32 @@ export class ExternalClusterPoller {
     const hasNewTopic = [...topics.keys()].some((name) => !this.#topics.has(name));
     this.#topics = new Set(topics.keys());
     const isFullPoll = this.#pollCount++ % fullPollInterval === 0 || hasNewTopic;
-    const quorum = this.#quorum(metadata, gaps);
-    const listsReassignments = this.#client.serves(listPartitionReassignmentsApi as Api);
+    const quorum = this.#describeQuorum(metadata, gaps);
+    const listsReassignments = this.#client.supportsApi(listPartitionReassignmentsApi as Api);
     const polledGroups = this.#groups.poll(this.#client, gaps);
     const [brokers, ends, minima, groups, { isControllerSilent, ...view }, moves, hiddenTopics] = await Promise.all([
-      this.#brokers(metadata),
+      this.#fetchBrokers(metadata),
       // Fetch the end offsets after the committed offsets. Otherwise a consumer that keeps up could appear to have
       // committed beyond the end of the log.
-      polledGroups.then(() => this.#ends(topics, isFullPoll, gaps)),
+      polledGroups.then(() => this.#fetchOffsetRanges(topics, isFullPoll, gaps)),
       fetchMinInSyncReplicas(this.#client, topics, gaps),
       polledGroups,
       quorum,
       // Skip listing the reassignments if the quorum request timed out, because both requests need the controller.
-      quorum.then((observed) => (observed.isControllerSilent || !listsReassignments ? null : this.#moves.poll(gaps))),
-      this.#hidden.poll(this.#topics),
+      quorum.then((observed) =>
+        observed.isControllerSilent || !listsReassignments ? null : this.#reassignments.poll(gaps),
+      ),
+      this.#unauthorizedTopics.poll(this.#topics),
       // During a reassignment, fetch log sizes on every poll, because they show the reassignment's progress.
-      isFullPoll || this.#moves.hasActiveReassignments || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
+      isFullPoll || this.#reassignments.hasActiveReassignments || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
     ]);
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user is no longer authorized to describe it');
-    this.#rememberEnds(topics, ends);
-    if (this.#sizesGap !== null) gaps.set(sizesOnDisk, this.#sizesGap);
+    this.#cacheHighWatermarks(topics, ends);
+    if (this.#missingSizesReason !== null) gaps.set(sizesOnDisk, this.#missingSizesReason);
     return {
       clusterId: metadata.clusterId ?? '',
       brokers,
-      topics: this.#moves.join(topics, moves),
+      topics: this.#reassignments.mergeIntoTopics(topics, moves),
       hiddenTopics,
       ends,
       inSyncMinima: minima,
@@ -121,23 +123,23 @@ export class ExternalClusterPoller {
   /**
    * Returns the partition's last observed high watermark, even if it has no leader now, or null if none was observed.
    */
-  lastEndOf(topicId: string, partition: number): number | null {
-    return this.#lastEnds.get(endKey(topicId, partition)) ?? null;
+  lastHighWatermark(topicId: string, partition: number): number | null {
+    return this.#lastHighWatermarks.get(endKey(topicId, partition)) ?? null;
   }
 
-  #rememberEnds(topics: ClusterObservation['topics'], ends: ClusterObservation['ends']): void {
+  #cacheHighWatermarks(topics: ClusterObservation['topics'], ends: ClusterObservation['ends']): void {
     const remembered = new Map<string, number>();
     for (const { topic, topicId, partitions } of topics.values()) {
       for (const { partition } of partitions) {
-        const end = ends.get(partitionName(topic, partition))?.end ?? this.lastEndOf(topicId, partition);
+        const end = ends.get(partitionName(topic, partition))?.end ?? this.lastHighWatermark(topicId, partition);
         if (end !== null) remembered.set(endKey(topicId, partition), end);
       }
     }
-    this.#lastEnds = remembered;
+    this.#lastHighWatermarks = remembered;
   }
 
   /** Metadata lists only live brokers. DescribeCluster adds the fenced ones, if the cluster supports that. */
-  async #brokers(metadata: MetadataResponse): Promise<ReadonlyMap<number, ObservedBroker>> {
+  async #fetchBrokers(metadata: MetadataResponse): Promise<ReadonlyMap<number, ObservedBroker>> {
     const alive = metadata.brokers.map(({ nodeId, host, port, rack }) => ({
       id: nodeId,
       host,
@@ -146,7 +148,7 @@ export class ExternalClusterPoller {
       fenced: false,
     }));
     const brokersById = new Map<number, ObservedBroker>(alive.map((broker) => [broker.id, broker]));
-    if (!this.#client.serves(describeClusterApi as Api)) return brokersById;
+    if (!this.#client.supportsApi(describeClusterApi as Api)) return brokersById;
     const response = await this.#client
       .sendToAny(describeClusterApi, (version) =>
         version < firstVersionWithFencedBrokers ? {} : { includeFencedBrokers: true },
@@ -158,7 +160,7 @@ export class ExternalClusterPoller {
     return brokersById;
   }
 
-  async #ends(
+  async #fetchOffsetRanges(
     topics: ClusterObservation['topics'],
     isFullPoll: boolean,
     gaps: MissingDataReasons,
@@ -166,14 +168,14 @@ export class ExternalClusterPoller {
     const all = [...topics.values()].flatMap(({ topic, partitions }) =>
       partitions.filter(({ leader }) => leader >= 0).map(({ partition, leader }) => ({ topic, partition, leader })),
     );
-    const ends = await this.#offsets(all, listOffsetsSpecialTimestamps.latest, gaps);
+    const ends = await this.#listOffsets(all, listOffsetsSpecialTimestamps.latest, gaps);
     const unknown = isFullPoll
       ? all
-      : all.filter((each) => !this.#starts.has(partitionName(each.topic, each.partition)));
-    const starts = await this.#offsets(unknown, listOffsetsSpecialTimestamps.earliest, gaps);
-    this.#starts = new Map([...(isFullPoll ? [] : this.#starts), ...starts]);
+      : all.filter((each) => !this.#logStartOffsets.has(partitionName(each.topic, each.partition)));
+    const starts = await this.#listOffsets(unknown, listOffsetsSpecialTimestamps.earliest, gaps);
+    this.#logStartOffsets = new Map([...(isFullPoll ? [] : this.#logStartOffsets), ...starts]);
     return new Map<string, PartitionOffsetRange>(
-      [...ends].map(([name, end]) => [name, { start: this.#starts.get(name) ?? null, end }]),
+      [...ends].map(([name, end]) => [name, { start: this.#logStartOffsets.get(name) ?? null, end }]),
     );
   }
 
@@ -181,7 +183,7 @@ export class ExternalClusterPoller {
    * Sends ListOffsets to all leaders in parallel, one request at a time per leader. Returns the offsets by
    * `topic-partition`.
    */
-  async #offsets(
+  async #listOffsets(
     partitions: readonly { readonly topic: string; readonly partition: number; readonly leader: number }[],
     timestamp: number,
     gaps: MissingDataReasons,
@@ -211,7 +213,7 @@ export class ExternalClusterPoller {
   }
 
   async #fetchSizes(gaps: MissingDataReasons): Promise<void> {
-    this.#sizesGap = null;
+    this.#missingSizesReason = null;
     this.#areSizesMissing = false;
     const sizes = await Promise.all(
       this.#client.nodeIds.map(async (id) => {
@@ -220,10 +222,11 @@ export class ExternalClusterPoller {
           const response = await this.#client.send(id, describeLogDirsApi, { topics: null }, { timeoutMs });
           const failedLogDir = response.results.find(({ errorCode }) => errorCode !== ErrorCode.NONE);
           if (failedLogDir !== undefined)
-            this.#sizesGap = `${errorName(failedLogDir.errorCode)} of ${failedLogDir.logDir} on broker ${id}`;
-          if (response.errorCode !== ErrorCode.NONE) this.#sizesGap = errorName(response.errorCode);
+            this.#missingSizesReason = `${errorName(failedLogDir.errorCode)} of ${failedLogDir.logDir} on broker ${id}`;
+          if (response.errorCode !== ErrorCode.NONE) this.#missingSizesReason = errorName(response.errorCode);
           // Before DescribeLogDirs version 3, an unauthorized client gets an empty list instead of an error.
-          else if (response.results.length === 0) this.#sizesGap = errorName(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+          else if (response.results.length === 0)
+            this.#missingSizesReason = errorName(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
           for (const { name, partitions } of response.results.flatMap(({ topics }) => topics)) {
             for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
               if (!isFutureKey) brokerSizes.set(partitionName(name, partitionIndex), partitionSize);
@@ -232,7 +235,7 @@ export class ExternalClusterPoller {
         } catch (error) {
           gaps.fail(sizesOnDisk, error);
           this.#areSizesMissing ||= !this.#client.isUnresponsive(id);
-          this.#sizesGap = errorMessage(error);
+          this.#missingSizesReason = errorMessage(error);
         }
         return [id, brokerSizes] as const;
       }),
@@ -240,11 +243,11 @@ export class ExternalClusterPoller {
     this.#sizes = new Map(sizes);
   }
 
-  async #quorum(metadata: MetadataResponse, gaps: MissingDataReasons): Promise<ObservedQuorum> {
+  async #describeQuorum(metadata: MetadataResponse, gaps: MissingDataReasons): Promise<ObservedQuorum> {
     const emptyQuorum = { epoch: 0, highWatermark: null, nodes: [], isControllerSilent: false };
     // If the cluster does not support DescribeQuorum, as with ZooKeeper, take the controller id from the Metadata
     // response.
-    if (!this.#client.serves(describeQuorumApi as Api))
+    if (!this.#client.supportsApi(describeQuorumApi as Api))
       return { ...emptyQuorum, leaderId: nodeIdOrNull(metadata.controllerId) };
     try {
       const { leaderId, epoch, highWatermark, replicas } = await describeQuorum(this.#controllerClient);

@@ -76,11 +76,11 @@ export class ActiveFaults {
   }
 
   /** Stores or updates the details of the request or response that a `hold` fault has paused. */
-  noteHeld(faultId: string, held: HeldMessage): void {
+  setHeldMessage(faultId: string, held: HeldMessage): void {
     this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, held } : each));
   }
 
-  noteFailedRequests(faultId: string, failedRequests: number): void {
+  setFailedRequestCount(faultId: string, failedRequests: number): void {
     this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, failedRequests } : each));
   }
 

@@ -31,12 +31,12 @@ test('an error fault’s failure count survives a broker restart, and the fault 
     topicNames: () => new Map(),
   });
   const { id } = await control.add({ ...fault, topic: 'orders', count: 3 });
-  control.requestsFailed(id, 2);
+  control.onRequestsFailed(id, 2);
   expect(control.faultsFor(1).errors).toMatchObject([{ count: 3, failed: 2, errorCode: 19 }]);
   expect(control.all.map(describeActiveFault)).toEqual([
     'broker 1 fails 3 Produce requests for orders with NOT_ENOUGH_REPLICAS (2 so far)',
   ]);
-  control.requestsFailed(id, 3);
+  control.onRequestsFailed(id, 3);
   expect(control.all).toEqual([]);
   await expect(control.clear(id)).resolves.toBeUndefined();
 });

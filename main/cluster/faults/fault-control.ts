@@ -50,8 +50,8 @@ export class FaultControl {
    * The ids of recent `error` faults that were removed automatically because they reached their `count` of failed
    * requests.
    */
-  #usedUp: readonly string[] = [];
-  #number = 0;
+  #exhaustedFaultIds: readonly string[] = [];
+  #sequenceNumber = 0;
 
   constructor(options: FaultControlOptions) {
     this.#options = options;
@@ -68,7 +68,7 @@ export class FaultControl {
   }
 
   async add(fault: Fault): Promise<ActiveFault> {
-    const active = this.#begin(fault, 'fault.add');
+    const active = this.#activate(fault, 'fault.add');
     await this.#apply([fault]);
     return active;
   }
@@ -77,19 +77,19 @@ export class FaultControl {
    * Resends the faults after a broker was added or removed, because a network fault between one broker and all the
    * others now covers a different set of links.
    */
-  async brokersChanged(): Promise<void> {
+  async onBrokersChanged(): Promise<void> {
     await this.#apply(this.#active.all.map(({ fault }) => fault));
   }
 
   async clear(faultId: string): Promise<void> {
     // An `error` fault removes itself after `count` failed requests, which can happen at any moment. Clearing it
     // afterwards is therefore not an error.
-    if (this.#usedUp.includes(faultId)) return;
-    await this.#apply([this.#end(faultId, 'fault.clear').fault]);
+    if (this.#exhaustedFaultIds.includes(faultId)) return;
+    await this.#apply([this.#deactivate(faultId, 'fault.clear').fault]);
   }
 
   async clearAll(): Promise<number> {
-    const removed = this.#active.all.map(({ id }) => this.#end(id, 'fault.clear'));
+    const removed = this.#active.all.map(({ id }) => this.#deactivate(id, 'fault.clear'));
     await this.#apply(removed.map((each) => each.fault));
     return removed.length;
   }
@@ -99,8 +99,8 @@ export class FaultControl {
     this.#active.check(faults);
     // Ignore faults that have already been cleared.
     const known = this.#active.all.filter(({ id }) => faultIds.includes(id));
-    const removed = known.map(({ id }) => this.#end(id, 'fault.replace'));
-    for (const fault of faults) this.#begin(fault, 'fault.replace');
+    const removed = known.map(({ id }) => this.#deactivate(id, 'fault.replace'));
+    for (const fault of faults) this.#activate(fault, 'fault.replace');
     await this.#apply([...removed.map(({ fault }) => fault), ...faults]);
   }
 
@@ -108,12 +108,12 @@ export class FaultControl {
    * Drops the message that a `hold` fault has paused, breaks that message's connection, and clears the fault. Throws
    * ClusterError if the fault holds no message.
    */
-  async drop(faultId: string): Promise<void> {
+  async dropHeldMessage(faultId: string): Promise<void> {
     const active = this.#active.find(faultId);
     if (active?.held === undefined) throw noHeldMessageError(faultId);
     const { fault } = active;
     this.#options.send(fault.brokerId, { type: 'drop-message', faultId });
-    this.#end(faultId, 'fault.drop', 'message.dropped');
+    this.#deactivate(faultId, 'fault.drop', 'message.dropped');
     await this.#apply([fault]);
   }
 
@@ -121,7 +121,7 @@ export class FaultControl {
    * Decodes the message that a `hold` fault has paused. Returns null if the message may contain secrets. Throws
    * ClusterError if the fault holds no message.
    */
-  message(faultId: string): DecodedProtocolMessage | null {
+  decodeHeldMessage(faultId: string): DecodedProtocolMessage | null {
     const fault = this.#active.find(faultId)?.fault;
     const report = this.#messages.get(faultId);
     if (fault?.kind !== 'hold' || report === undefined) throw noHeldMessageError(faultId);
@@ -141,8 +141,8 @@ export class FaultControl {
     const held: HeldMessage = { ...since, from, clientId, apiVersion, bytes, subject, givenUpAfterMs: null };
     this.#messages.set(faultId, report);
     this.#scheduleExpiry(faultId, fault.forMs);
-    this.#noteHeld(faultId, held);
-    this.#noteMessage('message.held', faultId, fault, held, faultId);
+    this.#setHeldMessage(faultId, held);
+    this.#recordMessageEvent('message.held', faultId, fault, held, faultId);
   }
 
   /**
@@ -152,44 +152,47 @@ export class FaultControl {
   onSenderDisconnected(faultId: string): void {
     const held = this.#active.find(faultId)?.held;
     if (held === undefined) return;
-    this.#noteHeld(faultId, { ...held, givenUpAfterMs: this.#options.clock.monotonicMs() - held.sinceMonotonicMs });
+    this.#setHeldMessage(faultId, {
+      ...held,
+      givenUpAfterMs: this.#options.clock.monotonicMs() - held.sinceMonotonicMs,
+    });
   }
 
   /**
    * Records how many requests an `error` fault has failed so far, and removes the fault once that number reaches the
    * fault's `count`.
    */
-  requestsFailed(faultId: string, failedRequests: number): void {
+  onRequestsFailed(faultId: string, failedRequests: number): void {
     const fault = this.#active.find(faultId)?.fault;
     if (fault?.kind !== 'error') return;
-    this.#active.noteFailedRequests(faultId, failedRequests);
+    this.#active.setFailedRequestCount(faultId, failedRequests);
     if (failedRequests < (fault.count ?? Infinity)) return this.#options.onChange(this.#active.all);
-    this.#usedUp = [...this.#usedUp, faultId].slice(-usedUpFaultsMax);
-    void this.#apply([this.#end(faultId, faultId).fault]);
+    this.#exhaustedFaultIds = [...this.#exhaustedFaultIds, faultId].slice(-usedUpFaultsMax);
+    void this.#apply([this.#deactivate(faultId, faultId).fault]);
   }
 
   /** Handles a broker's confirmation that it has applied all fault updates up to sequence number `number`. */
-  confirmed(brokerId: number, number: number): void {
+  onBrokerConfirmed(brokerId: number, number: number): void {
     for (const each of this.#pendingConfirmations) if (each.brokerId === brokerId && each.number <= number) each.done();
   }
 
   /** Handles the exit of a broker process, and stops waiting for that broker to confirm fault updates. */
   onBrokerExit(brokerId: number): void {
-    this.confirmed(brokerId, Infinity);
+    this.onBrokerConfirmed(brokerId, Infinity);
     // End any `hold` fault that was pausing a message on this broker, because the message was lost with the process.
     for (const { id, fault, held } of this.#active.all) {
-      if (held !== undefined && fault.brokerId === brokerId) this.#end(id, 'process.exited', 'message.dropped');
+      if (held !== undefined && fault.brokerId === brokerId) this.#deactivate(id, 'process.exited', 'message.dropped');
     }
   }
 
   /** Clears all `hold` faults before the cluster shuts down, because a held message could block the shutdown. */
   async releaseMessages(): Promise<void> {
-    await this.#apply([...this.#expiryTimers.keys()].map((id) => this.#end(id, 'cluster.stop').fault));
+    await this.#apply([...this.#expiryTimers.keys()].map((id) => this.#deactivate(id, 'cluster.stop').fault));
   }
 
-  #begin(fault: Fault, cause: string): ActiveFault {
+  #activate(fault: Fault, cause: string): ActiveFault {
     const active = this.#active.add(fault);
-    this.#note('fault.added', active, cause);
+    this.#recordFaultEvent('fault.added', active, cause);
     if (fault.kind === 'hold') this.#scheduleExpiry(active.id, waitForMessageMs);
     return active;
   }
@@ -198,35 +201,39 @@ export class FaultControl {
    * Removes an active fault and records a `fault.cleared` event. The caller must send the change to the brokers. Throws
    * ClusterError if no active fault has this id.
    */
-  #end(faultId: string, cause: string, fate: 'message.released' | 'message.dropped' = 'message.released'): ActiveFault {
+  #deactivate(
+    faultId: string,
+    cause: string,
+    fate: 'message.released' | 'message.dropped' = 'message.released',
+  ): ActiveFault {
     const removed = this.#active.remove(faultId);
     const { fault, held } = removed;
     this.#expiryTimers.get(faultId)?.cancel();
     this.#expiryTimers.delete(faultId);
     this.#messages.delete(faultId);
-    if (fault.kind === 'hold' && held !== undefined) this.#noteMessage(fate, faultId, fault, held, cause);
-    this.#note('fault.cleared', removed, cause);
+    if (fault.kind === 'hold' && held !== undefined) this.#recordMessageEvent(fate, faultId, fault, held, cause);
+    this.#recordFaultEvent('fault.cleared', removed, cause);
     return removed;
   }
 
   #scheduleExpiry(faultId: string, forMs: number): void {
     const { clock } = this.#options;
     this.#expiryTimers.get(faultId)?.cancel();
-    const end = (): void => void this.#apply([this.#end(faultId, 'time').fault]);
+    const end = (): void => void this.#apply([this.#deactivate(faultId, 'time').fault]);
     this.#expiryTimers.set(faultId, clock.at(clock.monotonicMs() + forMs, end));
   }
 
-  #note(kind: 'fault.added' | 'fault.cleared', { id, fault }: ActiveFault, cause: string): void {
+  #recordFaultEvent(kind: 'fault.added' | 'fault.cleared', { id, fault }: ActiveFault, cause: string): void {
     this.#options.record({ kind, faultId: id, fault }, cause);
     this.#options.onChange(this.#active.all);
   }
 
-  #noteHeld(faultId: string, held: HeldMessage): void {
-    this.#active.noteHeld(faultId, held);
+  #setHeldMessage(faultId: string, held: HeldMessage): void {
+    this.#active.setHeldMessage(faultId, held);
     this.#options.onChange(this.#active.all);
   }
 
-  #noteMessage(
+  #recordMessageEvent(
     kind: 'message.held' | 'message.released' | 'message.dropped',
     faultId: string,
     fault: MessageHold,
@@ -243,7 +250,7 @@ export class FaultControl {
   }
 
   #applyTo(brokerId: number): Promise<void> {
-    const number = ++this.#number;
+    const number = ++this.#sequenceNumber;
     const { clock, send } = this.#options;
     if (!send(brokerId, { type: 'faults', number, faults: this.#active.faultsFor(brokerId) })) return Promise.resolve();
     return new Promise((resolve) => {

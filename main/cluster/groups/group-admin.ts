@@ -42,7 +42,7 @@ export class GroupAdmin {
       clock,
       store,
       coordinator: this.#coordinator,
-      membersOf: async (groupId) => (await this.#describe(groupId)).members.length,
+      countMembers: async (groupId) => (await this.#describe(groupId)).members.length,
     });
   }
 
@@ -53,18 +53,18 @@ export class GroupAdmin {
       'groups.reset': (input) => this.reset(input),
       'groups.delete': ({ groupId }) => this.delete(groupId).then(() => null),
       'groups.deleteOffsets': ({ groupId, topic }) => this.deleteOffsets(groupId, topic).then(() => null),
-      'groups.lastOffsetChange': ({ groupId }) => this.#undo.last(groupId),
+      'groups.lastOffsetChange': ({ groupId }) => this.#undo.describeLastChange(groupId),
       'groups.undoOffsetChange': ({ groupId, number }) => this.#undo.undo(groupId, number),
     };
   }
 
   async previewReset(input: OffsetResetInput): Promise<OffsetResetPlan> {
-    return this.#plan(input, await this.#coordinator.committed(input.groupId));
+    return this.#plan(input, await this.#coordinator.fetchCommittedOffsets(input.groupId));
   }
 
   async #plan(input: OffsetResetInput, committed: CommittedOffsets): Promise<OffsetResetPlan> {
     const [partitions, blocked] = [
-      await this.#offsetsOf(input, committed),
+      await this.#fetchOffsetsForReset(input, committed),
       await this.#findResetBlocker(input.groupId),
     ];
     return planOffsetReset(partitions, input.target, blocked);
@@ -72,7 +72,7 @@ export class GroupAdmin {
 
   async reset(input: OffsetResetInput): Promise<OffsetResetResult> {
     const { groupId } = input;
-    const committed = await this.#coordinator.committed(groupId);
+    const committed = await this.#coordinator.fetchCommittedOffsets(groupId);
     const plan = await this.#plan(input, committed);
     if (plan.blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', plan.blocked, 'stop its members first');
     if (plan.rows.length === 0) throw new ClusterError('NOTHING_TO_RESET', 'no partition matches the selection');
@@ -104,7 +104,7 @@ export class GroupAdmin {
    */
   async #fetchCommittedOrEmpty(groupId: string): Promise<CommittedOffsets> {
     try {
-      return await this.#coordinator.committed(groupId, { requireStable: false });
+      return await this.#coordinator.fetchCommittedOffsets(groupId, { requireStable: false });
     } catch (error) {
       if (error instanceof ClusterError) return new Map();
       throw error;
@@ -112,7 +112,7 @@ export class GroupAdmin {
   }
 
   async deleteOffsets(groupId: string, topic: string): Promise<void> {
-    const topicOffsets = (await this.#coordinator.committed(groupId)).get(topic);
+    const topicOffsets = (await this.#coordinator.fetchCommittedOffsets(groupId)).get(topic);
     if (topicOffsets === undefined) {
       throw new ClusterError('UNKNOWN_TOPIC_OR_PARTITION', `group ${groupId} has no offsets for ${topic}`);
     }
@@ -138,7 +138,10 @@ export class GroupAdmin {
     return `Assignments can only be reset if the group '${groupId}' is inactive, but the current state is ${state} (members: ${names})`;
   }
 
-  async #offsetsOf(input: OffsetResetInput, committed: CommittedOffsets): Promise<PartitionOffsetsForReset[]> {
+  async #fetchOffsetsForReset(
+    input: OffsetResetInput,
+    committed: CommittedOffsets,
+  ): Promise<PartitionOffsetsForReset[]> {
     const names = input.topic === null ? [...committed.keys()] : [input.topic];
     await this.#client.refresh(names);
     const requested = names.flatMap((topic) => {
@@ -152,7 +155,7 @@ export class GroupAdmin {
     });
     const starts = await this.#listOffsets(requested, listOffsetsSpecialTimestamps.earliest);
     const ends = await this.#listOffsets(requested, listOffsetsSpecialTimestamps.latest);
-    const timeMs = this.#timeOf(input.target);
+    const timeMs = this.#targetTimestamp(input.target);
     const atTimes = timeMs === null ? null : await this.#listOffsets(requested, timeMs);
     return requested.map(({ topic, partition }) => {
       const key = partitionName(topic, partition);
@@ -168,7 +171,7 @@ export class GroupAdmin {
     });
   }
 
-  #timeOf(target: OffsetResetTarget): number | null {
+  #targetTimestamp(target: OffsetResetTarget): number | null {
     if (target.to === 'timestamp') return target.timestampMs;
     return target.to === 'duration' ? this.#clock.wallMs() - target.durationMs : null;
   }

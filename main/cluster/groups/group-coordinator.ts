@@ -69,7 +69,7 @@ export class GroupCoordinatorClient {
    * Fetches the group's offsets and refreshes all topic metadata. With `requireStable`, it throws while a transactional
    * commit is pending.
    */
-  async committed(groupId: string, { requireStable = true } = {}): Promise<CommittedOffsets> {
+  async fetchCommittedOffsets(groupId: string, { requireStable = true } = {}): Promise<CommittedOffsets> {
     const request = buildOffsetFetchRequest(groupId, requireStable);
     const response = await this.send(groupId, offsetFetchApi, request, (each) => each.groups[0] ?? each);
     await this.#client.refresh(null);

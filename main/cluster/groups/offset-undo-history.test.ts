@@ -33,11 +33,11 @@ function open(): void {
 }
 
 async function createTopic(name: string): Promise<void> {
-  await cluster.ask(1, createTopicsApi, {
+  await cluster.sendWithRetry(1, createTopicsApi, {
     topics: [{ name, numPartitions: 3, replicationFactor: 3 }],
     timeoutMs: 5000,
   });
-  for (const id of cluster.ids) await cluster.until(id, name, (all) => all.length === 3);
+  for (const id of cluster.ids) await cluster.waitForPartitions(id, name, (all) => all.length === 3);
 }
 
 beforeEach(async () => {
@@ -58,7 +58,7 @@ async function commit(partition: number, committedOffset: number, metadata = '')
 }
 
 async function committed(): Promise<readonly string[]> {
-  const offsets = await settle(coordinator.committed(groupId));
+  const offsets = await settle(coordinator.fetchCommittedOffsets(groupId));
   return [...(offsets.get('orders')?.values() ?? [])]
     .toSorted((a, b) => a.partition - b.partition)
     .map((each) => `${each.partition}: ${each.committedOffset} ${each.committedLeaderEpoch} ${each.metadata}`);
@@ -150,7 +150,11 @@ test('undo is rejected while the group has members', async () => {
 
 test('undo is not offered for a topic that was deleted and recreated', async () => {
   await settle(admin['groups.deleteOffsets']({ groupId, topic: 'orders' }));
-  await cluster.ask(1, deleteTopicsApi, { topics: [{ name: 'orders' }], topicNames: ['orders'], timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, deleteTopicsApi, {
+    topics: [{ name: 'orders' }],
+    topicNames: ['orders'],
+    timeoutMs: 5000,
+  });
   await cluster.world.runFor(2000);
   await createTopic('orders');
   expect(await last()).toBeNull();

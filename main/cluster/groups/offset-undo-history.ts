@@ -22,7 +22,7 @@ type OffsetUndoHistoryOptions = {
   readonly clock: Clock;
   readonly coordinator: GroupCoordinatorClient;
   readonly store: OffsetChangeStore;
-  membersOf(groupId: string): Promise<number>;
+  countMembers(groupId: string): Promise<number>;
 };
 
 /**
@@ -95,10 +95,10 @@ export class OffsetUndoHistory {
    * Returns the group's newest offset change that can be undone, or else the newest one younger than
    * `blockedChangeShownMs`, with the reason it cannot be undone in `problem`. Returns null if there is neither.
    */
-  async last(groupId: string): Promise<OffsetChangeView | null> {
+  async describeLastChange(groupId: string): Promise<OffsetChangeView | null> {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;
-    const committed = await this.#options.coordinator.committed(groupId);
-    const members = await this.#membersOf(groupId);
+    const committed = await this.#options.coordinator.fetchCommittedOffsets(groupId);
+    const members = await this.#countMembers(groupId);
     const views = this.#changesOf(groupId)
       .toReversed()
       .flatMap((change): OffsetChangeView[] => {
@@ -117,8 +117,8 @@ export class OffsetUndoHistory {
    */
   async undo(groupId: string, number: number): Promise<{ readonly partitions: number }> {
     const { coordinator } = this.#options;
-    const committed = await coordinator.committed(groupId);
-    const members = await this.#membersOf(groupId);
+    const committed = await coordinator.fetchCommittedOffsets(groupId);
+    const members = await this.#countMembers(groupId);
     const change = this.#changesOf(groupId).find((each) => each.number === number);
     if (change === undefined) {
       throw new ClusterError('NOTHING_TO_UNDO', `The old offsets of group ${groupId} are no longer kept.`);
@@ -156,9 +156,9 @@ export class OffsetUndoHistory {
   }
 
   /** Returns the member count, or 0 for a deleted group. */
-  async #membersOf(groupId: string): Promise<number> {
+  async #countMembers(groupId: string): Promise<number> {
     try {
-      return await this.#options.membersOf(groupId);
+      return await this.#options.countMembers(groupId);
     } catch (error) {
       if (error instanceof ClusterError && error.code === 'GROUP_ID_NOT_FOUND') return 0;
       throw error;
@@ -175,7 +175,7 @@ export class OffsetUndoHistory {
   }
 
   #read(): readonly OffsetChange[] {
-    this.#changes ??= this.#stored();
+    this.#changes ??= this.#loadFromStore();
     return this.#changes;
   }
 
@@ -183,7 +183,7 @@ export class OffsetUndoHistory {
    * Reads the saved offset changes. A damaged file is treated as empty, so that it cannot block an offset reset. The
    * next change overwrites it.
    */
-  #stored(): readonly OffsetChange[] {
+  #loadFromStore(): readonly OffsetChange[] {
     try {
       return this.#options.store.read();
     } catch (error) {

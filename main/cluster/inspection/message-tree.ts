@@ -73,7 +73,7 @@ class TreeReader {
    * The broker keeps only a partial copy of a frame. This counts the bytes omitted from that copy up to the current
    * position.
    */
-  #missing = 0;
+  #omittedBytes = 0;
   #count = 0;
 
   constructor(frame: CapturedFrame, explain: FieldExplainer) {
@@ -102,8 +102,8 @@ class TreeReader {
   }
 
   /** The current position in the frame as it was sent, counting the bytes omitted from the broker's partial copy. */
-  get #at(): number {
-    return this.#reader.position + this.#missing;
+  get #position(): number {
+    return this.#reader.position + this.#omittedBytes;
   }
 
   #field(into: List, name: string, field: Field, version: number, messageFlexible: boolean, inTag: boolean): void {
@@ -113,14 +113,14 @@ class TreeReader {
     if (kind === 'array') return this.#array(into, name, element, version, flexible);
     if (kind !== 'struct') return this.#primitive(into, name, kind, flexible);
     const isNullable = field.nullable !== null && includesVersion(parseVersions(field.nullable), version);
-    const from = this.#at;
+    const from = this.#position;
     const isNull = isNullable && (inTag ? this.#reader.unsignedVarint() === 0 : this.#reader.int8() < 0);
     if (isNull) return void this.#add(into, name, from, 'null');
     this.#group(into, name, '', (fields) => this.struct(fields, fieldsOf(element), version, flexible));
   }
 
   #array(into: List, name: string, element: Field['element'], version: number, flexible: boolean): void {
-    const from = this.#at;
+    const from = this.#position;
     // Do not validate the array length against the remaining bytes. The broker truncates its copy of a large frame, so
     // elements may be missing.
     const count = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();
@@ -161,21 +161,21 @@ class TreeReader {
    * Decodes a record set. Only the batch headers are decoded, because record contents are shown on the Messages screen.
    */
   #records(into: List, name: string, flexible: boolean): void {
-    const from = this.#at;
+    const from = this.#position;
     const size = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();
     if (size < 0) return void this.#add(into, name, from, 'null');
-    const end = this.#at + size;
+    const end = this.#position + size;
     const batches: List = [];
     let count = 0;
-    while (this.#at < end) {
-      const start = this.#at;
+    while (this.#position < end) {
+      const start = this.#position;
       const batch = this.#batchBefore(end);
       if (batch === null) break;
       count += batch.recordCount ?? 0;
       this.#skipTo(start + batch.sizeInBytes);
       this.#add(batches, `${batches.length}`, start, offsetsOf(batch), describeBatch(batch));
     }
-    const least = this.#at === end ? '' : 'at least ';
+    const least = this.#position === end ? '' : 'at least ';
     this.#skipTo(end);
     this.recordCount += count;
     const records = size === 0 ? 'empty' : `${least}${count} record${count === 1 ? '' : 's'}`;
@@ -187,28 +187,28 @@ class TreeReader {
    * describes a batch that ends by `end`.
    */
   #batchBefore(end: number): RecordBatch | null {
-    const isMissing = this.#missingBetween(this.#at, this.#at + 1) > 0;
+    const isMissing = this.#omittedBytesBetween(this.#position, this.#position + 1) > 0;
     const isHeaderCaptured = !isMissing && this.#reader.remaining >= recordBatchOverheadBytes;
-    if (!isHeaderCaptured || this.#at + recordBatchOverheadBytes > end) return null;
+    if (!isHeaderCaptured || this.#position + recordBatchOverheadBytes > end) return null;
     const batch = new RecordBatch(this.#reader.buffer, this.#reader.position);
-    const isWhole = batch.sizeInBytes >= recordBatchOverheadBytes && this.#at + batch.sizeInBytes <= end;
+    const isWhole = batch.sizeInBytes >= recordBatchOverheadBytes && this.#position + batch.sizeInBytes <= end;
     return batch.isLegacy || !isWhole ? null : batch;
   }
 
-  #group(into: List, name: string, value: string, read: (fields: List) => void, from = this.#at): void {
+  #group(into: List, name: string, value: string, read: (fields: List) => void, from = this.#position): void {
     const fields: List = [];
     const group = this.#add(into, name, from, value, '', fields);
     read(fields);
-    group.to = this.#at;
+    group.to = this.#position;
   }
 
   #leaf(into: List, name: string, read: () => string): void {
-    const from = this.#at;
+    const from = this.#position;
     const value = read();
-    this.#add(into, name, from, value, this.#meaning(name, value));
+    this.#add(into, name, from, value, this.#explainValue(name, value));
   }
 
-  #meaning(name: string, value: string): string {
+  #explainValue(name: string, value: string): string {
     if (name.endsWith('rrorCode')) return value === '0' ? 'no error' : errorName(Number(value));
     return this.#explain(name, value) ?? '';
   }
@@ -222,7 +222,7 @@ class TreeReader {
     fields: List = [],
   ): { -readonly [K in keyof MessageField]: MessageField[K] } {
     if (++this.#count > fieldsShownMax) throw new ProtocolError(`more than ${fieldsShownMax} fields`);
-    const field = { name, from, to: this.#at, value, meaning, fields };
+    const field = { name, from, to: this.#position, value, meaning, fields };
     into.push(field);
     return field;
   }
@@ -230,7 +230,7 @@ class TreeReader {
   /**
    * Counts the bytes between `from` and `to` that the broker left out when it captured the frame, such as record data.
    */
-  #missingBetween(from: number, to: number): number {
+  #omittedBytesBetween(from: number, to: number): number {
     let missing = 0;
     for (let index = 0; index < this.#gaps.length; index += 2) {
       const gap = this.#gaps[index] ?? 0;
@@ -245,10 +245,10 @@ class TreeReader {
    * from its copy of the frame.
    */
   #skipTo(position: number): void {
-    const from = this.#at;
-    const missing = this.#missingBetween(from, position);
+    const from = this.#position;
+    const missing = this.#omittedBytesBetween(from, position);
     this.#reader.take(position - from - missing);
-    this.#missing += missing;
+    this.#omittedBytes += missing;
   }
 }
 

@@ -79,9 +79,9 @@ export class PartitionFiles {
       segmentCount: logs.length,
       epochs: this.epochs(),
       checkpoints: {
-        logStartOffset: this.#checkpoint('log-start-offset-checkpoint'),
-        recoveryPoint: this.#checkpoint('recovery-point-offset-checkpoint'),
-        highWatermark: this.#checkpoint('replication-offset-checkpoint'),
+        logStartOffset: this.#readCheckpointOffset('log-start-offset-checkpoint'),
+        recoveryPoint: this.#readCheckpointOffset('recovery-point-offset-checkpoint'),
+        highWatermark: this.#readCheckpointOffset('replication-offset-checkpoint'),
       },
     };
   }
@@ -113,8 +113,8 @@ export class PartitionFiles {
   /**
    * Returns the offset up to which the log has been compacted, or null if the cleaner checkpoint has no entry for it.
    */
-  cleanedTo(): number | null {
-    return this.#checkpoint('cleaner-offset-checkpoint');
+  cleanerCheckpointOffset(): number | null {
+    return this.#readCheckpointOffset('cleaner-offset-checkpoint');
   }
 
   /** Returns the aborted transactions whose markers are in the given segment. */
@@ -131,7 +131,7 @@ export class PartitionFiles {
   }
 
   epochs(): readonly { readonly epoch: number; readonly startOffset: number }[] {
-    const lines = this.#lines(`${this.directory}/${epochFile}`) ?? [];
+    const lines = this.#readCheckpointEntries(`${this.directory}/${epochFile}`) ?? [];
     return lines.map((line) => {
       const [epoch, startOffset] = line.split(' ').map(Number);
       return { epoch: epoch ?? -1, startOffset: startOffset ?? -1 };
@@ -139,7 +139,7 @@ export class PartitionFiles {
   }
 
   /** Returns a checkpoint file's entries (the lines after the version and count), or null if the file is missing. */
-  #lines(path: string): readonly string[] | null {
+  #readCheckpointEntries(path: string): readonly string[] | null {
     return this.#readWholeFile(path)?.toString('utf8').split('\n').slice(2).filter(Boolean) ?? null;
   }
 
@@ -148,8 +148,10 @@ export class PartitionFiles {
     return withMissingFileFallback(null, () => Buffer.from(this.#disk.readFile(path)));
   }
 
-  #checkpoint(file: string): number | null {
-    const line = this.#lines(`${this.#logDir}/${file}`)?.find((each) => each.startsWith(this.#checkpointPrefix));
+  #readCheckpointOffset(file: string): number | null {
+    const line = this.#readCheckpointEntries(`${this.#logDir}/${file}`)?.find((each) =>
+      each.startsWith(this.#checkpointPrefix),
+    );
     return line === undefined ? null : Number(line.slice(this.#checkpointPrefix.length));
   }
 

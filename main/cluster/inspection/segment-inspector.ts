@@ -75,7 +75,7 @@ export class SegmentInspector {
   async compaction(location: ReplicaLocation): Promise<SegmentEndpointOutputs['partition.compaction']> {
     await loadCompressionCodec();
     const files = this.#files(location);
-    return this.#translateDiskErrors(() => previewCompaction(this.#disk, files, files.cleanedTo()));
+    return this.#translateDiskErrors(() => previewCompaction(this.#disk, files, files.cleanerCheckpointOffset()));
   }
 
   batches(location: SegmentLocation, position: number, limit: number): SegmentEndpointOutputs['segment.batches'] {

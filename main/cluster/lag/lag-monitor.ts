@@ -40,7 +40,7 @@ type MonitoredGroup = { progress: GroupStatusTracker; lastStatus: GroupStatus | 
 
 export class LagMonitor {
   readonly #options: LagMonitorOptions;
-  readonly #unread: OldestUnreadRecordCache;
+  readonly #oldestUnreadRecords: OldestUnreadRecordCache;
   readonly #retentions: TopicRetentionCache;
   #groups = new Map<string, MonitoredGroup>();
   #openedStore: LagStore | null = null;
@@ -51,7 +51,7 @@ export class LagMonitor {
 
   constructor(options: LagMonitorOptions) {
     this.#options = options;
-    this.#unread = new OldestUnreadRecordCache(options.readingClient, options.clock);
+    this.#oldestUnreadRecords = new OldestUnreadRecordCache(options.readingClient, options.clock);
     this.#retentions = new TopicRetentionCache(options.client, options.clock);
   }
 
@@ -62,7 +62,7 @@ export class LagMonitor {
       'groups.lagHistory': ({ groupId }) => this.#store.view(groupId, clock.wallMs()),
       'groups.watch': ({ groupId, isWatched }) => {
         this.#store.setWatched(groupId, isWatched);
-        if (view.assessGroup(groupId, { isWatched })) onViewChange();
+        if (view.updateGroupAssessment(groupId, { isWatched })) onViewChange();
         return null;
       },
     };
@@ -89,7 +89,7 @@ export class LagMonitor {
       if (!isReported || !state.progress.isCurrent(nowMs)) state.progress = new GroupStatusTracker();
       const isWatched = this.#store.watched.has(groupId);
       const status = isReported ? this.#assess(group, state, isWatched) : null;
-      if (view.assessGroup(groupId, { status, isWatched })) hasChanged = true;
+      if (view.updateGroupAssessment(groupId, { status, isWatched })) hasChanged = true;
       waiting.push(
         state.progress.waitingPartitions.filter(({ lag }) => members.length > 0 || (lag ?? 0) <= markerLagMax),
       );
@@ -99,7 +99,7 @@ export class LagMonitor {
     if (nowMs - (this.#unsavedSinceMs ?? nowMs) >= saveIntervalMs) this.#save();
     if (this.#isRefreshing) return;
     this.#isRefreshing = true;
-    void Promise.all([this.#refreshShareOffsets(groups), this.#unread.lookUp(waiting.flat())]).finally(
+    void Promise.all([this.#refreshShareOffsets(groups), this.#oldestUnreadRecords.lookUp(waiting.flat())]).finally(
       () => (this.#isRefreshing = false),
     );
   }
@@ -129,7 +129,7 @@ export class LagMonitor {
     const status = state.progress.observe(group, clock.monotonicMs(), (partition) => {
       // If fetching the oldest unread record failed, assume that one exists. Otherwise a failing fetch would hide a
       // stalled group.
-      const unread = this.#unread.get(partition);
+      const unread = this.#oldestUnreadRecords.get(partition);
       return unread === null ? null : unread.kind !== 'none';
     });
     if (status === null || status === state.lastStatus) return status;
@@ -147,10 +147,12 @@ export class LagMonitor {
     const lagging = groups.flatMap(({ partitions }) => partitions.filter(({ lag }) => (lag ?? 0) > 0));
     const [retentions] = await Promise.all([
       this.#retentions.fetch(new Set(lagging.map(({ topic }) => topic))),
-      this.#unread.lookUp(lagging),
+      this.#oldestUnreadRecords.lookUp(lagging),
     ]);
-    const unreadOf = (partition: GroupPartitionView) => this.#unread.get(partition);
-    return groups.map((group) => buildLagTimes(group, { unreadOf, retentions, wallMs: clock.wallMs() }));
+    const unreadOf = (partition: GroupPartitionView) => this.#oldestUnreadRecords.get(partition);
+    return groups.map((group) =>
+      buildLagTimes(group, { oldestUnreadRecord: unreadOf, retentions, wallMs: clock.wallMs() }),
+    );
   }
 
   /**

@@ -10,7 +10,7 @@ import type { UnreadRecordLookupResult } from './unread-records.ts';
 const clockSkewMsMax = 60_000;
 
 type Sources = {
-  readonly unreadOf: (partition: GroupPartitionView) => UnreadRecordLookupResult | null;
+  readonly oldestUnreadRecord: (partition: GroupPartitionView) => UnreadRecordLookupResult | null;
   readonly retentions: ReadonlyMap<string, TopicRetention>;
   readonly wallMs: number;
 };
@@ -30,7 +30,10 @@ export function buildLagTimes(group: GroupView, sources: Sources): GroupLagTimes
   };
 }
 
-function partitionTimes(view: GroupPartitionView, { unreadOf, retentions, wallMs }: Sources): PartitionLagTimes {
+function partitionTimes(
+  view: GroupPartitionView,
+  { oldestUnreadRecord: unreadOf, retentions, wallMs }: Sources,
+): PartitionLagTimes {
   const { topic, partition } = view;
   const base = { topic, partition, oldestUnread: null, timeBehindMs: null, expiresInMs: null, hasSizeLimit: false };
   if (hasUnknownLag(view)) return { ...base, problem: 'the lag is unknown' };

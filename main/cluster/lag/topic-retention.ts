@@ -17,7 +17,7 @@ const lifetimeMs = 30_000;
 export class TopicRetentionCache {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  #known = new Map<string, TopicRetention>();
+  #retentionByTopic = new Map<string, TopicRetention>();
   #expiresMs = -Infinity;
 
   constructor(client: ClusterClient, clock: Clock) {
@@ -31,10 +31,10 @@ export class TopicRetentionCache {
    */
   async fetch(topics: ReadonlySet<string>): Promise<ReadonlyMap<string, TopicRetention>> {
     if (this.#clock.monotonicMs() >= this.#expiresMs) {
-      this.#known = new Map();
+      this.#retentionByTopic = new Map();
       this.#expiresMs = this.#clock.monotonicMs() + lifetimeMs;
     }
-    const known = this.#known;
+    const known = this.#retentionByTopic;
     const missing = [...topics].filter((topic) => !known.has(topic));
     if (missing.length === 0) return known;
     const resourceType = configResourceType.topic;

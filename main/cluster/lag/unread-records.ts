@@ -59,7 +59,7 @@ export class OldestUnreadRecordCache {
    * `none` is ignored once the log has grown.
    */
   get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
-    const result = this.#results.get(this.#searchFor(partition).key)?.result ?? null;
+    const result = this.#results.get(this.#buildSearch(partition).key)?.result ?? null;
     return result?.kind === 'none' && result.untilOffset < (partition.logEndOffset ?? 0) ? null : result;
   }
 
@@ -70,19 +70,21 @@ export class OldestUnreadRecordCache {
   async lookUp(partitions: readonly GroupPartitionView[]): Promise<void> {
     const startedMs = this.#clock.monotonicMs();
     const due = partitions.filter((partition) => {
-      const expiresMs = this.#results.get(this.#searchFor(partition).key)?.expiresMs ?? -Infinity;
+      const expiresMs = this.#results.get(this.#buildSearch(partition).key)?.expiresMs ?? -Infinity;
       return expiresMs <= startedMs || this.get(partition) === null;
     });
     if (due.length === 0) return;
     const problem = await this.#client
       .refresh([...new Set(due.map(({ topic }) => topic))])
       .then(() => null, errorMessage);
-    const searches = new Map(due.map((partition) => this.#searchFor(partition)).map((search) => [search.key, search]));
+    const searches = new Map(
+      due.map((partition) => this.#buildSearch(partition)).map((search) => [search.key, search]),
+    );
     const byLeader = groupBy([...searches.values()], ({ topic, partition }) => this.#client.leaderOf(topic, partition));
     await Promise.all(
       [...byLeader].map(async ([leader, led]) => {
         if (problem !== null || leader < 0) {
-          for (const search of led) this.#keep(search, failure(problem ?? 'the partition has no leader'));
+          for (const search of led) this.#cacheResult(search, failure(problem ?? 'the partition has no leader'));
           return;
         }
         for (const [topic, own] of groupBy(led, (search) => search.topic)) {
@@ -117,7 +119,7 @@ export class OldestUnreadRecordCache {
         hasProgress ||= step !== search.offset;
         if (typeof step === 'number') search.offset = step;
         else {
-          this.#keep(search, step);
+          this.#cacheResult(search, step);
           pending.delete(search);
         }
       }
@@ -125,13 +127,13 @@ export class OldestUnreadRecordCache {
     }
   }
 
-  #searchFor(view: GroupPartitionView): Search {
+  #buildSearch(view: GroupPartitionView): Search {
     const { topic, partition } = view;
     const offset = Math.max(getGroupPosition(view) ?? 0, view.logStartOffset ?? 0);
     return { key: `${this.#client.topic(topic)?.topicId} ${topic} ${partition} ${offset}`, topic, partition, offset };
   }
 
-  #keep({ key }: Search, result: UnreadRecordLookupResult): void {
+  #cacheResult({ key }: Search, result: UnreadRecordLookupResult): void {
     // A permanent failure gets the same cache lifetime as a successful lookup, to avoid useless retries. For example,
     // each retry of a denied fetch would add a line to the cluster's authorizer log.
     const lifetimeMs = result.kind === 'failed' && !result.isRefused ? failureLifetimeMs : resultLifetimeMs;

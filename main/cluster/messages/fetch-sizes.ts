@@ -56,7 +56,7 @@ export class FetchSizePlanner {
   }
 
   /** Updates the topic's estimated record and batch sizes from the batches of one round of fetches. */
-  noteBatches(topic: string, pieces: readonly Buffer[]): void {
+  updateSizeEstimates(topic: string, pieces: readonly Buffer[]): void {
     let [bytes, records, batchBytes] = [0, 0, 0];
     for (const piece of pieces) {
       for (const batch of iterateBatches(piece)) {
@@ -77,7 +77,7 @@ export class FetchSizePlanner {
    * Adjusts the byte limit of a round of fetches to the measured transfer speed, so that responses arrive well within
    * the request timeout.
    */
-  noteRound(bytes: number, tookMs: number): void {
+  adjustRoundLimit(bytes: number, tookMs: number): void {
     if (tookMs > slowRoundMs) this.shrink();
     else if (tookMs < fastRoundMs && bytes * 2 > this.#roundBytesMax) {
       this.#roundBytesMax = Math.min(roundBytes.max, this.#roundBytesMax * 2);

@@ -26,7 +26,7 @@ function setUp() {
 
 test("an aborted transaction before the cached batches does not mark the producer's next transaction as aborted", () => {
   const { leftovers } = setUp();
-  leftovers.keep('log', 2, twoTransactions(4));
+  leftovers.put('log', 2, twoTransactions(4));
   const kept = leftovers.take('log', 2) ?? expect.unreachable();
   const transactions = trackTransactions(kept);
   const states = [...iterateBatches(kept.records)].map((batch) => transactions.stateOf(batch, batch.lastOffset));
@@ -35,13 +35,13 @@ test("an aborted transaction before the cached batches does not mark the produce
 
 test('unconsumed batches are not cached if they contain an open transaction', () => {
   const { leftovers } = setUp();
-  leftovers.keep('log', 2, twoTransactions(2));
+  leftovers.put('log', 2, twoTransactions(2));
   expect(leftovers.take('log', 2)).toBeNull();
 });
 
 test('cached batches expire, and are returned only to a read that continues at the same offset', async () => {
   const { world, leftovers } = setUp();
-  leftovers.keep('log', 2, twoTransactions(4));
+  leftovers.put('log', 2, twoTransactions(4));
   expect(leftovers.take('log', 3)).toBeNull();
   await world.runFor(61_000);
   expect(leftovers.take('log', 2)).toBeNull();

@@ -78,7 +78,7 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
 export class UnconsumedBatchCache {
   readonly #clock: Clock;
   /** The cached batches, oldest first. */
-  readonly #kept = new Map<string, { readonly fetched: FetchedRecords; readonly keptAtMs: number }>();
+  readonly #entries = new Map<string, { readonly fetched: FetchedRecords; readonly keptAtMs: number }>();
   #bytes = 0;
 
   constructor(clock: Clock) {
@@ -89,12 +89,12 @@ export class UnconsumedBatchCache {
    * Caches unconsumed batches for a read that continues at `offset`. The key `log` identifies the partition's log and
    * the isolation level.
    */
-  keep(log: string, offset: number, fetched: FetchedRecords): void {
+  put(log: string, offset: number, fetched: FetchedRecords): void {
     const remainder = remainderOf(fetched, offset);
     if (remainder === null) return;
     const key = `${log} ${offset}`;
     this.#remove(key);
-    this.#kept.set(key, { fetched: remainder, keptAtMs: this.#clock.monotonicMs() });
+    this.#entries.set(key, { fetched: remainder, keptAtMs: this.#clock.monotonicMs() });
     this.#bytes += remainder.records.length;
     this.#evict();
   }
@@ -105,15 +105,15 @@ export class UnconsumedBatchCache {
   }
 
   #remove(key: string): FetchedRecords | null {
-    const fetched = this.#kept.get(key)?.fetched ?? null;
-    this.#kept.delete(key);
+    const fetched = this.#entries.get(key)?.fetched ?? null;
+    this.#entries.delete(key);
     this.#bytes -= fetched?.records.length ?? 0;
     return fetched;
   }
 
   #evict(): void {
     const oldestMs = this.#clock.monotonicMs() - leftoverLifetimeMs;
-    for (const [key, { keptAtMs }] of this.#kept) {
+    for (const [key, { keptAtMs }] of this.#entries) {
       if (keptAtMs >= oldestMs && this.#bytes <= leftoverBytesMax) return;
       this.#remove(key);
     }

@@ -53,8 +53,8 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
   await cluster.startAll();
   const { world } = cluster;
   const topics = [{ name: topic, numPartitions: partitions, replicationFactor: 1 }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  await cluster.until(1, topic, (all) => all.every(({ leaderId }) => leaderId === 1));
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.waitForPartitions(1, topic, (all) => all.every(({ leaderId }) => leaderId === 1));
   const { topicId } = await cluster.metadata(1, topic);
   const record = { key: null, value: Buffer.alloc(1000, 'x'), headers: [], timestamp: 1 };
   for (let batch = 0; batch < batches; batch++) {
@@ -62,7 +62,7 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
       index,
       records: buildBatch({}, Array<typeof record>(batchRecords).fill(record)),
     }));
-    await cluster.ask(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ topicId, partitionData }] });
+    await cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ topicId, partitionData }] });
   }
   const runtime = world.runtimeFor(clientNode);
   const client = new InterceptedClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'page' });
@@ -88,14 +88,14 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
     return { responses, messages };
   };
   const deleteBefore = (offset: number) =>
-    cluster.ask(1, deleteRecordsApi, {
+    cluster.sendWithRetry(1, deleteRecordsApi, {
       topics: [{ name: topic, partitions: [{ partitionIndex: 0, offset }] }],
       timeoutMs: 5000,
     });
   const limitRate = async (value: number): Promise<void> => {
     const entity = [{ entityType: 'client-id', entityName: 'page' }];
     const ops = [{ key: 'consumer_byte_rate', value, remove: false }];
-    await cluster.ask(1, alterClientQuotasApi, { entries: [{ entity, ops }] });
+    await cluster.sendWithRetry(1, alterClientQuotasApi, { entries: [{ entity, ops }] });
     await world.runFor(100);
   };
   return { clock: runtime.clock, client, handlers, received, settle, read, readMany, deleteBefore, limitRate };

@@ -203,7 +203,9 @@ class Parser {
     const pattern = compiledPattern(token);
     return (scope) => {
       const value = left(scope);
-      return value !== undefined && value !== null && pattern.isIn(textOf(value).slice(0, matchedLengthMax));
+      return (
+        value !== undefined && value !== null && pattern.matchesSubstring(textOf(value).slice(0, matchedLengthMax))
+      );
     };
   }
 

@@ -60,7 +60,7 @@ export class GeneratedMessageProducer {
         key: key && Buffer.from(key),
         value: Buffer.from(value),
       }));
-      const results = await this.#producer.many({ topic, acks: -1, compression: 'auto' }, records, partitions);
+      const results = await this.#producer.produceMany({ topic, acks: -1, compression: 'auto' }, records, partitions);
       for (const [index, result] of results.entries()) {
         if ('offset' in result) {
           written += 1;

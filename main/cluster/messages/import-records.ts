@@ -20,7 +20,7 @@ export async function importRecords(
   producer: MessageProducer,
   partitions: readonly number[],
 ): Promise<MessageEndpointOutputs['messages.import']> {
-  const results = await producer.many(
+  const results = await producer.produceMany(
     { topic, acks: -1, compression: 'auto' },
     unpackImportedRecords(records),
     partitions,

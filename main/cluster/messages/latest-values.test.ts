@@ -20,8 +20,8 @@ async function setUp(...partitions: (readonly Entry[])[]) {
   const cluster = new SimulatedCluster(1, 1, { 'min.insync.replicas': '1', 'default.replication.factor': '1' });
   await cluster.startAll();
   const topics = [{ name: topic, numPartitions: partitions.length, replicationFactor: 1 }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-  await cluster.until(1, topic, (all) => all.every(({ leaderId }) => leaderId === 1));
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.waitForPartitions(1, topic, (all) => all.every(({ leaderId }) => leaderId === 1));
   const { topicId } = await cluster.metadata(1, topic);
   const bytes = (text: string | null) => (text === null ? null : Buffer.from(text));
   const partitionData = partitions.map((entries, index) => ({
@@ -33,7 +33,7 @@ async function setUp(...partitions: (readonly Entry[])[]) {
       entries.map(([key, value], at) => ({ key: bytes(key), value: bytes(value), headers: [], timestamp: 9999 - at })),
     ),
   }));
-  await cluster.ask(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ topicId, partitionData }] });
+  await cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ topicId, partitionData }] });
   const runtime = cluster.world.runtimeFor(200);
   const client = new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'page' });
   const handlers = new MessageEndpointHandlers(client, runtime).handlers();
@@ -108,7 +108,7 @@ test('a latest-value scan never returns a superseded value, even if records are 
   expect(scan.heldKeyIds).toHaveLength(1);
   expect(scan.messages).toEqual([]);
   const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset: 2 }] }];
-  await cluster.ask(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
   // Both records of key "a" were deleted during the scan. The scan may still return the value "new" from a batch that
   // it fetched earlier, but it must never return the superseded value "old".
   const lines = (await finish({}, scan)).messages.map(lineOf);

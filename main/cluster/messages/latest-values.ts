@@ -99,8 +99,8 @@ async function findLastRecords({ topic, positions, scanMax }: Input, reader: Mes
     { ...fixedInput, topic, positions, until: [], limit: 1, scanMax, previewBytes: 0 },
     {
       isFiltering: true,
-      examine: () => Promise.resolve(),
-      collected: () => undefined,
+      evaluateFilter: () => Promise.resolve(),
+      onCollected: () => undefined,
       selects(partition, offset, { key, value }) {
         scanned.push({ partition, offset, hasKey: key !== null });
         if (key !== null) lastRecords.set(keyIdOf(partition, key), { partition, offset, isTombstone: value === null });

@@ -33,7 +33,7 @@ export async function copyMessages(
     [waiting, bytes] = [[], 0];
     const produceOptions = { topic: input.target, acks: -1, compression: 'auto' } as const;
     const records = chunk.map(({ record }) => record);
-    const written = chunk.length === 0 ? [] : await producer.many(produceOptions, records, partitions);
+    const written = chunk.length === 0 ? [] : await producer.produceMany(produceOptions, records, partitions);
     for (const [at, result] of written.entries()) results[chunk[at]?.index ?? -1] = result;
   };
   /**

@@ -93,7 +93,10 @@ export class MessageProducer {
     this.#runtime = runtime;
   }
 
-  async one(input: ProduceInput, partitions: readonly number[]): Promise<MessageEndpointOutputs['messages.produce']> {
+  async produceOne(
+    input: ProduceInput,
+    partitions: readonly number[],
+  ): Promise<MessageEndpointOutputs['messages.produce']> {
     await loadCompressionCodec();
     const { clock, random } = this.#runtime;
     const typed = decodeBase64RecordFields({ ...input, timestamp: null });
@@ -106,7 +109,7 @@ export class MessageProducer {
   }
 
   /** Produces the records and returns one result per record, in input order. */
-  async many(
+  async produceMany(
     produceOptions: ProduceOptions,
     records: readonly OutgoingRecord[],
     partitions: readonly number[],
@@ -261,7 +264,7 @@ export class MessageProducer {
 function idempotenceOptions(identity: ProducerIdentity | null, log: string): BatchOptions {
   if (identity === null) return {};
   const { producerId, producerEpoch } = identity;
-  return { producerId, producerEpoch, baseSequence: identity.sequenceIn(log) };
+  return { producerId, producerEpoch, baseSequence: identity.nextSequence(log) };
 }
 
 /**

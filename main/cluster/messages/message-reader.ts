@@ -64,20 +64,20 @@ export type RecordSelector = {
    * Evaluates the filter on the batches that were just fetched, before the reader goes through their records one by
    * one. The reader takes at most `wantedMax` records per partition from these batches.
    */
-  examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
+  evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
   /**
-   * Returns whether the read should include this data record, or null if `examine` has not evaluated the filter for it
+   * Returns whether the read should include this data record, or null if `evaluateFilter` has not evaluated the filter for it
    * yet.
    */
   selects(partition: number, offset: number, record: StoredRecord): boolean | null;
-  collected(view: RawMessageView, record: StoredRecord): void;
+  onCollected(view: RawMessageView, record: StoredRecord): void;
 };
 
 const everyRecord: RecordSelector = {
   isFiltering: false,
-  examine: () => Promise.resolve(),
+  evaluateFilter: () => Promise.resolve(),
   selects: () => true,
-  collected: () => undefined,
+  onCollected: () => undefined,
 };
 
 /**
@@ -131,7 +131,7 @@ export class MessageReader {
     const result = await this.#scan(input, selector, (context, batch, record) => {
       const view = buildMessageView(context, batch, record, input.previewBytes);
       messages.push(view);
-      selector.collected(view, record);
+      selector.onCollected(view, record);
     });
     messages.sort(
       (a, b) => Number(a.timestamp) - Number(b.timestamp) || a.partition - b.partition || a.offset - b.offset,
@@ -186,13 +186,13 @@ export class MessageReader {
       const requested = waiting ? [...readState.positions.keys()] : open;
       if (requested.length === 0) break;
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
-      const stalled = await this.#round(readState, requested, Math.ceil(waitMs));
+      const stalled = await this.#fetchRound(readState, requested, Math.ceil(waitMs));
       const elapsedMs = this.#clock.monotonicMs() - startedMs;
       // Callers treat a read in which no position advanced as a failure. So until one has advanced, keep waiting for a
       // throttled or slow broker, even beyond `readBudgetMs`.
       const hasMoved = input.positions.some(({ partition, offset }) => positions.get(partition) !== offset);
       if (stalled.length > 0 && (hasMoved || readState.problems.size === 0)) {
-        const pauseMs = stalled.length < requested.length ? 0 : this.#stallMs(stalled);
+        const pauseMs = stalled.length < requested.length ? 0 : this.#retryDelayMs(stalled);
         if (hasMoved && elapsedMs + pauseMs > readBudgetMs) break;
         if (elapsedMs + pauseMs > stalledReadTimeoutMs) {
           for (const outcome of stalled) readState.problems.set(outcome.partition, describeFetchStall(outcome));
@@ -213,7 +213,7 @@ export class MessageReader {
   }
 
   /** Returns how long to wait until at least one of the `stalled` partitions can be fetched again. */
-  #stallMs(stalled: readonly FetchOutcome[]): number {
+  #retryDelayMs(stalled: readonly FetchOutcome[]): number {
     const leftMs = stalled.map((each) => (each.kind === 'throttled' ? this.#client.throttleLeftMs(each.leader) : 0));
     return Math.max(stallRetryMs, Math.min(...leftMs));
   }
@@ -222,7 +222,11 @@ export class MessageReader {
    * Runs one round of fetches and collects the records. Returns the outcomes of the stalled partitions. A partition is
    * stalled if it was throttled, or if it has unread records but returned none.
    */
-  async #round(readState: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
+  async #fetchRound(
+    readState: ReadState,
+    partitions: readonly number[],
+    waitMs: number,
+  ): Promise<readonly FetchOutcome[]> {
     const { input, run, selector } = readState;
     const missing = input.limit - readState.collected;
     const outcomes = await this.#fetcher.fetch(run, partitions, selector.isFiltering ? input.scanMax : missing, waitMs);
@@ -249,10 +253,10 @@ export class MessageReader {
       fromOffset: readState.positions.get(partition) ?? 0,
       records,
     }));
-    await selector.examine(pieces, share);
+    await selector.evaluateFilter(pieces, share);
     for (const response of rotated) {
       collectMatches(readState, response, share);
-      this.#fetcher.keep(run, response);
+      this.#fetcher.cacheUnconsumed(run, response);
     }
     if (readState.problems.size > 0) await this.#client.refresh([input.topic]).catch(() => undefined);
     return outcomes.filter(

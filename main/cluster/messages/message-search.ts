@@ -59,12 +59,12 @@ export class MessageSearch {
             isFiltering: true,
             // A record must both match the filter and pass `isCandidate`. `examine` applies only the filter, so raise
             // its limit on matches to `scanMax`. Otherwise it could stop before it reaches a candidate.
-            examine: (pieces) => search.examine(pieces, input.scanMax),
+            evaluateFilter: (pieces) => search.evaluateFilter(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
-            collected: (view, record) => search.collected(view, record),
+            onCollected: (view, record) => search.onCollected(view, record),
           },
     );
-    const messages = await search.decoded(result.messages);
+    const messages = await search.withDecodedValues(result.messages);
     return {
       ...result,
       messages,
@@ -78,7 +78,7 @@ export class MessageSearch {
    * Reads matching records and formats them as lines of output. Throws FilterError, before anything is fetched, if the
    * expression is invalid.
    */
-  async lines(input: InputOf<'messages.lines'>): Promise<MessageEndpointOutputs['messages.lines']> {
+  async readLines(input: InputOf<'messages.lines'>): Promise<MessageEndpointOutputs['messages.lines']> {
     const query = { ...input, text: '', previewBytes: previewBytesForWholeRecord };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
@@ -113,7 +113,7 @@ export class MessageSearch {
    * that were skipped because the filter could not be evaluated on them. Throws FilterError if the expression is
    * invalid.
    */
-  async committedRecords(
+  async readCommittedRecords(
     input: Pick<MessageReadOptions, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
   ) {
     const query = { ...input, text: '', previewBytes: previewBytesForWholeRecord };
@@ -133,7 +133,7 @@ export class MessageSearch {
   }
 
   /** Returns one untruncated record, or null if it no longer exists. */
-  async one({ topic, partition, offset, decoders }: InputOf<'messages.one'>): Promise<MessageView | null> {
+  async readOne({ topic, partition, offset, decoders }: InputOf<'messages.one'>): Promise<MessageView | null> {
     const found = await this.#reader.lookup(topic, [{ partition, offset }]).find({ partition, offset });
     if (found === null) return null;
     const query = { topic, text: '', expression: '', decoders, previewBytes: Infinity };
@@ -144,8 +144,8 @@ export class MessageSearch {
       found.record,
       Infinity,
     );
-    search.collected(view, found.record);
-    const [message = null] = await search.decoded([view]);
+    search.onCollected(view, found.record);
+    const [message = null] = await search.withDecodedValues([view]);
     return message;
   }
 }
@@ -181,7 +181,7 @@ class Search implements RecordSelector {
     this.#decoder = new RecordDecoder(query.topic, query.decoders, this.#table);
   }
 
-  async examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void> {
+  async evaluateFilter(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void> {
     await this.#decodePending();
     if (!this.isFiltering) return;
     const { topic, text, expression, timeZone, decoders } = this.#query;
@@ -223,12 +223,12 @@ class Search implements RecordSelector {
     return this.undecoded.reduce((sum, { count }) => sum + count, 0);
   }
 
-  collected(view: RawMessageView, record: StoredRecord): void {
+  onCollected(view: RawMessageView, record: StoredRecord): void {
     if (view.control === null) this.#pending.set(view, record);
   }
 
   /** Adds the decoded key and value to collected messages. Control records have neither. */
-  async decoded(views: readonly RawMessageView[]): Promise<readonly MessageView[]> {
+  async withDecodedValues(views: readonly RawMessageView[]): Promise<readonly MessageView[]> {
     await this.#decodePending();
     return views.map((view) => ({ ...view, decoded: this.#decoded.get(view) ?? emptyDecodedKeyAndValue }));
   }

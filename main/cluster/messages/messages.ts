@@ -31,7 +31,7 @@ export class MessageEndpointHandlers {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #producer: MessageProducer;
-  #generated: Promise<GeneratedMessageProducer> | null = null;
+  #generatedMessageProducer: Promise<GeneratedMessageProducer> | null = null;
 
   constructor(client: ClusterClient, runtime: Runtime, registry: SchemaRegistryProvider = () => null) {
     this.#client = client;
@@ -43,16 +43,16 @@ export class MessageEndpointHandlers {
 
   handlers(): Pick<EndpointHandlers, keyof MessageEndpointOutputs> {
     return {
-      'messages.positions': (input) => this.#positions(input),
+      'messages.positions': (input) => this.#resolvePositions(input),
       'messages.read': (input) => this.search.read(input).catch(rethrowAsInvalidFilter),
-      'messages.lines': (input) => this.search.lines(input).catch(rethrowAsInvalidFilter),
+      'messages.lines': (input) => this.search.readLines(input).catch(rethrowAsInvalidFilter),
       'messages.latest': (input) => readLatestValues(input, this.reader, this.search).catch(rethrowAsInvalidFilter),
-      'messages.one': (input) => this.#one(input),
+      'messages.one': (input) => this.#readOne(input),
       'messages.checkExpression': ({ expression }) => ({ problem: findExpressionProblem(expression) }),
       'messages.produce': async (input) =>
-        this.#producer.one(input, await fetchPartitionNumbers(this.#client, input.topic)),
+        this.#producer.produceOne(input, await fetchPartitionNumbers(this.#client, input.topic)),
       'messages.produceMany': async (input) => ({
-        results: await this.#producer.many(
+        results: await this.#producer.produceMany(
           input,
           input.records.map(decodeBase64RecordFields),
           await fetchPartitionNumbers(this.#client, input.topic),
@@ -61,28 +61,31 @@ export class MessageEndpointHandlers {
       'messages.import': async (input) =>
         importRecords(input, this.#producer, await fetchPartitionNumbers(this.#client, input.topic)),
       'messages.generate': async (input) =>
-        (await this.#generator()).write(input, await fetchPartitionNumbers(this.#client, input.topic)),
+        (await this.#loadGeneratedMessageProducer()).write(
+          input,
+          await fetchPartitionNumbers(this.#client, input.topic),
+        ),
       'messages.copy': async (input) =>
         copyMessages(input, this.reader, this.#producer, await fetchPartitionNumbers(this.#client, input.target)),
     };
   }
 
   /** Returns the producer of test messages. Its module is rarely needed, so it is imported lazily. */
-  #generator(): Promise<GeneratedMessageProducer> {
-    this.#generated ??= import('./generated-messages.ts').then(
+  #loadGeneratedMessageProducer(): Promise<GeneratedMessageProducer> {
+    this.#generatedMessageProducer ??= import('./generated-messages.ts').then(
       (module) => new module.GeneratedMessageProducer(this.#producer, this.#clock),
     );
-    return this.#generated;
+    return this.#generatedMessageProducer;
   }
 
-  async #positions(input: InputOf<'messages.positions'>): Promise<MessageEndpointOutputs['messages.positions']> {
+  async #resolvePositions(input: InputOf<'messages.positions'>): Promise<MessageEndpointOutputs['messages.positions']> {
     const { topic, from, isolation } = input;
     const all = await fetchPartitionNumbers(this.#client, topic);
     const partitions = input.partitions?.filter((partition) => partition < all.length) ?? all;
     const isolationLevel = isolation === 'read_committed' ? 1 : 0;
     const [starts, ends] = await Promise.all([
-      this.#offsets(topic, partitions, listOffsetsSpecialTimestamps.earliest, isolationLevel),
-      this.#offsets(topic, partitions, listOffsetsSpecialTimestamps.latest, isolationLevel),
+      this.#listOffsets(topic, partitions, listOffsetsSpecialTimestamps.earliest, isolationLevel),
+      this.#listOffsets(topic, partitions, listOffsetsSpecialTimestamps.latest, isolationLevel),
     ]);
     // Omit partitions whose leader did not respond. Otherwise they would look empty or fully read.
     const bounds = partitions.flatMap((partition): PartitionBounds[] => {
@@ -116,12 +119,12 @@ export class MessageEndpointHandlers {
       case 'last': {
         const partitions = bounds.map((bound) => bound.partition);
         return findNewestRecordPositions(from.count, bounds, this.#clock.wallMs(), (wallMs) =>
-          this.#offsets(topic, partitions, wallMs, isolationLevel),
+          this.#listOffsets(topic, partitions, wallMs, isolationLevel),
         );
       }
       case 'time': {
         const partitions = bounds.map((bound) => bound.partition);
-        const found = await this.#offsets(topic, partitions, from.wallMs, isolationLevel);
+        const found = await this.#listOffsets(topic, partitions, from.wallMs, isolationLevel);
         // If a partition has no record at or after the requested time, start at its log end. Omit a partition whose
         // ListOffsets request failed, because at its log end it would look fully read.
         return at((bound) => {
@@ -132,9 +135,9 @@ export class MessageEndpointHandlers {
     }
   }
 
-  async #one(input: InputOf<'messages.one'>): Promise<MessageEndpointOutputs['messages.one']> {
+  async #readOne(input: InputOf<'messages.one'>): Promise<MessageEndpointOutputs['messages.one']> {
     const { topic, partition, offset } = input;
-    const message = await this.search.one(input);
+    const message = await this.search.readOne(input);
     if (message !== null) return message;
     throw new ClusterError(
       'NO_RECORD',
@@ -144,7 +147,7 @@ export class MessageEndpointHandlers {
   }
 
   /** Lists each partition's offset for a timestamp. A partition is omitted if it has no leader or its lookup fails. */
-  async #offsets(
+  async #listOffsets(
     topic: string,
     partitions: readonly number[],
     timestamp: number,

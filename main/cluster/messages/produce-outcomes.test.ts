@@ -28,11 +28,11 @@ async function clusterWithBlockableLeader(seed: number) {
   await cluster.startAll();
   const { world } = cluster;
   const assignments = [{ partitionIndex: 0, brokerIds: [leader] }];
-  await cluster.ask(1, createTopicsApi, {
+  await cluster.sendWithRetry(1, createTopicsApi, {
     topics: [{ name: topic, numPartitions: -1, replicationFactor: -1, assignments }],
     timeoutMs: 5000,
   });
-  await cluster.until(1, topic, ([only]) => only?.leaderId === leader);
+  await cluster.waitForPartitions(1, topic, ([only]) => only?.leaderId === leader);
   const leaderPort = { isClosed: false };
   const own = world.runtimeFor(clientNode);
   const runtime: Runtime = {

@@ -11,7 +11,7 @@ const idleMax = 4;
 export class ProducerIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
-  readonly #next = new Map<string, number>();
+  readonly #nextSequences = new Map<string, number>();
   /**
    * True if this producer id must not be used again. That happens when a broker rejects the id or its sequence number,
    * or when a batch has an unknown outcome, which makes the next sequence number unknown too.
@@ -23,12 +23,12 @@ export class ProducerIdentity {
     this.producerEpoch = producerEpoch;
   }
 
-  sequenceIn(partitionKey: string): number {
-    return this.#next.get(partitionKey) ?? 0;
+  nextSequence(partitionKey: string): number {
+    return this.#nextSequences.get(partitionKey) ?? 0;
   }
 
   advanceSequence(partitionKey: string, count: number): void {
-    this.#next.set(partitionKey, (this.sequenceIn(partitionKey) + count) % sequenceCount);
+    this.#nextSequences.set(partitionKey, (this.nextSequence(partitionKey) + count) % sequenceCount);
   }
 }
 

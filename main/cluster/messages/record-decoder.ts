@@ -68,12 +68,15 @@ export class RecordDecoder {
 
   /** Whether the record's key and value schemas have been looked up. Decode a record only when this is true. */
   isReady(record: StoredRecord): boolean {
-    return this.#missing('key', record) === null && this.#missing('value', record) === null;
+    return (
+      this.#unresolvedSchemaReference('key', record) === null &&
+      this.#unresolvedSchemaReference('value', record) === null
+    );
   }
 
   /** Whether the record's key or value refers to a registry schema. */
   usesSchema(record: StoredRecord): boolean {
-    return this.#reference('key', record) !== null || this.#reference('value', record) !== null;
+    return this.#schemaReference('key', record) !== null || this.#schemaReference('value', record) !== null;
   }
 
   /**
@@ -84,7 +87,7 @@ export class RecordDecoder {
     const missing: MissingSchemas = { key: new Set(), value: new Set() };
     for (const record of records) {
       for (const part of recordParts) {
-        const reference = this.#missing(part, record);
+        const reference = this.#unresolvedSchemaReference(part, record);
         if (reference !== null && missing[part].add(reference).size >= missingMax) return missing;
       }
     }
@@ -95,9 +98,9 @@ export class RecordDecoder {
   decode(part: RecordPart, record: StoredRecord): DecodeResult | null {
     const bytes = record[part];
     if (bytes === null) return null;
-    const internal = this.#internal(part, record);
+    const internal = this.#decodeInternal(part, record);
     if (internal !== null) return internal;
-    const isUnframed = this.#decoders[part].id === 'auto' && this.#reference(part, record) === null;
+    const isUnframed = this.#decoders[part].id === 'auto' && this.#schemaReference(part, record) === null;
     // Do not check whether the text is valid JSON. A text search does not need to know, and a filter expression parses
     // the text anyway.
     const text = isUnframed ? decodeIfReadableText(bytes) : null;
@@ -114,7 +117,7 @@ export class RecordDecoder {
     // key only if its decoder returned an error.
     const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
     const hasFailed = (part: RecordPart): boolean => {
-      const reference = this.#reference(part, record);
+      const reference = this.#schemaReference(part, record);
       return reference !== null && this.lookup(part, reference)?.status === 'failed';
     };
     return { key, value, failure, hasFailedLookup: failure !== null && recordParts.some(hasFailed) };
@@ -124,8 +127,8 @@ export class RecordDecoder {
     const bytes = record[part];
     if (bytes === null) return null;
     const decoder = this.#decoders[part];
-    const internal = this.#internal(part, record);
-    const isBare = internal === null && isRawContentDecoder(decoder) && this.#reference(part, record) === null;
+    const internal = this.#decodeInternal(part, record);
+    const isBare = internal === null && isRawContentDecoder(decoder) && this.#schemaReference(part, record) === null;
     const isCut = bytes.length > previewBytes;
     // Text can be truncated to the preview size before decoding, whereas a binary format needs all of its bytes.
     const start = isBare && isCut ? decoder.decode(bytes.subarray(0, previewBytes), true) : null;
@@ -158,7 +161,7 @@ export class RecordDecoder {
   }
 
   #decodeBytes(part: RecordPart, record: StoredRecord, bytes: Buffer): DecodeResult {
-    const reference = this.#reference(part, record);
+    const reference = this.#schemaReference(part, record);
     const lookup = reference === null ? null : this.lookup(part, reference);
     try {
       if (lookup === null) return this.#decoders[part].decode(bytes);
@@ -172,7 +175,7 @@ export class RecordDecoder {
     }
   }
 
-  #internal(part: RecordPart, record: StoredRecord): DecodeResult | null {
+  #decodeInternal(part: RecordPart, record: StoredRecord): DecodeResult | null {
     const text = decodeInternalRecord(this.#topic, record)?.[part] ?? null;
     return text === null
       ? null
@@ -184,7 +187,7 @@ export class RecordDecoder {
    * is `auto`. Kafka's internal topics are excluded, because their keys start with a zero byte and would be mistaken
    * for Confluent's wire format.
    */
-  #reference(part: RecordPart, record: StoredRecord): SchemaIdOrGuid | null {
+  #schemaReference(part: RecordPart, record: StoredRecord): SchemaIdOrGuid | null {
     const bytes = record[part];
     if (bytes === null || this.#decoders[part].id !== 'auto' || isInternalTopic(this.#topic)) return null;
     return findSchemaIdOrGuid(bytes, findSchemaHeader(part, record.headers));
@@ -199,8 +202,8 @@ export class RecordDecoder {
     return known.get(reference) ?? others;
   }
 
-  #missing(part: RecordPart, record: StoredRecord): SchemaIdOrGuid | null {
-    const reference = this.#reference(part, record);
+  #unresolvedSchemaReference(part: RecordPart, record: StoredRecord): SchemaIdOrGuid | null {
+    const reference = this.#schemaReference(part, record);
     return reference !== null && this.lookup(part, reference) === null ? reference : null;
   }
 }

@@ -54,17 +54,17 @@ export class RecordFetcher {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #sizes = new FetchSizePlanner();
-  readonly #leftovers: UnconsumedBatchCache;
+  readonly #unconsumedBatches: UnconsumedBatchCache;
 
   constructor(client: ClusterClient, clock: Clock) {
     this.#client = client;
     this.#clock = clock;
-    this.#leftovers = new UnconsumedBatchCache(clock);
+    this.#unconsumedBatches = new UnconsumedBatchCache(clock);
   }
 
   /**
    * Returns batches with about `wantedRecords` records in total, from the cache or from the brokers. Afterwards, call
-   * {@link keep} to cache the records that were not consumed.
+   * {@link cacheUnconsumed} to cache the records that were not consumed.
    */
   async fetch(
     run: FetchState,
@@ -77,7 +77,7 @@ export class RecordFetcher {
     let keptRecords = 0;
     for (const partition of partitions) {
       const position = run.positions.get(partition) ?? 0;
-      const fetched = this.#leftovers.take(this.#cacheKeyOf(run, partition), position);
+      const fetched = this.#unconsumedBatches.take(this.#cacheKeyOf(run, partition), position);
       if (fetched === null) {
         missing.push(partition);
         continue;
@@ -91,10 +91,10 @@ export class RecordFetcher {
   }
 
   /** Caches the batches that the caller has not consumed yet, for the next fetch. */
-  keep(run: FetchState, fetched: FetchedRecords): void {
+  cacheUnconsumed(run: FetchState, fetched: FetchedRecords): void {
     const position = run.positions.get(fetched.partition) ?? 0;
     if (position >= (run.until.get(fetched.partition) ?? Infinity)) return;
-    this.#leftovers.keep(this.#cacheKeyOf(run, fetched.partition), position, fetched);
+    this.#unconsumedBatches.put(this.#cacheKeyOf(run, fetched.partition), position, fetched);
   }
 
   /**
@@ -157,8 +157,8 @@ export class RecordFetcher {
     const pieces = outcomes.flatMap((outcome) => (outcome.kind === 'records' ? [outcome.fetched.records] : []));
     const bytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
     run.spareBytes -= bytes;
-    this.#sizes.noteBatches(topic, pieces);
-    this.#sizes.noteRound(bytes, this.#clock.monotonicMs() - startedMs);
+    this.#sizes.updateSizeEstimates(topic, pieces);
+    this.#sizes.adjustRoundLimit(bytes, this.#clock.monotonicMs() - startedMs);
     return outcomes;
   }
 }

@@ -44,8 +44,8 @@ export class RecordLookup {
    * A cache of the requested records that have been fetched. One Fetch response often contains several of them, so
    * later calls to `find` need no request.
    */
-  readonly #held = new Map<string, FoundRecord>();
-  #heldBytes = 0;
+  readonly #cache = new Map<string, FoundRecord>();
+  #cachedBytes = 0;
 
   constructor(client: ClusterClient, clock: Clock, topic: string, wantedPositions: readonly PartitionOffset[]) {
     this.#client = client;
@@ -64,32 +64,32 @@ export class RecordLookup {
   async find({ partition, offset }: PartitionOffset): Promise<FoundRecord | null> {
     const key = `${partition} ${offset}`;
     this.#offsets.get(partition)?.delete(offset);
-    if (!this.#held.has(key)) {
+    if (!this.#cache.has(key)) {
       const fetched = await this.#fetch(partition, offset);
-      if (fetched !== null) this.#hold(fetched, offset);
+      if (fetched !== null) this.#cacheRecords(fetched, offset);
     }
-    return this.#held.get(key) ?? null;
+    return this.#cache.get(key) ?? null;
   }
 
-  #hold(fetched: FetchedRecords, offset: number): void {
-    if (this.#heldBytes > heldBytesMax) {
-      this.#held.clear();
-      this.#heldBytes = 0;
+  #cacheRecords(fetched: FetchedRecords, offset: number): void {
+    if (this.#cachedBytes > heldBytesMax) {
+      this.#cache.clear();
+      this.#cachedBytes = 0;
     }
     const { partition, records, bounds } = fetched;
     const offsets = this.#offsets.get(partition);
     const transactions = trackTransactions(fetched);
-    this.#heldBytes += records.length;
+    this.#cachedBytes += records.length;
     for (const batch of iterateBatches(records)) {
       const transaction = transactions.stateOf(batch, batch.lastOffset);
       // Start at the log start offset, because the first batch may still contain deleted records.
       for (const record of readBatchRecords(batch, { fromOffset: bounds?.logStartOffset ?? 0 })) {
         // A cached record keeps its whole decompressed batch in memory, so count the decompressed size of every record
         // in the batch.
-        if (batch.isCompressed) this.#heldBytes += record.sizeInBytes;
+        if (batch.isCompressed) this.#cachedBytes += record.sizeInBytes;
         if (record.offset !== offset && offsets?.has(record.offset) !== true) continue;
 
-        this.#held.set(`${partition} ${record.offset}`, { batch, record, transaction });
+        this.#cache.set(`${partition} ${record.offset}`, { batch, record, transaction });
       }
     }
   }

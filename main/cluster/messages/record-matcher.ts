@@ -28,12 +28,12 @@ type Waiting = { readonly resolve: (result: MatchResult) => void; readonly rejec
 
 export class RecordMatcher {
   readonly #clock: Clock;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #pendingRequests = new Map<number, Waiting>();
   /** Path of the worker script, or null to match on the main thread. */
   #script: string | null;
   #hasResponded = false;
   #thread: Worker | null = null;
-  #idle: Timer | null = null;
+  #idleTimer: Timer | null = null;
   #lastRequestId = 0;
 
   constructor(clock: Clock, script = threadScript()) {
@@ -52,14 +52,14 @@ export class RecordMatcher {
     const matchOnMainThread = (): Promise<MatchResult> =>
       matchRecords({ ...request, id, budgetMs: mainThreadBudgetMs }, nowMs);
     if (this.#script === null) return matchOnMainThread();
-    this.#idle?.cancel();
+    this.#idleTimer?.cancel();
     const thread = (this.#thread ??= this.#start(this.#script));
     const timeout = this.#clock.at(nowMs() + workerBudgetMs + recordTimeoutMs, () =>
       this.#abortWorker(thread, filterTooSlowError()),
     );
     try {
       return await new Promise<MatchResult>((resolve, reject) => {
-        this.#waiting.set(id, { resolve, reject });
+        this.#pendingRequests.set(id, { resolve, reject });
         thread.postMessage({ ...request, id, budgetMs: workerBudgetMs } satisfies MatchRequest);
       });
     } catch (error) {
@@ -67,8 +67,8 @@ export class RecordMatcher {
       return await matchOnMainThread();
     } finally {
       timeout.cancel();
-      this.#waiting.delete(id);
-      if (this.#waiting.size === 0) this.#scheduleIdleStop();
+      this.#pendingRequests.delete(id);
+      if (this.#pendingRequests.size === 0) this.#scheduleIdleStop();
     }
   }
 
@@ -78,7 +78,7 @@ export class RecordMatcher {
     thread.unref();
     thread.on('message', ({ id, result, error }: MatchResponse) => {
       this.#hasResponded = true;
-      const waiting = this.#waiting.get(id);
+      const waiting = this.#pendingRequests.get(id);
       if (result === null) waiting?.reject(new Error(error ?? ''));
       else waiting?.resolve(result);
     });
@@ -94,13 +94,13 @@ export class RecordMatcher {
   #abortWorker(thread: Worker, reason: unknown): void {
     if (this.#thread === thread) this.#thread = null;
     void thread.terminate();
-    for (const { reject } of this.#waiting.values()) reject(reason);
-    this.#waiting.clear();
+    for (const { reject } of this.#pendingRequests.values()) reject(reason);
+    this.#pendingRequests.clear();
   }
 
   #scheduleIdleStop(): void {
-    this.#idle?.cancel();
-    this.#idle = this.#clock.at(this.#clock.monotonicMs() + idleMs, () => {
+    this.#idleTimer?.cancel();
+    this.#idleTimer = this.#clock.at(this.#clock.monotonicMs() + idleMs, () => {
       void this.#thread?.terminate();
       this.#thread = null;
     });

@@ -97,7 +97,7 @@ export class SchemaCache {
         batch.map(async (reference) => {
           const lookup = await this.#request(subject, reference);
           schemas.known.set(reference, lookup);
-          this.#remember(subject, reference, lookup);
+          this.#cacheResult(subject, reference, lookup);
           return lookup;
         }),
       );
@@ -124,7 +124,7 @@ export class SchemaCache {
     }
   }
 
-  #remember(subject: string, reference: SchemaIdOrGuid, lookup: SchemaLookupResult): void {
+  #cacheResult(subject: string, reference: SchemaIdOrGuid, lookup: SchemaLookupResult): void {
     const key = `${reference} ${subject}`;
     const expiresMs = this.#clock.monotonicMs() + (lookup.status === 'found' ? foundTtlMs : notFoundTtlMs);
     this.#evict(key);

@@ -21,7 +21,7 @@ export class MetadataLogDecoder {
   }
 
   /** Registers the name of a topic whose TopicRecord precedes the range being read. */
-  noteTopic(topicId: string, name: string): void {
+  registerTopicName(topicId: string, name: string): void {
     this.#topicNames.set(topicId, name);
   }
 

@@ -39,7 +39,7 @@ export class QuorumReader {
   #logStartOffset = 0;
   #highWatermark = 0;
   #connection: { readonly nodeId: number; readonly client: RpcClient } | null = null;
-  #reading: Promise<void> | null = null;
+  #pendingCatchUp: Promise<void> | null = null;
 
   constructor(
     client: ClusterClient,
@@ -54,7 +54,7 @@ export class QuorumReader {
   handlers(): QuorumHandlers {
     return {
       'quorum.describe': () => this.describe(),
-      'quorum.log': ({ after }) => this.page(after),
+      'quorum.log': ({ after }) => this.readPage(after),
     };
   }
 
@@ -62,11 +62,11 @@ export class QuorumReader {
     return describeQuorum(this.#client);
   }
 
-  async page(after: number | null): Promise<MetadataLogPage> {
-    this.#reading ??= this.#catchUp().finally(() => {
-      this.#reading = null;
+  async readPage(after: number | null): Promise<MetadataLogPage> {
+    this.#pendingCatchUp ??= this.#catchUp().finally(() => {
+      this.#pendingCatchUp = null;
     });
-    await this.#reading;
+    await this.#pendingCatchUp;
     return {
       entries: after === null ? this.#entries : this.#entries.filter((entry) => entry.offset > after),
       logStartOffset: this.#logStartOffset,
@@ -84,7 +84,7 @@ export class QuorumReader {
     const { leaderId, epoch, highWatermark } = await this.describe();
     if (this.#nextOffset === null) {
       await this.#client.refresh(null);
-      for (const { topicId, name } of this.#client.topics()) this.#decoder.noteTopic(topicId, name);
+      for (const { topicId, name } of this.#client.topics()) this.#decoder.registerTopicName(topicId, name);
     }
     this.#highWatermark = highWatermark;
     let position: Position = { offset: this.#nextOffset ?? Math.max(0, highWatermark - offsetsBackMax), epoch };
@@ -97,7 +97,7 @@ export class QuorumReader {
   }
 
   async #fetch(leaderId: number, leaderEpoch: number, position: Position): Promise<Position> {
-    const client = await this.#controller(leaderId);
+    const client = await this.#connectToController(leaderId);
     const partition = {
       partition: 0,
       currentLeaderEpoch: leaderEpoch,
@@ -128,7 +128,7 @@ export class QuorumReader {
     return { offset: next, epoch: leaderEpoch };
   }
 
-  async #controller(nodeId: number): Promise<RpcClient> {
+  async #connectToController(nodeId: number): Promise<RpcClient> {
     const known = this.#connection;
     if (known?.nodeId === nodeId && known.client.isOpen) return known.client;
     this.close();

@@ -36,7 +36,7 @@ export class ClientTrafficTracker {
   readonly #clients = new Map<string, Client>();
   readonly #connections = new Map<string, { readonly client: Client; readonly report: ConnectionReport }>();
 
-  note(brokerId: number, report: ConnectionReport): void {
+  recordConnection(brokerId: number, report: ConnectionReport): void {
     const connectionKey = connectionKeyOf(brokerId, report.connection);
     const before = this.#connections.get(connectionKey);
     const client = this.#clientOf(report);
@@ -65,7 +65,7 @@ export class ClientTrafficTracker {
   }
 
   /** Marks all connections of a broker as closed after its process has exited. */
-  gone(brokerId: number): void {
+  onBrokerExit(brokerId: number): void {
     for (const connectionKey of [...this.#connections.keys()])
       if (connectionKey.startsWith(`${brokerId} `)) this.#close(connectionKey);
   }
@@ -117,11 +117,11 @@ export class ClientTrafficTracker {
       open: new Map(),
     };
     this.#clients.set(key, client);
-    this.#forgetOld();
+    this.#evictOldClients();
     return client;
   }
 
-  #forgetOld(): void {
+  #evictOldClients(): void {
     for (const [key, { open }] of this.#clients) {
       if (this.#clients.size <= clientsKeptMax) return;
       if (open.size === 0) this.#clients.delete(key);

@@ -51,7 +51,7 @@ function monitored() {
       if (payload.clients !== null) last = payload;
     },
   });
-  monitor.audienceChanged();
+  monitor.onAudienceChanged();
   return {
     clock,
     watches,
@@ -60,7 +60,7 @@ function monitored() {
     clients: () => last?.clients ?? [],
     audienceIs: (next: RequestMonitorAudience) => {
       audience = next;
-      monitor.audienceChanged();
+      monitor.onAudienceChanged();
     },
   };
 }
@@ -189,7 +189,7 @@ test('requests in flight on a dead broker are marked lost and linked to their re
   clock.pass(200);
   expect(requests()).toMatchObject([{ state: 'under way', subject: 'orders' }]);
   expect(clients()).toMatchObject([{ software: 'librdkafka 2.10', connections: [{ brokerId: 1, count: 1 }] }]);
-  monitor.brokerGone(1);
+  monitor.onBrokerExit(1);
   monitor.report(2, {
     type: 'requests',
     connections: [connection('a')],
@@ -243,7 +243,7 @@ test('requests.details decodes a request, and fails for one that is no longer ke
 test('lists the demo workload among the user’s clients, but not Highwater’s own admin clients', () => {
   const traffic = new ClientTrafficTracker();
   const ids = ['shop', 'highwater-demo', 'highwater-ui-messages', 'highwater-supervisor', 'highwater'];
-  for (const clientId of ids) traffic.note(1, connection(clientId, { clientId }));
+  for (const clientId of ids) traffic.recordConnection(1, connection(clientId, { clientId }));
   const { clients } = traffic.list(0, (kind) => kind === 'client');
   expect(clients.map(({ clientId }) => clientId)).toEqual(['shop', 'highwater-demo']);
 });
@@ -251,7 +251,7 @@ test('lists the demo workload among the user’s clients, but not Highwater’s 
 test('the request rate is null before two samples exist', () => {
   const traffic = new ClientTrafficTracker();
   const rateAt = (atMs: number) => traffic.list(atMs, () => true).clients[0]?.requestsPerSecond;
-  traffic.note(1, connection('a'));
+  traffic.recordConnection(1, connection('a'));
   expect(rateAt(0)).toBeNull();
   expect(rateAt(1_000)).toBe(0);
 });

@@ -94,7 +94,7 @@ export class RequestMonitor {
    * Turns the brokers' request reporting on while the monitor has subscribers, and off when it has none. Call it
    * whenever a subscriber is added or removed.
    */
-  audienceChanged(): void {
+  onAudienceChanged(): void {
     const before = this.#audience;
     const now = this.#options.audience();
     if (now.clients === before.clients && now.brokers === before.brokers) return;
@@ -110,7 +110,7 @@ export class RequestMonitor {
     this.#timer?.cancel();
     this.#timer = null;
     // Discard the requests in flight, because a stopped monitor would never learn of their completion.
-    for (const stored of this.#inFlight.values()) this.#forget(stored);
+    for (const stored of this.#inFlight.values()) this.#evict(stored);
     this.#inFlight.clear();
     this.#changed.clear();
     this.#traffic.clear();
@@ -120,22 +120,22 @@ export class RequestMonitor {
     if (this.#timer === null) return;
     // A connection may already be closed when it is first reported. Register it as open first, so that its requests can
     // be attributed to a client.
-    for (const each of connections) this.#traffic.note(brokerId, { ...each, isOpen: true });
-    for (const each of requests) this.#note(brokerId, each);
-    for (const each of connections) if (!each.isOpen) this.#traffic.note(brokerId, each);
+    for (const each of connections) this.#traffic.recordConnection(brokerId, { ...each, isOpen: true });
+    for (const each of requests) this.#recordRequest(brokerId, each);
+    for (const each of connections) if (!each.isOpen) this.#traffic.recordConnection(brokerId, each);
   }
 
   /** Marks the requests in flight on an exited broker as lost. */
-  brokerGone(brokerId: number): void {
-    this.#traffic.gone(brokerId);
+  onBrokerExit(brokerId: number): void {
+    this.#traffic.onBrokerExit(brokerId);
     for (const [key, stored] of [...this.#inFlight]) {
       if (stored.view.brokerId !== brokerId) continue;
       this.#inFlight.delete(key);
-      this.#ended(stored, { ...stored.view, state: 'lost' });
+      this.#onRequestEnded(stored, { ...stored.view, state: 'lost' });
     }
   }
 
-  #note(brokerId: number, report: RequestReport): void {
+  #recordRequest(brokerId: number, report: RequestReport): void {
     const key = `${brokerId} ${report.number}`;
     const known = this.#inFlight.get(key);
     const stored = known ?? this.#store(brokerId, report);
@@ -150,7 +150,7 @@ export class RequestMonitor {
       stored.answer = outcome.answer;
       this.#storedCharacters += outcome.answer?.bytes.length ?? 0;
     }
-    this.#ended(stored, { ...stored.view, ...outcomeOf(outcome) });
+    this.#onRequestEnded(stored, { ...stored.view, ...outcomeOf(outcome) });
   }
 
   #store(brokerId: number, report: RequestReport): Stored | null {
@@ -188,22 +188,22 @@ export class RequestMonitor {
       bytesOut: 0,
       errors: [],
       throttleMs: 0,
-      retryOf: this.#retries.retryOf(client.key, fingerprints, wallMs),
+      retryOf: this.#retries.findOriginalRequest(client.key, fingerprints, wallMs),
     };
     const stored: Stored = { view, apiKey, correlationId, fingerprints, request, answer: null };
     this.#stored.set(id, stored);
     this.#changed.set(id, view);
     this.#storedCharacters += request?.bytes.length ?? 0;
-    this.#forgetOld();
+    this.#evictOldRequests();
     return stored;
   }
 
-  #ended(stored: Stored, view: RequestView): void {
+  #onRequestEnded(stored: Stored, view: RequestView): void {
     stored.view = view;
     this.#changed.set(view.id, view);
     if (view.state !== 'lost' && view.state !== 'refused' && view.errors.length === 0) return;
     const retry = this.#findReportedRetry(stored);
-    if (retry === null) return this.#retries.failed(view.id, view.client, stored.fingerprints, view.wallMs);
+    if (retry === null) return this.#retries.recordFailure(view.id, view.client, stored.fingerprints, view.wallMs);
     retry.view = { ...retry.view, retryOf: view.id };
     this.#changed.set(retry.view.id, retry.view);
   }
@@ -224,14 +224,14 @@ export class RequestMonitor {
     return null;
   }
 
-  #forgetOld(): void {
+  #evictOldRequests(): void {
     for (const stored of this.#stored.values()) {
       if (this.#stored.size <= maxRetainedRequests && this.#storedCharacters <= storedCharactersMax) return;
-      this.#forget(stored);
+      this.#evict(stored);
     }
   }
 
-  #forget({ view, request, answer }: Stored): void {
+  #evict({ view, request, answer }: Stored): void {
     if (this.#stored.delete(view.id))
       this.#storedCharacters -= (request?.bytes.length ?? 0) + (answer?.bytes.length ?? 0);
   }

@@ -24,7 +24,7 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
       const isStale = processes.lockHolder(lock) === null && disk.exists(lock);
       if (!isStale || readEphemeralClusterMarker(disk, path)?.isDirectoryOwn !== true) continue;
       const directory = new ClusterDirectory(path, disk);
-      await directory.take(processes, clock, { ephemeral: true });
+      await directory.acquire(processes, clock, { ephemeral: true });
       directory.release();
     } catch (error) {
       // A ClusterError or DiskError is expected here, for example if the cluster is in use or belongs to another user.

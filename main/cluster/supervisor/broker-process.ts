@@ -60,7 +60,7 @@ export class BrokerProcess {
   }
 
   /** Signals a stopping broker not to wait for a controller, because the quorum has lost its majority. */
-  quorumGone(): void {
+  notifyQuorumLost(): void {
     if (this.#state === 'stopping') this.send({ type: 'no-quorum' });
   }
 

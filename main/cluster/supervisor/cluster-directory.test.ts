@@ -50,14 +50,16 @@ test('reading cluster.json gives different errors for a newer format, invalid JS
   expect(() => later.readTopology()).toThrow('has format 2, but this version of Highwater reads format 1');
   expect(() => directoryWith('cluster.json', 'null').readTopology()).toThrow('is damaged');
   expect(() => directoryWith('cluster.json', '{').readTopology()).toThrow('is not JSON');
-  expect(() => directoryWith('running.json', '{"supervisorPid":0}').readRunning()).toThrow('is damaged: supervisorPid');
+  expect(() => directoryWith('running.json', '{"supervisorPid":0}').readRunningFile()).toThrow(
+    'is damaged: supervisorPid',
+  );
 });
 
 test('a damaged running.json is ignored if no supervisor is alive', async () => {
   const directory = directoryWith('running.json', '');
   const processes = { ...nodeProcesses(), lockHolder: () => null };
   expect(directory.readLiveSupervisor(processes)).toBeNull();
-  await expect(directory.take(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
+  await expect(directory.acquire(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
 });
 
 test('startup waits for a suspected orphaned broker instead of killing it when its command line cannot be read', async () => {
@@ -72,7 +74,7 @@ test('startup waits for a suspected orphaned broker instead of killing it when i
     commandLine: () => null,
     lockHolder: (path) => (path === '/d/highwater/node-1.lock' ? (holders.pop() ?? null) : null),
   };
-  await directory.take(processes, nodeRuntime().clock, { ephemeral: false });
+  await directory.acquire(processes, nodeRuntime().clock, { ephemeral: false });
   expect(holders).toEqual([]);
   expect(signal).not.toHaveBeenCalled();
 });
@@ -82,10 +84,10 @@ test('abandon() removes a newly created directory but keeps one that holds a clu
   try {
     const { disk, clock } = nodeRuntime();
     const directory = new ClusterDirectory(join(home, 'clusters/one'), disk);
-    await directory.take(nodeProcesses(), clock, { ephemeral: false });
+    await directory.acquire(nodeProcesses(), clock, { ephemeral: false });
     directory.abandon();
     expect(disk.list(home)).toEqual([]);
-    await directory.take(nodeProcesses(), clock, { ephemeral: false });
+    await directory.acquire(nodeProcesses(), clock, { ephemeral: false });
     directory.writeTopology(topology);
     directory.abandon();
     expect(directory.readTopology()).toEqual(topology);
@@ -102,7 +104,7 @@ test('deleting an ephemeral cluster keeps the certificates that were in its dire
     disk.makeDirectory(directory.tls.path);
     const made = [directory.tls.authorityFile, directory.tls.clientFile('billing')];
     for (const file of made) disk.writeFileAtomic(file, Buffer.from('made before'));
-    await directory.take(nodeProcesses(), clock, { ephemeral: true });
+    await directory.acquire(nodeProcesses(), clock, { ephemeral: true });
     directory.writeTopology(topology);
     disk.writeFileAtomic(directory.tls.brokerFile, Buffer.from('made for this run'));
     directory.release();

@@ -104,7 +104,7 @@ export class ClusterDirectory {
   readonly #disk: Disk;
   #lock: { release(): void } | null = null;
   /**
-   * The outermost directory that `take()` had to create, or null. After a failed launch, `abandon()` removes it if it
+   * The outermost directory that `acquire()` had to create, or null. After a failed launch, `abandon()` removes it if it
    * is empty.
    */
   #createdRoot: string | null = null;
@@ -143,7 +143,7 @@ export class ClusterDirectory {
    * Locks the directory for this supervisor, or throws an error that names the current holder. The directory is marked
    * as ephemeral if requested, unless it already holds a persistent cluster.
    */
-  async take(processes: Processes, clock: Clock, { ephemeral }: { ephemeral: boolean }): Promise<void> {
+  async acquire(processes: Processes, clock: Clock, { ephemeral }: { ephemeral: boolean }): Promise<void> {
     const marker = ephemeral ? buildEphemeralClusterMarker(this.#disk, this.path) : null;
     this.#prepare();
     this.#lock = this.#takeLock();
@@ -158,7 +158,7 @@ export class ClusterDirectory {
    * cluster's brokers, because its pid may have been reused.
    */
   async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
-    for (const { id, pid } of this.#readAbandonedRunning()?.brokers ?? []) {
+    for (const { id, pid } of this.#readStaleRunningFile()?.brokers ?? []) {
       const isOrphan = processes.commandLine(pid)?.includes(this.file('broker-')) === true;
       if (isOrphan) processes.signal(pid, 'SIGKILL');
       const isPresent = () =>
@@ -172,9 +172,9 @@ export class ClusterDirectory {
    * Reads the running.json that an exited supervisor left behind. A damaged file is ignored, so that it cannot block a
    * start.
    */
-  #readAbandonedRunning(): RunningSupervisor | null {
+  #readStaleRunningFile(): RunningSupervisor | null {
     try {
-      return this.readRunning();
+      return this.readRunningFile();
     } catch (error) {
       if (error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED') return null;
       throw error;
@@ -201,7 +201,7 @@ export class ClusterDirectory {
   }
 
   /** Runs `change` while holding the directory's lock. Throws ClusterError if a supervisor is using the directory. */
-  whileLocked(change: () => void): void {
+  withLock(change: () => void): void {
     const lock = this.#takeLock();
     try {
       change();
@@ -250,7 +250,7 @@ export class ClusterDirectory {
     this.#writeJson('cluster.json', topology);
   }
 
-  readRunning(): RunningSupervisor | null {
+  readRunningFile(): RunningSupervisor | null {
     const stored = this.#readJson('running.json');
     return stored === undefined ? null : this.#validate('running.json', runningSchema, stored);
   }
@@ -261,11 +261,11 @@ export class ClusterDirectory {
    */
   readLiveSupervisor(processes: Pick<Processes, 'lockHolder'>): RunningSupervisor | null {
     const holder = processes.lockHolder(this.file('lock'));
-    const running = holder === null ? null : this.readRunning();
+    const running = holder === null ? null : this.readRunningFile();
     return running?.supervisorPid === holder ? running : null;
   }
 
-  writeRunning(running: RunningSupervisor): void {
+  writeRunningFile(running: RunningSupervisor): void {
     this.#writeJson('running.json', running);
   }
 

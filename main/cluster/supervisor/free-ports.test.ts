@@ -25,28 +25,28 @@ function shared(one: readonly number[], other: readonly number[]): number[] {
 
 test('two clusters that start simultaneously get different ports before any broker listens', async () => {
   const { open } = machine();
-  const [one, other] = await Promise.all([open().take(9), open().take(9)]);
+  const [one, other] = await Promise.all([open().allocate(9), open().allocate(9)]);
   expect(one).toHaveLength(9);
   expect(shared(one, other)).toEqual([]);
 });
 
 test('a cluster’s ports stay reserved while all of its brokers are down', async () => {
   const { open, time } = machine();
-  const down = await open().take(15);
+  const down = await open().allocate(15);
   for (let count = 0; count < 700; count++) {
     time.wallMs += 1100;
-    expect(shared(await open().take(15), down)).toEqual([]);
+    expect(shared(await open().allocate(15), down)).toEqual([]);
   }
 });
 
 test('a stopped cluster’s ports are not reused by clusters that start soon afterwards', async () => {
   const { open, time } = machine();
   const first = open();
-  const stopped = await first.take(9);
+  const stopped = await first.allocate(9);
   await first.close();
   for (let count = 0; count < 100; count++) {
     time.wallMs += 1000;
-    expect(shared([...(await open().take(9)), ...(await open().take(9))], stopped)).toEqual([]);
+    expect(shared([...(await open().allocate(9)), ...(await open().allocate(9))], stopped)).toEqual([]);
   }
 });
 
@@ -82,8 +82,8 @@ test('all listeners of a cluster get distinct ports from one reserved range', as
 
 test('a block of consecutive ports is skipped if another program uses one of them', async () => {
   const { open, listening } = machine();
-  const [used = 0] = await open().take(1);
+  const [used = 0] = await open().allocate(1);
   const fresh = machine(new Set([used + 3]));
-  expect(shared(await fresh.open().take(15), [used, used + 1, used + 2, used + 3])).toEqual([]);
+  expect(shared(await fresh.open().allocate(15), [used, used + 1, used + 2, used + 3])).toEqual([]);
   expect(listening.size).toBe(1);
 });

@@ -28,16 +28,16 @@ export class FreePortAllocator {
   readonly #runtime: Pick<Runtime, 'network' | 'clock'>;
   readonly #listeners: Listener[] = [];
   /** The first port of each group of `groupSize` consecutive ports that this cluster used in an earlier run. */
-  readonly #kept = new Set<number>();
+  readonly #reservedGroups = new Set<number>();
   #ports: number[] = [];
 
   constructor(runtime: Pick<Runtime, 'network' | 'clock'>) {
     this.#runtime = runtime;
   }
 
-  async take(count: number): Promise<number[]> {
+  async allocate(count: number): Promise<number[]> {
     while (this.#ports.length < count) {
-      const group = await this.#takeGroup();
+      const group = await this.#allocateGroup();
       if (group === null) return allocateEphemeralPorts(this.#runtime.network, count);
       this.#ports.push(...group);
     }
@@ -48,12 +48,12 @@ export class FreePortAllocator {
    * Reserves the ports that this cluster used in an earlier run, so that other Highwater clusters do not pick them.
    * Each port's whole group of `groupSize` ports is reserved.
    */
-  async keep(ports: readonly number[]): Promise<void> {
+  async reserve(ports: readonly number[]): Promise<void> {
     for (const port of ports.filter((each) => each >= portMin && each < portMax)) {
       const first = port - ((port - portMin) % groupSize);
-      if (this.#kept.has(first)) continue;
-      this.#kept.add(first);
-      if (!ports.includes(guardOf(first))) await this.#guard(first);
+      if (this.#reservedGroups.has(first)) continue;
+      this.#reservedGroups.add(first);
+      if (!ports.includes(guardOf(first))) await this.#tryLockGroup(first);
     }
   }
 
@@ -65,11 +65,11 @@ export class FreePortAllocator {
    * Reserves `groupSize` consecutive free ports, and returns all but the last, which marks the group as taken. Returns
    * null if no free group is found.
    */
-  async #takeGroup(): Promise<number[] | null> {
+  async #allocateGroup(): Promise<number[] | null> {
     const rotation = Math.floor(this.#runtime.clock.wallMs() / rotationIntervalMs);
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const first = portMin + groupSize * ((rotation + attempt * stride) % groupCount);
-      if (this.#kept.has(first) || !(await this.#guard(first))) continue;
+      if (this.#reservedGroups.has(first) || !(await this.#tryLockGroup(first))) continue;
       const ports = Array.from({ length: groupSize - 1 }, (_, index) => first + index);
       if (await areFree(this.#runtime.network, ports)) return ports;
       await this.#listeners.pop()?.close();
@@ -81,7 +81,7 @@ export class FreePortAllocator {
    * Reserves the `groupSize` ports from `first` on by listening on the last one, which other Highwater clusters check
    * before they use the range. Returns false if that port is already in use.
    */
-  async #guard(first: number): Promise<boolean> {
+  async #tryLockGroup(first: number): Promise<boolean> {
     try {
       this.#listeners.push(await listen(this.#runtime.network, guardOf(first)));
       return true;

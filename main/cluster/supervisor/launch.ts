@@ -99,7 +99,7 @@ export async function prepareCluster(
     const advice = 'finish it by repeating the "highwater clone" command or resuming it in the app, or delete it';
     throw new ClusterError('CLONE_INCOMPLETE', `${options.dataDir} holds an incomplete clone`, advice);
   }
-  await directory.take(processes, runtime.clock, { ephemeral: options.ephemeral === true });
+  await directory.acquire(processes, runtime.clock, { ephemeral: options.ephemeral === true });
   const freePorts = new FreePortAllocator(runtime);
   try {
     rejectManagedSettings(options.configs ?? {});

@@ -39,7 +39,7 @@ export async function assignBrokerPorts(
     stored?.brokers ??
     newIds.map((id) => ({ id, rack: null, ...(observerIds.includes(id) ? { isObserver: true } : {}) }));
   if (port === 0) {
-    const ports = await free.take(known.length * 3);
+    const ports = await free.allocate(known.length * 3);
     return known.map((each, index) => ({
       ...each,
       port: ports[3 * index] ?? 0,
@@ -60,7 +60,7 @@ export async function assignBrokerPorts(
   const dynamicallyAllocated = assignedBrokers.filter(
     (each) => each.controllerPort !== each.port + controllerPortOffset,
   );
-  await free.keep(dynamicallyAllocated.flatMap(portsOf));
+  await free.reserve(dynamicallyAllocated.flatMap(portsOf));
   for (const broker of assignedBrokers) await requireFreePorts(network, broker);
   return assignedBrokers;
 }
@@ -88,7 +88,7 @@ export async function assignPortsToNewBroker(
   };
   const areConsecutive = others.every((each) => each === first);
   if (areConsecutive && (await areFree(network, broker))) return broker;
-  const [port = 0, controllerPort = 0, metricsPort = 0, securedPort = 0, externalPort = 0] = await free.take(5);
+  const [port = 0, controllerPort = 0, metricsPort = 0, securedPort = 0, externalPort = 0] = await free.allocate(5);
   return {
     ...broker,
     port,
@@ -153,7 +153,7 @@ export async function assignSecuredPorts(
   assignedBrokers: TopologyBroker[],
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
-  const taken = picksFree ? await free.take(assignedBrokers.length) : [];
+  const taken = picksFree ? await free.allocate(assignedBrokers.length) : [];
   const secured = assignedBrokers.map((broker, index) => ({
     ...broker,
     securedPort: taken[index] ?? broker.securedPort ?? broker.port + securedPortOffset,
@@ -173,7 +173,7 @@ export async function assignRegistryPort(
 ): Promise<number> {
   const first = assignedBrokers[0]?.port ?? defaultPort;
   const adjacent = plain === undefined ? first + schemaRegistryPortOffset : plain + securedPortOffset;
-  const [taken] = picksFree ? await free.take(1) : [];
+  const [taken] = picksFree ? await free.allocate(1) : [];
   const port = taken ?? known ?? adjacent;
   await requireFree(network, port, 'port of the schema registry');
   return port;
@@ -216,7 +216,7 @@ export async function assignExternalPorts(
   advertise: string,
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
-  const taken = picksFree ? await free.take(assignedBrokers.length) : [];
+  const taken = picksFree ? await free.allocate(assignedBrokers.length) : [];
   const external = assignedBrokers.map((broker, index) => ({
     ...broker,
     externalPort: taken[index] ?? broker.externalPort ?? broker.port + externalPortOffset,

@@ -55,11 +55,11 @@ beforeEach(() => {
     logFile: 'logs/broker-2.log',
     startTimeoutMs: 60_000,
     supervisor: {
-      note: ({ kind }) => void journalKinds.push(kind),
-      changed: () => undefined,
-      report: ({ type }) => void forwarded.push(type),
+      recordEvent: ({ kind }) => void journalKinds.push(kind),
+      onStatusChange: () => undefined,
+      onReport: ({ type }) => void forwarded.push(type),
       onBrokerExit: () => undefined,
-      failed: ({ message }) => void failures.push(message),
+      onFailure: ({ message }) => void failures.push(message),
       isStopping: () => isStopping,
     },
   });
@@ -77,7 +77,7 @@ const running: BrokerReport = { type: 'phase', phase: 'running', brokerEpoch: 7 
 test('serving() resolves once the process reports the running phase', async () => {
   const child = start();
   let isServing = false;
-  const serving = broker.serving(60_000).then(() => (isServing = true));
+  const serving = broker.waitUntilUnfenced(60_000).then(() => (isServing = true));
   child.say({ type: 'phase', phase: 'fenced', brokerEpoch: 7 });
   await Promise.resolve();
   expect(isServing).toBe(false);
@@ -88,7 +88,7 @@ test('serving() resolves once the process reports the running phase', async () =
 
 test('serving() rejects with the failure that the process reported before exiting', async () => {
   const child = start();
-  const serving = broker.serving(60_000);
+  const serving = broker.waitUntilUnfenced(60_000);
   child.say({ type: 'failed', message: 'port 9092 is taken', advice: 'choose another' });
   child.exit({ code: 1, signal: null });
   await expect(serving).rejects.toMatchObject({ message: 'port 9092 is taken', advice: 'choose another' });
@@ -97,7 +97,7 @@ test('serving() rejects with the failure that the process reported before exitin
 test('a start timeout reports the startup phase in which the broker is stuck', async () => {
   const child = start();
   child.say({ type: 'phase', phase: 'registering', brokerEpoch: null });
-  const refused = expect(broker.serving(60_000)).rejects.toThrow('within 60 s (it is registering)');
+  const refused = expect(broker.waitUntilUnfenced(60_000)).rejects.toThrow('within 60 s (it is registering)');
   await world.runFor(60_000);
   await refused;
 });

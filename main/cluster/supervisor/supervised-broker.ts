@@ -18,17 +18,17 @@ export type BrokerFailure = { readonly message: string; readonly advice: string 
 
 export type SupervisorCallbacks = {
   /** Adds an event to the journal (the cluster's event log). */
-  note(entry: JournalEntry, cause: string | null): void;
+  recordEvent(entry: JournalEntry, cause: string | null): void;
   /**
-   * Called when the broker's status has changed. Not called for a change that `note` already adds to the cluster's
+   * Called when the broker's status has changed. Not called for a change that `recordEvent` already adds to the cluster's
    * event log.
    */
-  changed(): void;
-  report(report: ForwardedBrokerReport): void;
+  onStatusChange(): void;
+  onReport(report: ForwardedBrokerReport): void;
   /** Called when the process has exited, before the exit is recorded in the journal. */
   onBrokerExit(): void;
   /** Called when the process exits unexpectedly. */
-  failed(failure: BrokerFailure): void;
+  onFailure(failure: BrokerFailure): void;
   /** Whether the cluster is stopping, in which case an exit is not a failure. */
   isStopping(): boolean;
 };
@@ -96,7 +96,7 @@ export class SupervisedBroker {
     return this.#process?.send(command) === true;
   }
 
-  /** Spawns the broker process with `configFile`. Call `serving()` to wait until the broker is ready. */
+  /** Spawns the broker process with `configFile`. Call `waitUntilUnfenced()` to wait until the broker is ready. */
   start(configFile: string, cause: string | null): void {
     const { topologyEntry, clock, processes, script, logFile } = this.#options;
     this.#phase = null;
@@ -115,11 +115,11 @@ export class SupervisedBroker {
       },
     );
     this.#process = process;
-    this.#note({ kind: 'process.started', brokerId: topologyEntry.id, pid: process.pid }, cause);
+    this.#recordEvent({ kind: 'process.started', brokerId: topologyEntry.id, pid: process.pid }, cause);
   }
 
   /** Resolves when the broker is unfenced. Throws ClusterError if the process exits or the deadline passes. */
-  async serving(deadlineMs: number): Promise<void> {
+  async waitUntilUnfenced(deadlineMs: number): Promise<void> {
     const process = this.#process;
     const { clock, topologyEntry, logFile, startTimeoutMs } = this.#options;
     while (this.#phase !== 'running') {
@@ -154,52 +154,52 @@ export class SupervisedBroker {
    * shutdown, and this method does not reject even if it has to kill the process.
    */
   async stop(cause: string | null, { isDataKept = true } = {}): Promise<void> {
-    const process = this.#running();
+    const process = this.#requireLiveProcess();
     process.stop({ isDataKept });
-    this.#note({ kind: 'process.stopping', brokerId: this.topologyEntry.id, pid: process.pid }, cause);
+    this.#recordEvent({ kind: 'process.stopping', brokerId: this.topologyEntry.id, pid: process.pid }, cause);
     const isForced = await this.#waitForExit(process, stopTimeoutMs);
     if (!isForced || !isDataKept) return;
     const message = `broker ${this.topologyEntry.id} was killed, because its shutdown made no progress for ${stopTimeoutMs / 1000} s`;
     const advice = `its next start recovers its logs; see ${this.#options.logFile}`;
     this.#failure = { message, advice };
-    this.#options.supervisor.changed();
+    this.#options.supervisor.onStatusChange();
     throw new ClusterError('BROKER_STOP_FORCED', message, advice);
   }
 
   /** Signals a stopping broker not to wait for a controller, because the quorum has lost its majority. */
-  quorumGone(): void {
-    this.#process?.quorumGone();
+  notifyQuorumLost(): void {
+    this.#process?.notifyQuorumLost();
   }
 
   async kill(): Promise<void> {
-    const process = this.#running();
-    this.#note({ kind: 'process.killed', brokerId: this.topologyEntry.id, pid: process.pid }, 'broker.kill');
+    const process = this.#requireLiveProcess();
+    this.#recordEvent({ kind: 'process.killed', brokerId: this.topologyEntry.id, pid: process.pid }, 'broker.kill');
     process.kill();
     await process.exited;
   }
 
   pause(): void {
-    const process = this.#running();
+    const process = this.#requireLiveProcess();
     const { id } = this.topologyEntry;
     if (!process.pause()) {
       const isRunning = process.state === 'running' || process.state === 'starting';
       const problem = isRunning ? 'could not be frozen: its process is exiting' : `is ${process.state}, not running`;
       throw new ClusterError('BROKER_NOT_RUNNING', `broker ${id} ${problem}`);
     }
-    this.#note({ kind: 'process.paused', brokerId: id, pid: process.pid }, 'broker.pause');
+    this.#recordEvent({ kind: 'process.paused', brokerId: id, pid: process.pid }, 'broker.pause');
   }
 
   resume(): void {
-    const process = this.#running();
+    const process = this.#requireLiveProcess();
     const { id } = this.topologyEntry;
     if (!process.resume()) {
       throw new ClusterError('BROKER_NOT_PAUSED', `broker ${id} is ${process.state}, not paused`);
     }
-    this.#note({ kind: 'process.resumed', brokerId: id, pid: process.pid }, 'broker.resume');
+    this.#recordEvent({ kind: 'process.resumed', brokerId: id, pid: process.pid }, 'broker.resume');
   }
 
   async losePower({ torn }: PowerLossOptions): Promise<void> {
-    const process = this.#running();
+    const process = this.#requireLiveProcess();
     const { id } = this.topologyEntry;
     if (process.state === 'paused') {
       throw new ClusterError(
@@ -210,7 +210,7 @@ export class SupervisedBroker {
     }
     this.#powerLost = { torn, lostFiles: null, lostBytes: null };
     process.losePower(torn);
-    this.#options.supervisor.changed();
+    this.#options.supervisor.onStatusChange();
     // The broker simulates the power loss by discarding its unsynced writes and exiting. If it is stuck in a slow disk
     // call, it is killed after the timeout, and those writes survive.
     await this.#waitForExit(process, powerLossTimeoutMs);
@@ -221,15 +221,15 @@ export class SupervisedBroker {
     switch (report.type) {
       case 'listening':
         this.#metricsPort = report.metricsPort;
-        return supervisor.changed();
+        return supervisor.onStatusChange();
       case 'phase':
         this.#phase = report.phase;
         if (report.phase === 'running') process.markRunning();
         this.#wakeWaiters();
-        return supervisor.changed();
+        return supervisor.onStatusChange();
       case 'failed':
         this.#failure = { message: report.message, advice: report.advice };
-        return supervisor.changed();
+        return supervisor.onStatusChange();
       case 'closing-logs':
         return this.#onStopProgress?.();
       case 'powerLost':
@@ -238,7 +238,7 @@ export class SupervisedBroker {
         }
         return;
       default:
-        return supervisor.report(report);
+        return supervisor.onReport(report);
     }
   }
 
@@ -248,15 +248,15 @@ export class SupervisedBroker {
     this.#phase = null;
     supervisor.onBrokerExit();
     if (this.#powerLost !== null) {
-      this.#note({ kind: 'process.powerLost', brokerId, pid, ...this.#powerLost }, 'power-loss');
+      this.#recordEvent({ kind: 'process.powerLost', brokerId, pid, ...this.#powerLost }, 'power-loss');
     }
     const hasFailed = !wanted && !supervisor.isStopping();
     if (hasFailed) {
       const exitReason = status.signal === null ? `with code ${status.code}` : `on ${status.signal}`;
       this.#failure ??= { message: `broker ${brokerId} exited unexpectedly ${exitReason}`, advice: `see ${logFile}` };
     }
-    this.#note({ kind: 'process.exited', brokerId, pid, ...status, wanted }, null);
-    if (hasFailed && this.#failure !== null) supervisor.failed(this.#failure);
+    this.#recordEvent({ kind: 'process.exited', brokerId, pid, ...status, wanted }, null);
+    if (hasFailed && this.#failure !== null) supervisor.onFailure(this.#failure);
     this.#wakeWaiters();
   }
 
@@ -290,7 +290,7 @@ export class SupervisedBroker {
   }
 
   /** Returns the live process, or throws ClusterError. */
-  #running(): BrokerProcess {
+  #requireLiveProcess(): BrokerProcess {
     if (this.#process?.isAlive === true) return this.#process;
     const { id } = this.topologyEntry;
     throw new ClusterError(
@@ -300,7 +300,7 @@ export class SupervisedBroker {
     );
   }
 
-  #note(entry: JournalEntry, cause: string | null): void {
-    this.#options.supervisor.note(entry, cause);
+  #recordEvent(entry: JournalEntry, cause: string | null): void {
+    this.#options.supervisor.recordEvent(entry, cause);
   }
 }

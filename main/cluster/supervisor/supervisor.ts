@@ -65,7 +65,7 @@ export type UnexpectedBrokerExit = { readonly brokerId: number; readonly message
 /** Receives the brokers' reports of the Kafka requests that they handle. */
 export type BrokerRequestObserver = {
   report(brokerId: number, report: Extract<BrokerReport, { type: 'requests' }>): void;
-  brokerGone(brokerId: number): void;
+  onBrokerExit(brokerId: number): void;
 };
 
 const telemetryIntervalMs = 100;
@@ -112,7 +112,7 @@ export class Supervisor implements ClusterControlOperations {
       record: (entry, cause) => this.record(entry, cause),
       onChange: (faults) => {
         this.view.setFacts({ faults });
-        this.#changed();
+        this.#notifyChange();
       },
       topicNames: () => this.topicNames(),
     });
@@ -138,11 +138,11 @@ export class Supervisor implements ClusterControlOperations {
     for (const broker of this.#brokers.values()) this.#start(broker, null);
     try {
       const deadlineMs = startedMs + this.#startTimeoutMs;
-      await Promise.all([...this.#brokers.values()].map((broker) => broker.serving(deadlineMs)));
+      await Promise.all([...this.#brokers.values()].map((broker) => broker.waitUntilUnfenced(deadlineMs)));
       await this.#waitUntilAllVisible(deadlineMs);
     } catch (error) {
       this.view.setFacts({ state: 'failed', problem: errorMessage(error) });
-      this.#changed();
+      this.#notifyChange();
       throw error;
     }
     const readyMs = Math.round(clock.monotonicMs() - startedMs);
@@ -170,7 +170,7 @@ export class Supervisor implements ClusterControlOperations {
     this.#stopping = true;
     this.#election?.cancel();
     this.view.setFacts({ state: 'stopping' });
-    this.#changed();
+    this.#notifyChange();
     await this.#faults.releaseMessages();
     const isDataKept = !this.#options.ephemeral;
     const running = [...this.#brokers.values()].filter((broker) => broker.isAlive);
@@ -186,7 +186,7 @@ export class Supervisor implements ClusterControlOperations {
   #notifyIfQuorumLost(): void {
     const voters = initialVoters(this.#topology).map(({ id }) => this.#brokers.get(id));
     if (voters.filter((voter) => voter?.isAlive === true).length * 2 > voters.length) return;
-    for (const broker of this.#brokers.values()) broker.quorumGone();
+    for (const broker of this.#brokers.values()) broker.notifyQuorumLost();
   }
 
   /**
@@ -206,7 +206,7 @@ export class Supervisor implements ClusterControlOperations {
     this.#changeTopology([...this.#topology.brokers, topologyEntry]);
     const deadlineMs = runtime.clock.monotonicMs() + this.#startTimeoutMs;
     this.#start(broker, 'broker.add');
-    const serving = broker.serving(deadlineMs).then(() => this.#waitUntilAllVisible(deadlineMs));
+    const serving = broker.waitUntilUnfenced(deadlineMs).then(() => this.#waitUntilAllVisible(deadlineMs));
     return { brokerId: topologyEntry.id, serving };
   }
 
@@ -238,7 +238,7 @@ export class Supervisor implements ClusterControlOperations {
     this.view.removeBroker(brokerId);
     this.#options.directory.removeBroker(brokerId);
     this.#updateClusterState();
-    this.#changed();
+    this.#notifyChange();
   }
 
   /** Assigns and stores the ports of a schema registry that is enabled while the cluster runs. Throws ClusterError. */
@@ -263,7 +263,7 @@ export class Supervisor implements ClusterControlOperations {
       schemaRegistryUrl: schemaRegistryUrlOf(this.#topology),
       securedSchemaRegistryUrl: securedSchemaRegistryUrlOf(this.#topology),
     });
-    this.#changed();
+    this.#notifyChange();
   }
 
   #changeTopology(brokers: readonly TopologyBroker[]): void {
@@ -273,7 +273,7 @@ export class Supervisor implements ClusterControlOperations {
     for (const broker of this.#brokers.values()) {
       broker.send({ type: 'neighbours', neighbours: otherBrokerPorts(this.#topology, broker.topologyEntry.id) });
     }
-    void this.#faults.brokersChanged();
+    void this.#faults.onBrokersChanged();
   }
 
   async start(brokerId: number): Promise<void> {
@@ -283,7 +283,7 @@ export class Supervisor implements ClusterControlOperations {
       throw new ClusterError('BROKER_RUNNING', `broker ${brokerId} is already running with pid ${broker.process?.pid}`);
     }
     this.#start(broker, 'broker.start');
-    await broker.serving(this.#options.runtime.clock.monotonicMs() + this.#startTimeoutMs);
+    await broker.waitUntilUnfenced(this.#options.runtime.clock.monotonicMs() + this.#startTimeoutMs);
   }
 
   async stop(brokerId: number): Promise<void> {
@@ -330,12 +330,12 @@ export class Supervisor implements ClusterControlOperations {
   }
 
   dropMessage(faultId: string): Promise<void> {
-    return this.#faults.drop(faultId);
+    return this.#faults.dropHeldMessage(faultId);
   }
 
   /** Decodes the Kafka request or response that a `hold` fault is delaying. Returns null if it may contain secrets. */
   heldMessage(faultId: string): DecodedProtocolMessage | null {
-    return this.#faults.message(faultId);
+    return this.#faults.decodeHeldMessage(faultId);
   }
 
   /** Maps topic ids to names. */
@@ -384,7 +384,7 @@ export class Supervisor implements ClusterControlOperations {
       entry,
     };
     this.view.addEvents([event]);
-    this.#changed();
+    this.#notifyChange();
     return event.id;
   }
 
@@ -399,17 +399,17 @@ export class Supervisor implements ClusterControlOperations {
       logFile: this.#logFile(topologyEntry),
       startTimeoutMs: this.#startTimeoutMs,
       supervisor: {
-        note: (entry, cause) => {
+        recordEvent: (entry, cause) => {
           this.record(entry, cause);
           this.#publish(broker);
         },
-        changed: () => this.#publish(broker),
-        report: (report) => this.#onReport(brokerId, report),
+        onStatusChange: () => this.#publish(broker),
+        onReport: (report) => this.#onReport(brokerId, report),
         onBrokerExit: () => {
           this.#faults.onBrokerExit(brokerId);
-          this.requestListener?.brokerGone(brokerId);
+          this.requestListener?.onBrokerExit(brokerId);
         },
-        failed: (failure) => {
+        onFailure: (failure) => {
           // Call `onBrokerEnd` only after the cluster has started. A broker failure during startup rejects the start
           // instead.
           if (this.#wasReady) onBrokerEnd?.({ brokerId, ...failure });
@@ -452,18 +452,18 @@ export class Supervisor implements ClusterControlOperations {
   #onReport(brokerId: number, report: ForwardedBrokerReport): void {
     switch (report.type) {
       case 'faultsApplied':
-        return this.#faults.confirmed(brokerId, report.number);
+        return this.#faults.onBrokerConfirmed(brokerId, report.number);
       case 'message-held':
         return this.#faults.onMessageHeld(report);
       case 'message-given-up':
         return this.#faults.onSenderDisconnected(report.faultId);
       case 'requests-failed':
-        return this.#faults.requestsFailed(report.faultId, report.failedRequests);
+        return this.#faults.onRequestsFailed(report.faultId, report.failedRequests);
       case 'requests':
         return this.requestListener?.report(brokerId, report);
       case 'telemetry':
         this.view.applyTelemetry(brokerId, report, this.#options.runtime.clock.wallMs());
-        return this.#changed();
+        return this.#notifyChange();
     }
   }
 
@@ -492,7 +492,7 @@ export class Supervisor implements ClusterControlOperations {
     const { host } = this.#topology;
     const logDir = this.#options.directory.logDir(id);
     this.view.setProcess({ id, host, port, controllerPort, metricsPort, rack, isAdded, logDir }, status);
-    this.#changed();
+    this.#notifyChange();
   }
 
   /** Updates the cluster's state. After startup, the cluster is degraded whenever a broker is not running. */
@@ -502,7 +502,7 @@ export class Supervisor implements ClusterControlOperations {
     this.view.setFacts({ state: areAllRunning ? 'ready' : 'degraded' });
   }
 
-  #changed(): void {
+  #notifyChange(): void {
     this.#options.onChange?.();
   }
 }

@@ -9,7 +9,7 @@ test('setting a throttle replaces an old rate that could not be removed while it
   await cluster.startAll();
   const { world } = cluster;
   const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 3 }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime: world.runtimeFor(200), bootstrap, clientId: 'screens' });
   let saved: SavedReassignmentThrottles = { topics: {}, rates: {} };

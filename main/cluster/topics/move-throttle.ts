@@ -67,7 +67,7 @@ export class ReassignmentThrottle {
     const rates: Record<string, string> = { ...this.#record.rates };
     const limited: number[] = [];
     for (const id of this.#client.nodeIds) {
-      const now = await this.#values(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
+      const now = await this.#fetchConfigValues(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
       const given = throttleRateConfigs.map((name) => now[name]).find((value) => value !== null && value !== rates[id]);
       if (given !== undefined && given !== null) {
@@ -80,7 +80,7 @@ export class ReassignmentThrottle {
     const before: Record<string, readonly (string | null)[]> = { ...this.#record.topics };
     for (const topic of topics) {
       if (before[topic] !== undefined) continue;
-      const now = await this.#values(topicOf(topic), throttledReplicasConfigs);
+      const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
       before[topic] = throttledReplicasConfigs.map((name) => now[name] ?? null);
     }
     // Save the previous config values before changing any, so that a partly applied throttle can still be removed.
@@ -95,7 +95,7 @@ export class ReassignmentThrottle {
   async release(topic: string, moving: ReadonlySet<string>): Promise<void> {
     await this.#client.refresh([topic]);
     const before = this.#record.topics[topic] ?? [];
-    const now = await this.#values(topicOf(topic), throttledReplicasConfigs);
+    const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
     const ours = throttledReplicasConfigs.flatMap((name, index) =>
       now[name] === allReplicas ? [[name, before[index] ?? null] as const] : [],
     );
@@ -115,7 +115,7 @@ export class ReassignmentThrottle {
     // Keep the brokers' throttle rates if any topic that is still being reassigned has throttled replicas. Another tool
     // may have started that reassignment and may depend on these rates.
     for (const topic of moving) {
-      const now = await this.#values(topicOf(topic), throttledReplicasConfigs);
+      const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
       if (throttledReplicasConfigs.some((name) => (now[name] ?? '') !== '')) return {};
     }
     const { rates } = this.#record;
@@ -123,7 +123,7 @@ export class ReassignmentThrottle {
     for (const id of this.#client.nodeIds) {
       const given = rates?.[id];
       if (rates !== undefined && given === undefined) continue;
-      const now = await this.#values(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
+      const now = await this.#fetchConfigValues(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
       const ours = throttleRateConfigs.filter(
         (name) => now[name] !== null && (rates === undefined || now[name] === given),
@@ -140,7 +140,7 @@ export class ReassignmentThrottle {
   }
 
   /** Returns the config values that are set directly on a topic or broker. For a deleted topic, all values are null. */
-  async #values({ type, name }: Resource, names: readonly string[]): Promise<Values> {
+  async #fetchConfigValues({ type, name }: Resource, names: readonly string[]): Promise<Values> {
     const resources = [{ resourceType: type, resourceName: name, configurationKeys: [...names] }];
     const body = { resources, includeSynonyms: false };
     const response = await (type === configResourceType.broker

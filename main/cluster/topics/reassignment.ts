@@ -13,12 +13,12 @@ import { ThrottleRemover } from './throttle-release.ts';
 export class ReassignmentHandlers {
   readonly #client: ClusterClient;
   readonly #throttle: ReassignmentThrottle;
-  readonly #release: ThrottleRemover;
+  readonly #throttleRemover: ThrottleRemover;
 
   constructor(client: ClusterClient, clock: Clock, store: ThrottleStore) {
     this.#client = client;
     this.#throttle = new ReassignmentThrottle(client, store);
-    this.#release = new ThrottleRemover({
+    this.#throttleRemover = new ThrottleRemover({
       clock,
       remembered: this.#throttle.topics,
       listReassigningTopics: async () => new Set((await listReassignments(client, null)).map(({ name }) => name)),
@@ -27,25 +27,25 @@ export class ReassignmentHandlers {
   }
 
   close(): void {
-    this.#release.close();
+    this.#throttleRemover.close();
   }
 
   handlers(): Pick<EndpointHandlers, keyof ReassignmentEndpointOutputs> {
-    return { 'partitions.move': ({ moves, bytesPerSecond }) => this.#move(moves, bytesPerSecond) };
+    return { 'partitions.move': ({ moves, bytesPerSecond }) => this.#reassign(moves, bytesPerSecond) };
   }
 
-  async #move(
+  async #reassign(
     moves: readonly ReassignmentTarget[],
     bytesPerSecond: number | null,
   ): Promise<ReassignmentEndpointOutputs['partitions.move']> {
     const topics = [...new Set(moves.map(({ topic }) => topic))];
     let limits: ReadonlyMap<number, number> = new Map();
     if (bytesPerSecond !== null) {
-      for (const topic of topics) this.#release.throttled(topic);
+      for (const topic of topics) this.#throttleRemover.onThrottleSet(topic);
       limits = await this.#throttle.set(topics, bytesPerSecond);
     }
     const responses = await alterReassignments(this.#client, moves);
-    for (const topic of topics) this.#release.moved(topic);
+    for (const topic of topics) this.#throttleRemover.onReassignmentRequested(topic);
     return {
       refused: responses
         .filter(({ errorCode }) => errorCode !== ErrorCode.NONE)

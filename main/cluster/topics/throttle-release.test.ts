@@ -27,9 +27,9 @@ function start(remembered: readonly string[] = []) {
 it('a throttle is released when its reassignment finishes', async () => {
   const { world, state, release } = start();
   for (const topic of ['orders', 'payments']) {
-    release.throttled(topic);
+    release.onThrottleSet(topic);
     state.moving.add(topic);
-    release.moved(topic);
+    release.onReassignmentRequested(topic);
   }
   await world.runFor(5000);
   expect(state.released).toEqual([]);
@@ -43,7 +43,7 @@ it('a throttle is released when its reassignment finishes', async () => {
 
 it('a throttle is removed after 30 s if no reassignment is requested for the topic', async () => {
   const { world, state, release } = start();
-  release.throttled('orders');
+  release.onThrottleSet('orders');
   await world.runFor(20_000);
   expect(state.released).toEqual([]);
   await world.runFor(15_000);
@@ -63,8 +63,8 @@ it('a throttle set before the app restarted is removed once the cluster responds
 it('a throttle set while the previous one is being removed is still removed after its reassignment ends', async () => {
   const { world, state, release } = start();
   const move = (): void => {
-    release.throttled('orders');
-    release.moved('orders');
+    release.onThrottleSet('orders');
+    release.onReassignmentRequested('orders');
   };
   state.onRelease = () => {
     state.onRelease = () => undefined;

@@ -38,7 +38,7 @@ export class ThrottleRemover {
    * Registers a topic as throttled. Call this before setting the throttle, so that a partly applied throttle is also
    * removed.
    */
-  throttled(topic: string): void {
+  onThrottleSet(topic: string): void {
     this.#throttles.set(topic, { sinceMs: this.#options.clock.monotonicMs(), isRequested: false });
     this.#schedulePoll();
   }
@@ -47,7 +47,7 @@ export class ThrottleRemover {
    * Notes that the topic's reassignment was requested. From now on, the throttle is removed as soon as the topic has no
    * reassignment in progress.
    */
-  moved(topic: string): void {
+  onReassignmentRequested(topic: string): void {
     const throttle = this.#throttles.get(topic);
     if (throttle !== undefined) throttle.isRequested = true;
   }

@@ -11,8 +11,8 @@ test('deleteRecords reports per-partition results when one leader does not respo
   await cluster.startAll();
   const assignments = [1, 2].map((id, partitionIndex) => ({ partitionIndex, brokerIds: [id] }));
   const topic = { name: 'orders', numPartitions: -1, replicationFactor: -1, assignments, configs: [] };
-  await cluster.ask(1, createTopicsApi, { topics: [topic], timeoutMs: 5000 });
-  for (const id of cluster.ids) await cluster.until(id, 'orders', (all) => all.length === 2);
+  await cluster.sendWithRetry(1, createTopicsApi, { topics: [topic], timeoutMs: 5000 });
+  for (const id of cluster.ids) await cluster.waitForPartitions(id, 'orders', (all) => all.length === 2);
   const runtime = cluster.world.runtimeFor(101);
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'admin' });

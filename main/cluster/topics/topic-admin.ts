@@ -54,13 +54,13 @@ export type TopicAdminOptions = {
 export class TopicAdmin {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #lastEndOf: HighWatermarkLookup;
+  readonly #lastHighWatermark: HighWatermarkLookup;
   readonly #reassignment: ReassignmentHandlers;
 
   constructor({ client, clock, throttles, lastEndOf }: TopicAdminOptions) {
     this.#client = client;
     this.#clock = clock;
-    this.#lastEndOf = lastEndOf;
+    this.#lastHighWatermark = lastEndOf;
     this.#reassignment = new ReassignmentHandlers(client, clock, throttles);
   }
 
@@ -72,13 +72,13 @@ export class TopicAdmin {
     return {
       ...this.#reassignment.handlers(),
       'topic.validate': (input) => this.#validate(input),
-      'topic.configs': ({ topic }) => this.#configs(topic),
-      'topic.configDefaults': () => this.#configDefaults(),
+      'topic.configs': ({ topic }) => this.#describeConfigs(topic),
+      'topic.configDefaults': () => this.#fetchConfigDefaults(),
       'topic.alterConfigs': (input) => this.#alterConfigs(input),
       'topic.addPartitions': (input) => this.#addPartitions(input),
       'topic.electLeaders': (input) => this.#electLeaders(input),
       'topic.electionLosses': async ({ topic }) => ({
-        losses: await estimateUncleanElectionLosses(this.#client, topic, this.#lastEndOf),
+        losses: await estimateUncleanElectionLosses(this.#client, topic, this.#lastHighWatermark),
       }),
       'topic.offsetsAt': ({ topic, wallMs }) => this.#offsetsAt(topic, wallMs),
       'topic.deleteRecords': (input) => this.#deleteRecords(input),
@@ -97,7 +97,7 @@ export class TopicAdmin {
     return null;
   }
 
-  async #configs(topic: string): Promise<TopicEndpointOutputs['topic.configs']> {
+  async #describeConfigs(topic: string): Promise<TopicEndpointOutputs['topic.configs']> {
     const response = await this.#client.sendToAny(
       describeConfigsApi,
       buildDescribeAllConfigsRequest(configResourceType.topic, topic),
@@ -110,7 +110,7 @@ export class TopicAdmin {
    * Returns the default topic configs. They are obtained with a validate-only CreateTopics request, whose response
    * lists the configs that a new topic would get.
    */
-  async #configDefaults(): Promise<TopicEndpointOutputs['topic.configDefaults']> {
+  async #fetchConfigDefaults(): Promise<TopicEndpointOutputs['topic.configDefaults']> {
     const topic = { name: probeTopic, numPartitions: 1, replicationFactor: -1 };
     const response = await this.#client.sendToController(
       createTopicsApi,
@@ -143,7 +143,7 @@ export class TopicAdmin {
 
   #waitUntilConfigsVisible({ topic, set, unset }: InputOf<'topic.alterConfigs'>): Promise<void> {
     return pollUntil(this.#clock, async () => {
-      const { configs } = await this.#configs(topic);
+      const { configs } = await this.#describeConfigs(topic);
       const own = new Map(configs.flatMap(({ name, value, source }) => (source === 'topic' ? [[name, value]] : [])));
       const isSet = Object.entries(set).every(([name, value]) => own.get(name) === value);
       return isSet && !unset.some((name) => own.has(name));

@@ -2,14 +2,14 @@
 
 export class ChangedKeys<Key> {
   readonly #changed = new Set<Key>();
-  readonly #gone = new Set<Key>();
+  readonly #removed = new Set<Key>();
 
   get changed(): ReadonlySet<Key> {
     return this.#changed;
   }
 
   get removed(): ReadonlySet<Key> {
-    return this.#gone;
+    return this.#removed;
   }
 
   /** Marks a key as changed. If the key was marked as removed, it stays removed. */
@@ -20,17 +20,17 @@ export class ChangedKeys<Key> {
   /** Marks a key as added or updated. If the key was marked as removed, that mark is cleared. */
   put(key: Key): void {
     this.#changed.add(key);
-    this.#gone.delete(key);
+    this.#removed.delete(key);
   }
 
   remove(key: Key): void {
     this.#changed.delete(key);
-    this.#gone.add(key);
+    this.#removed.add(key);
   }
 
   /** Forgets all changes. Call it after they have been published. */
   clear(): void {
     this.#changed.clear();
-    this.#gone.clear();
+    this.#removed.clear();
   }
 }

@@ -103,8 +103,8 @@ function groupSample(view: GroupView, rates: GroupRateTracker, monotonicMs: numb
  * lag reaches zero).
  */
 class GroupRateTracker {
-  readonly #committed = new SteppedCounterRateEstimator();
-  readonly #ends = new SteppedCounterRateEstimator();
+  readonly #commitRate = new SteppedCounterRateEstimator();
+  readonly #produceRate = new SteppedCounterRateEstimator();
   /**
    * Identifies the conditions under which the group's offsets were last summed, such as `12 true` for 12 partitions and
    * a group with members. Sums with different keys cannot be compared to compute a rate.
@@ -128,16 +128,16 @@ class GroupRateTracker {
     const hasMembers = members.length > 0;
     const sumKey = `${counted} ${hasMembers}`;
     if (sumKey !== this.#sumKey) {
-      this.#committed.restart();
-      this.#ends.restart();
+      this.#commitRate.restart();
+      this.#produceRate.restart();
       this.#lagAtCommit = null;
     }
     this.#sumKey = sumKey;
     if (counted === 0) return { consumedPerSecond: null, producedPerSecond: null, timeToDrainMs: null };
-    if (this.#committed.add(nowMs, committed)) this.#lagAtCommit = totalLag;
-    this.#ends.add(nowMs, ends);
-    const consumedPerSecond = this.#committed.perSecond(nowMs, hasMembers ? 0 : commitsWithoutMembers);
-    const producedPerSecond = this.#ends.perSecond(nowMs);
+    if (this.#commitRate.add(nowMs, committed)) this.#lagAtCommit = totalLag;
+    this.#produceRate.add(nowMs, ends);
+    const consumedPerSecond = this.#commitRate.perSecond(nowMs, hasMembers ? 0 : commitsWithoutMembers);
+    const producedPerSecond = this.#produceRate.perSecond(nowMs);
     return {
       consumedPerSecond,
       producedPerSecond,

@@ -97,7 +97,7 @@ export class ClusterViewBuilder {
   readonly #activePartitions = new Set<string>();
   #monotonicMs = 0;
   #wallMs = 0;
-  #number = 0;
+  #sequenceNumber = 0;
 
   // This field and the following ones track what has changed since subscribers were last updated.
   #factsChanged = false;
@@ -117,7 +117,7 @@ export class ClusterViewBuilder {
   }
 
   get number(): number {
-    return this.#number;
+    return this.#sequenceNumber;
   }
 
   get topicCount(): number {
@@ -219,7 +219,7 @@ export class ClusterViewBuilder {
    * Sets a group's health status, or the flag that marks the group as watched by the user. Returns true if the view
    * changed.
    */
-  assessGroup(groupId: string, change: KnownGroup['assessment']): boolean {
+  updateGroupAssessment(groupId: string, change: KnownGroup['assessment']): boolean {
     const group = this.#groups.get(groupId);
     if (group === undefined) return false;
     const [before, after] = [group.assessment, { ...group.assessment, ...change }];
@@ -252,7 +252,7 @@ export class ClusterViewBuilder {
     this.#wallMs = Math.max(this.#wallMs, wallMs);
     this.addEvents(report.events);
     if (broker.setQuorum(report.quorum)) this.#quorumChanged = true;
-    broker.count(report.monotonicMs, report.counters);
+    broker.recordCounters(report.monotonicMs, report.counters);
     this.#changes.brokers.touch(brokerId);
     for (const topic of report.topics) this.#applyTopic(topic);
     for (const topic of report.removedTopics) this.#removeTopic(topic);
@@ -380,7 +380,7 @@ export class ClusterViewBuilder {
   }
 
   /** Returns a partition's last known high watermark, even if it has no leader now, or null if none is known. */
-  lastEndOf(topic: string, partition: number): number | null {
+  lastHighWatermark(topic: string, partition: number): number | null {
     const known = this.#partitions.get(partitionName(topic, partition));
     return known === undefined ? null : lastKnownHighWatermark(known, this.#brokers);
   }
@@ -409,8 +409,8 @@ export class ClusterViewBuilder {
    * Forces subscribers to fetch a new snapshot, by leaving a gap in the sequence numbers of the updates that they
    * receive.
    */
-  skipNumber(): void {
-    this.#number += 1;
+  skipSequenceNumber(): void {
+    this.#sequenceNumber += 1;
   }
 
   /** Returns the changes since the last call as a numbered delta, or null if there is nothing to publish. */
@@ -439,8 +439,8 @@ export class ClusterViewBuilder {
     this.#factsChanged = false;
     this.#quorumChanged = false;
     for (const each of Object.values(this.#changes)) each.clear();
-    this.#number += 1;
-    return { number: this.#number, cluster, ...lists };
+    this.#sequenceNumber += 1;
+    return { number: this.#sequenceNumber, cluster, ...lists };
   }
 
   /** Returns the pending partition metric updates, or an empty list while the rate limit delays them. */

@@ -92,7 +92,7 @@ export class KnownBroker {
     return true;
   }
 
-  count(monotonicMs: number, counters: ObservedBrokerTelemetry['counters']): void {
+  recordCounters(monotonicMs: number, counters: ObservedBrokerTelemetry['counters']): void {
     const { residentBytes = null, longestTurnMs = null, bytesIn, bytesOut, messagesIn, cpuMs } = counters;
     this.#residentBytes = residentBytes;
     this.#longestPauseMs = longestTurnMs;

@@ -111,7 +111,7 @@ function beginClone({ runtime: { disk }, prepared, records }: CloneBuildOptions,
   const isSecretTemporary = records?.isSecretTemporary ?? false;
   disk.makeDirectory(directory.file('logs'));
   // Hold the directory's lock while resetting it, to make sure that no other process is building a clone there.
-  directory.whileLocked(() => {
+  directory.withLock(() => {
     directory.removeDocument('clone-checkpoint.json');
     directory.writeDocument('unfinished-clone.json', { sourceClusterId, topicPattern, isSecretTemporary, plan });
     clearUnfinishedClone(disk, directory);

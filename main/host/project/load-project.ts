@@ -171,7 +171,7 @@ export function loadSchema(
   const text = decodeTextFile(bytes);
   const kind = schemaKinds[detectSchemaLanguage(file, text)];
   try {
-    createMessageWriter({ kind, text }).writing(message);
+    createMessageWriter({ kind, text }).writerFor(message);
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
     context.problem(path, `${file} is not a valid schema: ${error.message}`);

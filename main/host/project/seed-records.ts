@@ -144,7 +144,7 @@ async function* fileRecords(source: ImportSource, view: InspectedFile, schemas: 
  * null or there is no schema.
  */
 function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
-  const writer = schema && createMessageWriter(schema).writing(schema.message);
+  const writer = schema && createMessageWriter(schema).writerFor(schema.message);
   const form = schema !== null && isTable ? buildFormForSchema(schema, schema.message) : null;
   const fieldNames = form?.kind === 'record' ? form.fields().map(({ name }) => name) : null;
   return (bytes: Uint8Array | null, origin: string): Uint8Array | null => {

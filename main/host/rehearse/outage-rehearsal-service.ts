@@ -38,7 +38,7 @@ const liveMarksMax = 100;
 export class OutageRehearsalService {
   readonly #options: OutageRehearsalServiceOptions;
   #view: OutageRehearsalView | null = null;
-  #running: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
+  #activeRun: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
 
   constructor(options: OutageRehearsalServiceOptions) {
     this.#options = options;
@@ -55,12 +55,12 @@ export class OutageRehearsalService {
 
   /** Cancels the running outage test, and resolves when its temporary cluster has been removed. */
   async stop(): Promise<void> {
-    this.#running?.controller.abort();
-    await this.#running?.done;
+    this.#activeRun?.controller.abort();
+    await this.#activeRun?.done;
   }
 
   #start({ subject, appliesFix }: InputOf<'rehearsal.start'>): null {
-    if (this.#running !== null) {
+    if (this.#activeRun !== null) {
       throw new ClusterError('REHEARSAL_RUNNING', 'a rehearsal is already running', 'wait until it ends, or cancel it');
     }
     const isSameSubject = JSON.stringify(this.#view?.progress.subject) === JSON.stringify(subject);
@@ -68,7 +68,7 @@ export class OutageRehearsalService {
     const original = appliesFix && isSameSubject ? (this.#view?.original ?? null) : null;
     const controller = new AbortController();
     const done = this.#run({ progress, original, fixed: null, problem: null }, controller.signal);
-    this.#running = { controller, done };
+    this.#activeRun = { controller, done };
     return null;
   }
 
@@ -98,7 +98,7 @@ export class OutageRehearsalService {
     } catch (error) {
       view = { ...view, problem: toErrorResponse(error) };
     }
-    this.#running = null;
+    this.#activeRun = null;
     publish({ drill: null, isOver: true });
   }
 

@@ -47,8 +47,8 @@ async function startCluster(properties: Record<string, string> = {}) {
     async create(name: string, numPartitions: number, settings: Record<string, string> = {}) {
       const configs = Object.entries(settings).map(([key, value]) => ({ name: key, value }));
       const topics = [{ name, numPartitions, replicationFactor: 3, assignments: [], configs }];
-      await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
-      for (const id of cluster.ids) await cluster.until(id, name, (all) => all.length === numPartitions);
+      await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
+      for (const id of cluster.ids) await cluster.waitForPartitions(id, name, (all) => all.length === numPartitions);
     },
     async write(name: string, timestamps: readonly number[], header: Parameters<typeof buildBatch>[0] = {}) {
       await settle(client.refresh([name]));

@@ -77,7 +77,7 @@ export class WorkspaceManager implements AppApi {
   readonly #preferences: PreferenceFiles;
   readonly #clones: CloneJobManager;
   readonly #tests: ConnectionTestRunner;
-  readonly #hosted = new Map<string, WorkspaceLifecycle>();
+  readonly #lifecycles = new Map<string, WorkspaceLifecycle>();
   readonly #pushes = new PushDispatcher();
   #uiUrl: string | null = null;
   #timer: Timer | null = null;
@@ -99,7 +99,7 @@ export class WorkspaceManager implements AppApi {
       store: this.#store,
       brokerScript: options.brokerScript,
       clusterOf: (id) => this.cluster(id),
-      onChange: () => this.#changed(),
+      onChange: () => this.#schedulePublish(),
     });
     this.handlers = this.#handlers();
     this.#workspace(this.homeId).attach(home.cluster, 'stopped');
@@ -129,8 +129,8 @@ export class WorkspaceManager implements AppApi {
     if (unreachable.length === 0) return;
     // The user may have saved a connection to one of the app's own local clusters, so retry unreachable connections
     // once those clusters have started. Skip any that the user has started or stopped in the meantime.
-    await Promise.allSettled([...this.#hosted.values()].map(({ lastStart }) => lastStart));
-    await Promise.allSettled(unreachable.filter(({ id }) => this.#hosted.get(id)?.state === 'failed').map(start));
+    await Promise.allSettled([...this.#lifecycles.values()].map(({ lastStart }) => lastStart));
+    await Promise.allSettled(unreachable.filter(({ id }) => this.#lifecycles.get(id)?.state === 'failed').map(start));
   }
 
   /** Returns the stored text of an app-wide preference, or null if it is not set or the file cannot be read. */
@@ -139,7 +139,7 @@ export class WorkspaceManager implements AppApi {
     return stored?.entries.find(([each]) => each === name)?.[1] ?? null;
   }
 
-  #rememberRunning(id: string, isRunning: boolean): void {
+  #saveRunningState(id: string, isRunning: boolean): void {
     // Do not record the cluster that the app was launched with as running, because `resume` never starts it.
     if (id === this.homeId && isRunning) return;
     const location = this.#preferenceLocation('app');
@@ -150,7 +150,7 @@ export class WorkspaceManager implements AppApi {
 
   setUiUrl(url: string): void {
     this.#uiUrl = url;
-    for (const { cluster } of this.#hosted.values()) cluster?.setUiUrl(url);
+    for (const { cluster } of this.#lifecycles.values()) cluster?.setUiUrl(url);
   }
 
   /** Stops all workspaces. */
@@ -158,7 +158,7 @@ export class WorkspaceManager implements AppApi {
     this.#isClosed = true;
     this.#timer?.cancel();
     this.#coalesceTimer?.cancel();
-    const hosted = [...this.#hosted.values()];
+    const hosted = [...this.#lifecycles.values()];
     const parts = [this.#clones, this.#store, ...hosted];
     const ended = await Promise.allSettled(parts.map((part) => part.close()));
     if (this.#options.isRootEphemeral) this.#options.runtime.disk.removeTree(this.#options.root);
@@ -169,7 +169,7 @@ export class WorkspaceManager implements AppApi {
 
   cluster(workspace: string | null): ClusterApi {
     const id = workspace ?? this.homeId;
-    const cluster = this.#hosted.get(id)?.cluster;
+    const cluster = this.#lifecycles.get(id)?.cluster;
     if (cluster !== null && cluster !== undefined) return cluster.api();
     const { name } = this.#store.get(id);
     throw new ClusterError('WORKSPACE_STOPPED', `${name} is not running`, 'start it on the Clusters screen');
@@ -194,7 +194,7 @@ export class WorkspaceManager implements AppApi {
   #handlers(): AppHandlers {
     const store = this.#store;
     const notifyChanged = <T>(value: T): T => {
-      this.#changed();
+      this.#schedulePublish();
       return value;
     };
     return {
@@ -226,7 +226,7 @@ export class WorkspaceManager implements AppApi {
       'workspaces.testConnect': (input) => this.#connect.test(input),
       'workspaces.start': async ({ id }) => {
         await this.#start(id);
-        if (this.#hosted.get(id)?.state !== 'stopped') this.#rememberRunning(id, true);
+        if (this.#lifecycles.get(id)?.state !== 'stopped') this.#saveRunningState(id, true);
         return null;
       },
       'workspaces.stop': async ({ id }) => {
@@ -235,7 +235,7 @@ export class WorkspaceManager implements AppApi {
         // rejects if a broker had to be killed, but the cluster has stopped in that case too.
         await this.#workspace(id)
           .stop()
-          .finally(() => this.#rememberRunning(id, false));
+          .finally(() => this.#saveRunningState(id, false));
         return null;
       },
       'workspaces.duplicate': async ({ id, name, withData }) => {
@@ -261,8 +261,8 @@ export class WorkspaceManager implements AppApi {
         const preferences = this.#preferenceLocation({ workspace: id });
         store.remove(id);
         this.#preferences.forget(preferences);
-        this.#rememberRunning(id, false);
-        this.#hosted.delete(id);
+        this.#saveRunningState(id, false);
+        this.#lifecycles.delete(id);
         this.#clones.forget(id);
         return notifyChanged(null);
       },
@@ -383,15 +383,15 @@ export class WorkspaceManager implements AppApi {
   }
 
   #workspace(id: string): WorkspaceLifecycle {
-    const known = this.#hosted.get(id);
+    const known = this.#lifecycles.get(id);
     if (known !== undefined) return known;
     const hosted = new WorkspaceLifecycle({
       uiUrl: () => this.#uiUrl,
-      onChange: () => this.#changed(),
+      onChange: () => this.#schedulePublish(),
     });
     // The UI may pass an id that does not exist, so cache only real workspaces.
     if (id === this.homeId || this.#store.list().workspaces.some((each) => each.id === id))
-      this.#hosted.set(id, hosted);
+      this.#lifecycles.set(id, hosted);
     return hosted;
   }
 
@@ -406,7 +406,7 @@ export class WorkspaceManager implements AppApi {
       secrets,
       brokerIds: workspace.brokerIds,
       connect: this.#connect.view(workspace),
-      ...(this.#hosted.get(id)?.view ?? neverStartedView),
+      ...(this.#lifecycles.get(id)?.view ?? neverStartedView),
       isHome,
       isAdopted: this.#store.isAdopted(id),
       ephemeral: this.#options.isRootEphemeral || (isHome && this.#options.home.ephemeral),
@@ -439,7 +439,7 @@ export class WorkspaceManager implements AppApi {
   #requireStopped(id: string, action: string): void {
     const workspace = this.#store.get(id);
     if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
-    const hosted = this.#hosted.get(id);
+    const hosted = this.#lifecycles.get(id);
     if (!hosted?.cluster && hosted?.state !== 'starting') return;
     throw new ClusterError('WORKSPACE_RUNS', `${workspace.name} is running`, `stop it before you ${action}`);
   }
@@ -460,12 +460,12 @@ export class WorkspaceManager implements AppApi {
   #tick(): void {
     const { clock } = this.#options.runtime;
     this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), metricsIntervalMs), () => {
-      if ([...this.#hosted.values()].some(({ cluster }) => cluster !== null)) this.#publishList();
+      if ([...this.#lifecycles.values()].some(({ cluster }) => cluster !== null)) this.#publishList();
       this.#tick();
     });
   }
 
-  #changed(): void {
+  #schedulePublish(): void {
     if (this.#coalesceTimer !== null || this.#isClosed) return;
     const { clock } = this.#options.runtime;
     this.#coalesceTimer = clock.at(clock.monotonicMs() + coalesceMs, () => {

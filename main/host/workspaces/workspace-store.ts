@@ -152,7 +152,7 @@ export class WorkspaceStore {
       this.#writeConnection(id, { ...file, settings: file.settings });
       return id;
     }
-    const topology = await this.#topology(file.settings, id, null);
+    const topology = await this.#buildTopology(file.settings, id, null);
     this.#runtime.disk.makeDirectory(directory.file('logs'));
     directory.writeTopology(topology);
     this.#writeFile(id, file);
@@ -183,7 +183,7 @@ export class WorkspaceStore {
         'reset it first, or duplicate it without its data',
       );
     }
-    directory.writeTopology(await this.#topology(file.settings, id, known));
+    directory.writeTopology(await this.#buildTopology(file.settings, id, known));
     this.#writeFile(id, file);
   }
 
@@ -275,7 +275,7 @@ export class WorkspaceStore {
     );
     const { settings } = this.get(id);
     if (settings.kind === 'external' || wanted.kind === 'external' || wanted.port !== null) return false;
-    directory.writeTopology(await this.#topology({ ...settings, port: null }, id, known));
+    directory.writeTopology(await this.#buildTopology({ ...settings, port: null }, id, known));
     return true;
   }
 
@@ -362,7 +362,7 @@ export class WorkspaceStore {
     return this.#homeDisplayName?.path === path ? this.#homeDisplayName.name : baseName(path);
   }
 
-  async #topology(settings: LocalClusterSettings, id: string, known: Topology | null): Promise<Topology> {
+  async #buildTopology(settings: LocalClusterSettings, id: string, known: Topology | null): Promise<Topology> {
     const others = this.list().workspaces.filter((each) => each.id !== id);
     const taken = new Set(others.flatMap(({ settings: each }) => listWorkspacePorts(each)));
     const { port, brokers, racks, profile, configs, schemaRegistry, advertise } = settings;

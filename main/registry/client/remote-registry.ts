@@ -67,14 +67,14 @@ export class RemoteRegistry {
   handlers(): SchemaHandlers {
     return {
       'schemas.list': async () => {
-        const [level, subjects] = await Promise.all([this.#defaultLevel(), this.#subjects()]);
+        const [level, subjects] = await Promise.all([this.#fetchDefaultLevel(), this.#listSubjects()]);
         return { level, subjects };
       },
       'schemas.rows': async ({ subjects }) => {
-        const rows = await mapInBatches(subjects, (subject) => this.#row(subject));
+        const rows = await mapInBatches(subjects, (subject) => this.#fetchSubjectRow(subject));
         return rows.filter((each) => each !== null);
       },
-      'schemas.subject': ({ subject, version }) => this.#subject(subject, version),
+      'schemas.subject': ({ subject, version }) => this.#describeSubject(subject, version),
       'schemas.check': (sent) => this.#check(sent),
       'schemas.register': (sent) => this.#register(sent),
       'schemas.setLevel': async ({ subject, level }) => {
@@ -94,22 +94,22 @@ export class RemoteRegistry {
       },
       'schemas.byGuids': async ({ guids }) => {
         const found = await mapInBatches(guids, async (guid) => {
-          const schema = await this.#byGuid(guid).catch(nullIfUnusable);
+          const schema = await this.#fetchByGuid(guid).catch(nullIfUnusable);
           return schema && { ...schema, guid };
         });
         return found.filter((each) => each !== null);
       },
       'schemas.resolve': async ({ subject, reference }) => {
-        if (typeof reference === 'string') return this.#byGuid(reference);
+        if (typeof reference === 'string') return this.#fetchByGuid(reference);
         // If the lookup with the subject fails, retry with the id alone. Some registries reject an id that is
         // registered under a different subject, which is common for records in a dead-letter topic.
         return (await this.#fetchForDecoding(reference, subject)) ?? this.#fetchForDecoding(reference, '');
       },
       'schemas.forWriting': ({ subject }) => this.#fetchForEncoding(subject),
       'schemas.export': async ({ except }) => {
-        const [level, hasContexts] = await Promise.all([this.#defaultLevel(), this.#hasContexts()]);
+        const [level, hasContexts] = await Promise.all([this.#fetchDefaultLevel(), this.#hasContexts()]);
         const ownLevelOf = async (subject: string) => {
-          const own = await this.#ownLevel(subject);
+          const own = await this.#fetchSubjectLevel(subject);
           return own.builtInLevel ?? own.level;
         };
         return { level, ...(await exportRemoteSubjects({ client: this.#client, hasContexts, ownLevelOf }, except)) };
@@ -133,7 +133,7 @@ export class RemoteRegistry {
   }
 
   /** Lists all subjects. Their latest versions are included if the registry's `/schemas` endpoint is available. */
-  async #subjects(): Promise<readonly SubjectView[]> {
+  async #listSubjects(): Promise<readonly SubjectView[]> {
     const found = new Map<string, RemoteSchema>();
     const allContextsQuery = (await this.#hasContexts())
       ? `&subjectPrefix=${encodeURIComponent(allContextsPrefix)}`
@@ -180,25 +180,28 @@ export class RemoteRegistry {
   }
 
   /** Loads one subject's row for the subject list. Returns null if the subject no longer exists. */
-  async #row(subject: string): Promise<SubjectView | null> {
+  async #fetchSubjectRow(subject: string): Promise<SubjectView | null> {
     const [latest, levels] = await Promise.all([
-      this.#version(subject, 'latest').catch(nullIfNotFound),
-      this.#ownLevel(subject),
+      this.#fetchVersion(subject, 'latest').catch(nullIfNotFound),
+      this.#fetchSubjectLevel(subject),
     ]);
     return latest && { subject, latest: latestOf(latest), ...levels };
   }
 
-  async #subject(subject: string, selected: number | undefined): Promise<SchemaEndpointOutputs['schemas.subject']> {
+  async #describeSubject(
+    subject: string,
+    selected: number | undefined,
+  ): Promise<SchemaEndpointOutputs['schemas.subject']> {
     // Clear the caches, because another client may have permanently deleted the subject and registered different
     // schemas under the same version numbers.
     this.#clearCaches();
-    const numbers = (await this.#versions(subject)).toReversed();
+    const numbers = (await this.#listVersions(subject)).toReversed();
     const wanted = numbers.filter((number, index) => index < eagerVersions || number === selected);
     const previousOf = (number: number): number | undefined => numbers[numbers.indexOf(number) + 1];
     const needed = new Set(wanted.flatMap((number) => [number, previousOf(number) ?? number]));
     const [level] = await Promise.all([
-      this.#level(subject),
-      ...[...needed].map((each) => this.#version(subject, each)),
+      this.#fetchEffectiveLevel(subject),
+      ...[...needed].map((each) => this.#fetchVersion(subject, each)),
     ]);
     const versions = await Promise.all(wanted.map((number) => this.#versionView(subject, number, previousOf(number))));
     return { level, numbers, versions };
@@ -208,12 +211,12 @@ export class RemoteRegistry {
     // Return null if the schema cannot be parsed, for example because the credentials may not read a referenced
     // subject. The schema's text can still be shown.
     const parse = async (number: number): Promise<ParsedSchema | null> =>
-      this.#parseWithReferences(subject, await this.#version(subject, number)).catch((error: unknown) =>
+      this.#parseWithReferences(subject, await this.#fetchVersion(subject, number)).catch((error: unknown) =>
         isDenied(error) ? null : nullIfInvalid(error),
       );
     const [schema, usedBy, parsed] = await Promise.all([
-      this.#version(subject, version),
-      this.#usedBy(subject, version),
+      this.#fetchVersion(subject, version),
+      this.#fetchReferencedBy(subject, version),
       parse(version),
     ]);
     const before = previous === undefined ? null : await parse(previous);
@@ -239,13 +242,13 @@ export class RemoteRegistry {
       const problem = `this is not a valid ${sent.kind} schema: ${error.message}`;
       return { problem, known: null, conflict: null, changes: [] };
     }
-    const latest = await this.#version(sent.subject, 'latest').catch(nullIfNotFound);
+    const latest = await this.#fetchVersion(sent.subject, 'latest').catch(nullIfNotFound);
     if (latest === null) return { problem: null, known: null, conflict: null, changes: [] };
     const [known, conflict, old] = await Promise.all([
       this.#client
         .request('POST', pathOf(sent.subject), schemaRequestBody(sent))
         .then(parseRemoteSchema, nullIfNotFound),
-      this.#conflict(sent, parsed),
+      this.#findConflict(sent, parsed),
       this.#parseWithReferences(sent.subject, latest).catch(nullIfInvalid),
     ]);
     const isSameKind = old !== null && old.type === parsed.type;
@@ -257,26 +260,26 @@ export class RemoteRegistry {
    * Returns the compatibility conflict that the remote registry reports, or null. The reasons come from Highwater's own
    * check, which is more detailed. If that check finds nothing, the registry's reasons are used.
    */
-  async #conflict(
+  async #findConflict(
     sent: SubmittedSchema,
     parsed: ParsedSchema,
   ): Promise<SchemaEndpointOutputs['schemas.check']['conflict']> {
-    const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
-    const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
+    const { level: own, builtInLevel } = await this.#fetchSubjectLevel(sent.subject);
+    const level = own ?? builtInLevel ?? (await this.#fetchDefaultLevel()) ?? '';
     const conflict = await checkCompatibilityOnRemoteRegistry(this.#client, sent, async () =>
       level.endsWith('_TRANSITIVE')
-        ? (await this.#versions(sent.subject)).slice(-checkedVersionsMax).toReversed()
+        ? (await this.#listVersions(sent.subject)).slice(-checkedVersionsMax).toReversed()
         : ['latest'],
     );
     if (conflict === null) return null;
-    const version = await this.#version(sent.subject, conflict.version);
+    const version = await this.#fetchVersion(sent.subject, conflict.version);
     const old = await this.#parseWithReferences(sent.subject, version).catch(nullIfInvalid);
     const reasons = old === null ? [] : findIncompatibilities(parsed, old, level, false).map(formatIncompatibility);
     return { version: version.version ?? 0, reasons: reasons.length > 0 ? reasons : conflict.reasons };
   }
 
   /** Returns version numbers in ascending order. */
-  async #versions(subject: string): Promise<readonly number[]> {
+  async #listVersions(subject: string): Promise<readonly number[]> {
     return arrayOrEmpty(await this.#client.request('GET', `${pathOf(subject)}/versions`))
       .filter((each) => typeof each === 'number')
       .toSorted((one, other) => one - other);
@@ -292,16 +295,16 @@ export class RemoteRegistry {
   }
 
   /** Returns the effective compatibility level, or null if the registry does not reveal it. */
-  async #level(subject: string): Promise<string | null> {
-    const { level, builtInLevel } = await this.#ownLevel(subject);
-    return level === undefined ? null : (level ?? builtInLevel ?? this.#defaultLevel());
+  async #fetchEffectiveLevel(subject: string): Promise<string | null> {
+    const { level, builtInLevel } = await this.#fetchSubjectLevel(subject);
+    return level === undefined ? null : (level ?? builtInLevel ?? this.#fetchDefaultLevel());
   }
 
   /**
    * Returns the compatibility level that is set on the subject itself, or `{ level: null }` if none is set. Returns
    * `{}` if the level cannot be determined, for example because access is denied.
    */
-  async #ownLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
+  async #fetchSubjectLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;
     try {
       const config = await this.#client.request('GET', path);
@@ -332,11 +335,11 @@ export class RemoteRegistry {
     return this.#modes;
   }
 
-  #defaultLevel(): Promise<string | null> {
+  #fetchDefaultLevel(): Promise<string | null> {
     return this.#client.request('GET', '/config').then(levelOf, nullIfRejected);
   }
 
-  async #version(subject: string, version: number | 'latest'): Promise<RemoteSchema> {
+  async #fetchVersion(subject: string, version: number | 'latest'): Promise<RemoteSchema> {
     const key = `${subject} ${version}`;
     const known = this.#byVersion.get(key);
     if (known !== undefined) return known;
@@ -347,7 +350,7 @@ export class RemoteRegistry {
   }
 
   /** Returns the schemas that reference this version, or null if the registry does not reveal them. */
-  async #usedBy(subject: string, version: number): Promise<readonly string[] | null> {
+  async #fetchReferencedBy(subject: string, version: number): Promise<readonly string[] | null> {
     const path = `${pathOf(subject)}/versions/${version}/referencedby`;
     const ids = await this.#client.request('GET', path).catch(nullIfRejected);
     if (ids === null) return null;
@@ -376,7 +379,7 @@ export class RemoteRegistry {
   }
 
   async #fetchForEncoding(subject: string): Promise<SchemaEndpointOutputs['schemas.forWriting']> {
-    const schema = await this.#version(subject, 'latest');
+    const schema = await this.#fetchVersion(subject, 'latest');
     const parsed = await this.#parseWithReferences(subject, schema).catch((error: unknown) => {
       if (!(error instanceof InvalidSchema)) throw error;
       throw new ClusterError('INVALID_SCHEMA', `the schema of ${subject} can’t be used: ${error.message}`, null, error);
@@ -386,7 +389,7 @@ export class RemoteRegistry {
   }
 
   /** Fetches a schema by GUID. Returns null if the GUID is unknown or the registry does not support GUIDs. */
-  async #byGuid(guid: string): Promise<SchemaForDecoding | null> {
+  async #fetchByGuid(guid: string): Promise<SchemaForDecoding | null> {
     const response = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(nullIfNotFound);
     const subjectVersions = arrayOrEmpty(response ?? []).filter(isJsonObject);
     const { id, context } =
@@ -452,7 +455,7 @@ export class RemoteRegistry {
       const full = resolveReferencedSubject(parent, subject);
       const referred = `version ${version} of "${full}"`;
       if (ancestors.includes(referred)) throw new InvalidSchema(`the references of ${referred} form a cycle`);
-      const schema = await this.#version(full, version);
+      const schema = await this.#fetchVersion(full, version);
       await this.#collect(full, schema.references, found, [...ancestors, referred]);
       found.set(name, { name, schema: schema.text });
     }

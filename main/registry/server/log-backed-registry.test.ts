@@ -108,7 +108,7 @@ test('if the _schemas topic is deleted, the next write recreates it and the earl
   await cluster.startAll();
   const logged = await world.settle(openRegistry(cluster), 30_000);
   await world.settle(register(logged, 'old', 1), 10_000);
-  await cluster.ask(1, deleteTopicsApi, { topics: [{ name: schemasTopic }], timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, deleteTopicsApi, { topics: [{ name: schemasTopic }], timeoutMs: 5000 });
   await world.settle(register(logged, 'new', 2), 30_000);
   expect(logged.registry.state.subjects('all')).toEqual(['new']);
 });

@@ -17,7 +17,7 @@ export class LogBackedRegistry {
   readonly registry: Registry;
   readonly #clock: Clock;
   readonly #log: SchemaLog;
-  #last: Promise<unknown> = Promise.resolve();
+  #lastWrite: Promise<unknown> = Promise.resolve();
 
   constructor(client: ClusterClient, clock: Clock) {
     const state = new RegistryState();
@@ -40,14 +40,14 @@ export class LogBackedRegistry {
    */
   write<Result>(decide: () => PlannedRegistryWrite<Result>): Promise<Result> {
     let hasTimedOut = false;
-    const written = this.#last.then(async () => {
+    const written = this.#lastWrite.then(async () => {
       // Skip a queued write whose caller has already received a timeout.
       if (hasTimedOut) return null;
       const { records, result } = decide();
       if (records.length > 0) await this.#log.append(records.map(serializeRegistryRecord));
       return { result };
     });
-    this.#last = written.catch(() => undefined);
+    this.#lastWrite = written.catch(() => undefined);
     return new Promise((resolve, reject) => {
       const timer = this.#clock.at(this.#clock.monotonicMs() + writeTimeoutMs, () => {
         hasTimedOut = true;
@@ -61,7 +61,7 @@ export class LogBackedRegistry {
   /** Stops retrying writes, and resolves once no write is in progress. */
   async close(): Promise<void> {
     this.#log.close();
-    await this.#last;
+    await this.#lastWrite;
   }
 }
 

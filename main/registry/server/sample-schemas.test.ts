@@ -35,12 +35,12 @@ async function register(
 }
 
 function latest(subject: string) {
-  const parsed = registry.parsed(registry.versionOf(subject, -1, false));
+  const parsed = registry.parse(registry.versionOf(subject, -1, false));
   const schema = { kind: parsed.type, text: parsed.standalone() };
   return {
     schema,
     fields: () => listSchemaFields(parsed),
-    write: (json: string) => encodeHex(encodeJsonText(createMessageWriter(schema).writing(null), json)),
+    write: (json: string) => encodeHex(encodeJsonText(createMessageWriter(schema).writerFor(null), json)),
     example: () => printJson(createValueGenerator(schema, null)(seededRandom(subject))),
   };
 }
@@ -96,7 +96,7 @@ test('like Confluent’s registry, accepts Protobuf editions in a compiled descr
   const descriptor =
     'Cg1zaG9wL2VkLnByb3RvEgRzaG9wIngKAkVkEgkKAW4YASABKAUSEgoDaW1wGAIgASgFQgWqAQIIAhIRCgJ4cxgDIAMoBUIFqgECGAISIgoEcGFydBgEIAEoCzINLnNob3AuRWQuUGFydEIFqgECKAISCQoBcxgFIAEoCRoRCgRQYXJ0EgkKAXQYASABKAliCGVkaXRpb25zcOgH';
   await register('ed', 'PROTOBUF', descriptor);
-  const serialized = registry.parsed(registry.versionOf('ed', -1, false)).formatted('serialized');
+  const serialized = registry.parse(registry.versionOf('ed', -1, false)).formatted('serialized');
   await register('ed-again', 'PROTOBUF', serialized);
   for (const subject of ['ed', 'ed-again']) {
     expect(latest(subject).write('{"n":0,"imp":0,"xs":[1,2],"s":"","part":{"t":"t"}}')).toBe(

@@ -37,23 +37,23 @@ export class SchemaRegistry {
   readonly handlers: SchemaHandlers;
   readonly #options: SchemaRegistryOptions;
   readonly #client: ClusterClient;
-  readonly #logged: LogBackedRegistry;
+  readonly #logBackedRegistry: LogBackedRegistry;
   readonly #servers: HttpServer[] = [];
 
   constructor(options: SchemaRegistryOptions) {
     const { runtime, bootstrap, clientId = 'schema-registry' } = options;
     this.#options = options;
     this.#client = new ClusterClient({ runtime, bootstrap, clientId });
-    this.#logged = new LogBackedRegistry(this.#client, runtime.clock);
-    this.handlers = createLocalSchemaHandlers(this.#logged);
+    this.#logBackedRegistry = new LogBackedRegistry(this.#client, runtime.clock);
+    this.handlers = createLocalSchemaHandlers(this.#logBackedRegistry);
   }
 
   /** Resolves once the server is listening. Throws ClusterError if its topic cannot be created or used. */
   async start(): Promise<void> {
-    await this.#logged.open();
+    await this.#logBackedRegistry.open();
     const routes = createRegistryRoutes(
-      this.#logged.registry,
-      (decide) => this.#logged.write(decide),
+      this.#logBackedRegistry.registry,
+      (decide) => this.#logBackedRegistry.write(decide),
       () => this.#client.clusterId ?? '',
     );
     const { runtime, host, port, secured = null } = this.#options;
@@ -61,7 +61,7 @@ export class SchemaRegistry {
     if (port !== null) this.#servers.push(await startHttpServer({ host, port }, handleRequest));
     if (secured === null) return;
     const logins = secured.logins && new BrokerBackedAuthenticator({ runtime, ...secured.logins });
-    const requireLogin = logins && ((header: string | undefined) => logins.require(header));
+    const requireLogin = logins && ((header: string | undefined) => logins.authenticate(header));
     this.#servers.push(
       await startHttpServer({ host, port: secured.port, tls: secured.tls, requireLogin }, handleRequest),
     );
@@ -69,7 +69,7 @@ export class SchemaRegistry {
 
   /** Stops the registry. A `start` call that is still waiting for the `_schemas` topic rejects. */
   async close(): Promise<void> {
-    const closed = this.#logged.close();
+    const closed = this.#logBackedRegistry.close();
     await Promise.all(this.#servers.map((server) => server.close()));
     this.#client.close();
     await closed;

@@ -97,7 +97,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     },
     'schemas.forWriting': ({ subject }) => {
       const latest = registry.versionOf(subject, -1, false);
-      return { ...readingView(latest), guid: latest.guid, fields: listSchemaFields(registry.parsed(latest)) };
+      return { ...readingView(latest), guid: latest.guid, fields: listSchemaFields(registry.parse(latest)) };
     },
     'schemas.export': async ({ except }) => {
       const excluded = new Set(except);
@@ -125,7 +125,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     next: SchemaVersion | SchemaTextWithReferences,
   ): readonly SchemaChangeView[] {
     if (old === undefined || old.schemaType !== next.schemaType) return [];
-    return diffSchemaFields(registry.parsed(old).outline(), registry.parsed(next).outline());
+    return diffSchemaFields(registry.parse(old).outline(), registry.parse(next).outline());
   }
 
   function forReading(id: number): readonly SchemaForDecoding[] {
@@ -135,7 +135,7 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
 
   function readingView(schema: SchemaVersion): SchemaForDecoding {
     const { id, schemaType: kind, subject, version } = schema;
-    return { id, kind, text: registry.parsed(schema).standalone(), subject, version };
+    return { id, kind, text: registry.parse(schema).standalone(), subject, version };
   }
 }
 

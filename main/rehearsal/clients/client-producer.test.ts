@@ -169,7 +169,7 @@ it('send returns false while buffer.memory is full, and room() resolves when spa
   let taken = 0;
   while (send('x'.repeat(100))) taken += 1;
   expect(taken).toBeLessThan(6);
-  await world.settle(producer.room());
+  await world.settle(producer.waitForBufferSpace());
   expect(send('y')).toBe(true);
   await world.settle(producer.close());
   expect(send('z')).toBe(false);

@@ -85,7 +85,7 @@ export class BatchingProducer {
 
   /**
    * Queues a record, and later calls `settled` exactly once with its offset or error. Returns false without queuing the
-   * record if the producer is closed or buffer.memory is full. In the latter case, await `room()` and try again.
+   * record if the producer is closed or buffer.memory is full. In the latter case, await `waitForBufferSpace()` and try again.
    */
   send(record: ProducerRecord, settled: SendCallback | null = null): boolean {
     if (this.#sender.isClosed || !this.#accumulator.hasRoom) return false;
@@ -110,8 +110,8 @@ export class BatchingProducer {
   }
 
   /** Resolves when `send` may be tried again. */
-  room(): Promise<void> {
-    return this.#accumulator.room();
+  waitForBufferSpace(): Promise<void> {
+    return this.#accumulator.waitForBufferSpace();
   }
 
   /** Sends all queued records without lingering, and resolves when each is acknowledged or has failed. */

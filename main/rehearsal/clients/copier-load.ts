@@ -33,7 +33,7 @@ export class CopierWorkload {
    * processed twice.
    */
   readonly #processedInputs = new Set<string>();
-  #workedAgain = 0;
+  #reprocessedCount = 0;
   /** The totals of copied, lost and duplicated records. Null until `countCopies` has run. */
   count: CopierOutputCounts | null = null;
   /**
@@ -63,8 +63,8 @@ export class CopierWorkload {
    * The total number of times that input records were processed again. In a real application, each repeat would
    * duplicate a side effect, such as charging a card.
    */
-  get workedAgain(): number {
-    return this.#workedAgain;
+  get reprocessedCount(): number {
+    return this.#reprocessedCount;
   }
 
   startProcess(): string {
@@ -78,7 +78,7 @@ export class CopierWorkload {
       worked: (partition, offsets) => {
         for (const offset of offsets) {
           const record = `${partition} ${offset}`;
-          if (this.#processedInputs.has(record)) this.#workedAgain += 1;
+          if (this.#processedInputs.has(record)) this.#reprocessedCount += 1;
           this.#processedInputs.add(record);
         }
       },

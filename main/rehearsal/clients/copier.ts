@@ -95,11 +95,11 @@ export class Copier {
     });
     this.#transactions = new TransactionalProducer(
       {
-        toCoordinator: async ({ keyType, key }, api, request, version) => {
+        sendToCoordinator: async ({ keyType, key }, api, request, version) => {
           const nodeId = await (keyType === 0 ? this.#client.coordinatorOf(key) : this.#transactionCoordinator());
           return this.#client.send(nodeId, api, request, { version });
         },
-        toLeader: (topic, partition, request, version) =>
+        sendToLeader: (topic, partition, request, version) =>
           this.#client.send(this.#client.leaderOf(topic, partition), produceApi, request, { version }),
         retry: (step, attempt) => this.#withRetries(step, attempt),
       },
@@ -262,28 +262,28 @@ export class Copier {
     switch (this.#options.plan.mode) {
       case 'at-most-once':
         await this.#commit(copyBatch);
-        await this.#betweenWrites();
-        this.#work(copyBatch);
+        await this.#applyFaultBeforeCommit();
+        this.#reportProcessed(copyBatch);
         // Do not retry the produce request in at-most-once mode, because a second attempt could write a duplicate.
         await this.#produceOnce(copyBatch).catch((error: unknown) => this.#addMark('error', String(error)));
         return;
       case 'at-least-once':
-        this.#work(copyBatch);
+        this.#reportProcessed(copyBatch);
         await this.#withRetries('Produce', () => this.#produceOnce(copyBatch));
-        await this.#betweenWrites();
+        await this.#applyFaultBeforeCommit();
         await this.#commit(copyBatch);
         return;
       case 'exactly-once':
-        this.#work(copyBatch);
+        this.#reportProcessed(copyBatch);
         await this.#writeInTransaction(copyBatch);
-        await this.#betweenWrites();
+        await this.#applyFaultBeforeCommit();
         await this.#transactions.end(true);
         return;
     }
   }
 
   /** Reports the batch as processed, simulating an external side effect that a transaction abort cannot undo. */
-  #work({ partition, offsets }: CopyBatch): void {
+  #reportProcessed({ partition, offsets }: CopyBatch): void {
     this.#options.worked(partition, offsets);
   }
 
@@ -291,7 +291,7 @@ export class Copier {
    * Performs a requested crash or freeze. Called when a batch is written but not yet committed (in at-most-once mode,
    * committed but not yet written).
    */
-  async #betweenWrites(): Promise<void> {
+  async #applyFaultBeforeCommit(): Promise<void> {
     if (this.#isCrashRequested) {
       this.#addMark('crashed', 'crashed between writing and committing');
       throw new Ended();

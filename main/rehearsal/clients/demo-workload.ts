@@ -20,7 +20,7 @@ export type DemoWorkloadOptions = {
   /** Chooses the topic and group names on the first start. If omitted, the default names are used. */
   readonly names?: () => Promise<DemoNames>;
   /** Resolves when every broker knows the topic. kafkajs fails if it reaches a broker that does not. */
-  readonly untilKnown?: (topic: string) => Promise<void>;
+  readonly untilTopicPropagated?: (topic: string) => Promise<void>;
   onChange(view: WorkloadView): void;
   record(entry: JournalEntry): void;
 };
@@ -65,7 +65,7 @@ export class DemoWorkload {
    */
   #isSending = false;
   #lastBatchMs = 0;
-  #unansweredSinceMs: number | null = null;
+  #unacknowledgedSinceMs: number | null = null;
   /** The latest error since the last acknowledged batch. */
   #lastError: string | null = null;
   readonly #rates = new CounterRates();
@@ -90,7 +90,7 @@ export class DemoWorkload {
       });
       this.#names ??= (await this.#options.names?.()) ?? defaultDemoNames;
       await createTopic(client.kafka, this.#topic, this.#options.replicationFactor);
-      await this.#options.untilKnown?.(this.#topic);
+      await this.#options.untilTopicPropagated?.(this.#topic);
       if (stops !== this.#stops) return;
       await this.#connectProducer(client);
       if (stops !== this.#stops) return;
@@ -181,7 +181,7 @@ export class DemoWorkload {
     const sentMs = clock.monotonicMs();
     this.#isSending = true;
     this.#lastBatchMs = sentMs;
-    this.#unansweredSinceMs ??= sentMs;
+    this.#unacknowledgedSinceMs ??= sentMs;
     void this.#send(client, messages).then(
       () => this.#onAcknowledged(sentMs, count),
       (error: unknown) => {
@@ -224,9 +224,9 @@ export class DemoWorkload {
 
   #onAcknowledged(sentMs: number, count: number): void {
     const nowMs = this.#options.clock.monotonicMs();
-    const unavailableMs = nowMs - (this.#unansweredSinceMs ?? nowMs);
+    const unavailableMs = nowMs - (this.#unacknowledgedSinceMs ?? nowMs);
     this.#isSending = false;
-    this.#unansweredSinceMs = null;
+    this.#unacknowledgedSinceMs = null;
     this.#lastError = null;
     this.#acknowledged += count;
     this.#latencies.add(nowMs, nowMs - sentMs);
@@ -257,7 +257,7 @@ export class DemoWorkload {
   #publish(): void {
     const nowMs = this.#options.clock.monotonicMs();
     this.#rates.add(nowMs, { acknowledged: this.#acknowledged, consumed: this.#consumed });
-    const unansweredMs = this.#unansweredSinceMs === null ? 0 : nowMs - this.#unansweredSinceMs;
+    const unansweredMs = this.#unacknowledgedSinceMs === null ? 0 : nowMs - this.#unacknowledgedSinceMs;
     const { p50, p99 } = this.#latencies.percentiles(nowMs);
     this.#options.onChange({
       running: this.#running,

@@ -62,7 +62,7 @@ export class ConsumerGroupWorkload {
   #replacements: Promise<void> = Promise.resolve();
   readonly #processedOffsets = new Map<number, OffsetSet>();
   #consumed = 0;
-  #deliveredAgain = 0;
+  #redeliveredCount = 0;
   #partitionsMoved = 0;
   #unownedMs = 0;
   #sampledMs = 0;
@@ -98,8 +98,8 @@ export class ConsumerGroupWorkload {
     return this.#consumed;
   }
 
-  get deliveredAgain(): number {
-    return this.#deliveredAgain;
+  get redeliveredCount(): number {
+    return this.#redeliveredCount;
   }
 
   get partitionsMoved(): number {
@@ -132,7 +132,7 @@ export class ConsumerGroupWorkload {
     return this.#members.map((member) => member.name);
   }
 
-  readings(): readonly PartitionPosition[] {
+  partitionPositions(): readonly PartitionPosition[] {
     return [...this.#partitions].map(([partition, { nextOffset, owner }]) => ({ partition, nextOffset, owner }));
   }
 
@@ -160,12 +160,12 @@ export class ConsumerGroupWorkload {
     return name;
   }
 
-  setWork(perRecordMs: number): void {
+  setProcessingTime(perRecordMs: number): void {
     this.#workPerRecordMs = perRecordMs;
   }
 
   /**
-   * Whether the processing time per record equals its initial value. `setWork` changes it to simulate slow consumers.
+   * Whether the processing time per record equals its initial value. `setProcessingTime` changes it to simulate slow consumers.
    */
   get hasInitialSettings(): boolean {
     return this.#workPerRecordMs === this.plan.workPerRecordMs;
@@ -238,7 +238,7 @@ export class ConsumerGroupWorkload {
   }
 
   /** Removes and returns the oldest member, or null if there is none. */
-  takeFirst(): GroupMember | null {
+  removeOldestMember(): GroupMember | null {
     return this.#members.shift() ?? null;
   }
 
@@ -320,7 +320,7 @@ export class ConsumerGroupWorkload {
     progress.highWatermark = Math.max(progress.highWatermark, highWatermark);
     progress.nextOffset = Math.max(progress.nextOffset, position);
     const firstUnread = this.#firstUnread.get(partition) ?? 0;
-    for (const offset of offsets) if (offset < firstUnread) this.#deliveredAgain += 1;
+    for (const offset of offsets) if (offset < firstUnread) this.#redeliveredCount += 1;
     const last = offsets.at(-1);
     if (last !== undefined) {
       const done = this.#processedOffsets.get(partition) ?? new OffsetSet();

@@ -72,7 +72,7 @@ export class GroupMember {
   }
 
   start(): void {
-    this.#done = Promise.all([this.#stayInGroup(), this.#reader.run()]);
+    this.#done = Promise.all([this.#runMembershipLoop(), this.#reader.run()]);
   }
 
   /** Commits the offsets, leaves the group and closes the connections. */
@@ -119,7 +119,7 @@ export class GroupMember {
   readonly #addMark: TimelineEventCallback = (kind, text) =>
     this.#options.addMark({ atMs: this.#nowMs, client: this.#options.name, kind, text });
 
-  async #stayInGroup(): Promise<void> {
+  async #runMembershipLoop(): Promise<void> {
     const { clock } = this.#options.runtime;
     while (this.#state === 'running') {
       try {

@@ -49,7 +49,7 @@ test.each([
     const client = new ClusterClient(options);
     await world.settle(client.refresh(['orders']));
     const record = { topic: 'orders', partition: 0, key: null, value: 'YQ==', headers: [], count: 1 };
-    const producing = new MessageProducer(client, options.runtime).one(
+    const producing = new MessageProducer(client, options.runtime).produceOne(
       { ...record, acks: -1, compression: 'none' },
       [0],
     );

@@ -42,7 +42,7 @@ export type PacedProducerOptions = {
 
 const tickMs = 10;
 const restartMs = 1000;
-/** The health check in `isAnswered` covers the records sent in the last `withinMs + responseWindowMs` milliseconds. */
+/** The health check in `isAcknowledgedWithin` covers the records sent in the last `withinMs + responseWindowMs` milliseconds. */
 const responseWindowMs = 1000;
 /** The producer stops sending after this many records in one run. */
 const recordsMax = 200_000;
@@ -75,7 +75,7 @@ export class PacedProducer {
   #sampledMs = 0;
   #sampledCount = 0;
   /** Failed attempts to send a batch, counted by error name. This includes network errors. */
-  readonly refusals = new Map<string, number>();
+  readonly sendErrorCounts = new Map<string, number>();
 
   constructor(options: PacedProducerOptions) {
     this.#options = options;
@@ -83,10 +83,10 @@ export class PacedProducer {
     this.#rate = options.plan.rate;
     this.#keys = options.plan.keys;
     this.#nextKey = createKeyGenerator(options.plan.keys, options.random);
-    this.#producer = this.#newProcess();
+    this.#producer = this.#createProducer();
   }
 
-  #newProcess(): BatchingProducer {
+  #createProducer(): BatchingProducer {
     const { runtime, random, bootstrap, plan } = this.#options;
     return new BatchingProducer({
       runtime: { ...runtime, random },
@@ -126,7 +126,7 @@ export class PacedProducer {
    * fails the rest.
    */
   async restart(): Promise<void> {
-    const next = this.#newProcess();
+    const next = this.#createProducer();
     await next.start([this.#options.topic]);
     this.#closing.push(this.#producer.close(restartMs));
     this.#producer = next;
@@ -154,7 +154,7 @@ export class PacedProducer {
   }
 
   /** Returns the age of the oldest pending record, or 0 if there is none. */
-  unansweredMs(nowMs: number): number {
+  oldestPendingAgeMs(nowMs: number): number {
     while (this.sentRecords[this.#firstPending]?.outcome !== 'pending' && this.#firstPending < this.sentRecords.length)
       this.#firstPending += 1;
     const oldest = this.sentRecords[this.#firstPending];
@@ -165,8 +165,8 @@ export class PacedProducer {
    * Whether the producer is healthy: no recent record has failed, and none has waited longer than `withinMs` for its
    * acknowledgement.
    */
-  isAnswered(withinMs: number, nowMs: number): boolean {
-    if (this.unansweredMs(nowMs) > withinMs) return false;
+  isAcknowledgedWithin(withinMs: number, nowMs: number): boolean {
+    if (this.oldestPendingAgeMs(nowMs) > withinMs) return false;
     for (let index = this.sentRecords.length - 1; index >= 0; index--) {
       const { sentMs, endMs, outcome } = this.sentRecords[index] ?? { sentMs: 0, endMs: 0, outcome: 'pending' };
       if (sentMs < nowMs - withinMs - responseWindowMs) return true;
@@ -196,7 +196,7 @@ export class PacedProducer {
       failed: this.#failed,
       latencyP50Ms: rounded(at(0.5)),
       latencyP99Ms: rounded(at(0.99)),
-      unansweredMs: Math.round(this.unansweredMs(nowMs)),
+      unansweredMs: Math.round(this.oldestPendingAgeMs(nowMs)),
       pending: this.sentRecords.length - this.#acknowledged - this.#failed,
       topic: this.#options.topic,
       acks: String(this.plan.settings.acks),
@@ -294,7 +294,7 @@ export class PacedProducer {
       addMark({ ...base, kind: 'error', text: `can't reach broker ${event.leader}, which leads ${where}: retrying` });
       return;
     }
-    this.refusals.set(event.error, (this.refusals.get(event.error) ?? 0) + 1);
+    this.sendErrorCounts.set(event.error, (this.sendErrorCounts.get(event.error) ?? 0) + 1);
     if (event.type === 'retry') addMark({ ...base, kind: 'error', text: `${event.error} from ${where}: retrying` });
     else addMark({ ...base, kind: 'failed', text: `gave up on ${where}: ${event.error}` });
   }

@@ -63,14 +63,14 @@ export class SchemaRegistrationWorkload {
   }
 
   start(): void {
-    this.#done = this.#work();
+    this.#done = this.#runRegistrationLoop();
   }
 
   /**
    * Returns the longest time that an acknowledged registration waited for its response. Only the time after `sinceMs`
    * counts.
    */
-  unansweredMs(sinceMs: number): number {
+  longestWaitMs(sinceMs: number): number {
     return this.acknowledged
       .filter(({ endMs }) => endMs > sinceMs)
       .reduce((most, { sentMs, endMs }) => Math.max(most, endMs - Math.max(sentMs, sinceMs)), 0);
@@ -83,7 +83,7 @@ export class SchemaRegistrationWorkload {
     await this.#done;
   }
 
-  async #work(): Promise<void> {
+  async #runRegistrationLoop(): Promise<void> {
     const { clock, plan } = this.#options;
     for (let number = 0; !this.#isStopped; number++) {
       const sentMs = clock.monotonicMs();

@@ -76,13 +76,13 @@ class HistoryCheck {
     this.#checkReads();
     this.#checkCommits();
     for (const event of events) if (event.type === 'transaction') this.#counts.transactions[event.outcome]++;
-    const report = this.#violation.bind(this);
+    const report = this.#addViolation.bind(this);
     checkTransactions(this.#history, report);
     checkLogCleanupAndAssignments(this.#history, report);
     return { counts: this.#counts, violations: this.#violations, violationCount: this.#violationCount };
   }
 
-  #violation(rule: DeliveryViolationKind, { topic, partition }: TopicPartition, message: string): void {
+  #addViolation(rule: DeliveryViolationKind, { topic, partition }: TopicPartition, message: string): void {
     this.#violationCount++;
     if (this.#violations.length >= violationCountMax) return;
     this.#violations.push({ rule, topic, partition, message });
@@ -101,14 +101,14 @@ class HistoryCheck {
       const name = recordIdToString(record);
       const isIdempotent = this.#producers.get(record.producer)?.isIdempotent === true;
       if (!sent.has(`${name}@${formatTopicPartition(log)}`)) {
-        this.#violation('invented', log, `offset ${record.offset} holds ${name}, which no producer sent`);
+        this.#addViolation('invented', log, `offset ${record.offset} holds ${name}, which no producer sent`);
       }
       const first = offsets.get(name);
       if (first !== undefined) {
         this.#counts.duplicated++;
         if (isIdempotent) {
           this.#counts.duplicatedIdempotent++;
-          this.#violation('duplicated', log, `${name} is at offset ${first} and again at ${record.offset}`);
+          this.#addViolation('duplicated', log, `${name} is at offset ${first} and again at ${record.offset}`);
         }
       } else {
         offsets.set(name, record.offset);
@@ -118,14 +118,14 @@ class HistoryCheck {
           if (isIdempotent) {
             this.#counts.reorderedIdempotent++;
             const place = `${name} is at offset ${record.offset}`;
-            this.#violation('reordered', log, `${place}, behind ${record.producer}#${before}, which was sent later`);
+            this.#addViolation('reordered', log, `${place}, behind ${record.producer}#${before}, which was sent later`);
           }
         }
         newest.set(record.producer, Math.max(before, record.number));
       }
       if (record.leaderEpoch !== null && record.leaderEpoch < epoch) {
         const what = `offset ${record.offset} has leader epoch ${record.leaderEpoch}, after a record of epoch ${epoch}`;
-        this.#violation('leader-epoch-fell', log, what);
+        this.#addViolation('leader-epoch-fell', log, what);
       }
       epoch = Math.max(epoch, record.leaderEpoch ?? -1);
     }
@@ -150,7 +150,7 @@ class HistoryCheck {
         if (event.type === 'acknowledged') this.#checkAcknowledged(event, log, copies);
         else if (event.isRefused && copies[0] !== undefined) {
           const what = `${recordIdToString(event)} was rejected (${event.error}) and is at offset ${copies[0].offset}`;
-          this.#violation('refused-but-written', log, what);
+          this.#addViolation('refused-but-written', log, what);
         }
       }
       if (log !== null) this.#checkLeaders(log, acknowledged);
@@ -168,7 +168,7 @@ class HistoryCheck {
       // permits the loss of the acknowledged copy.
       if (this.#mayBeWrittenTwice(event, copies) && this.#classifyLossOf(event) !== 'violation') return;
       const storedOffsets = copies.map((copy) => copy.offset).join(', ');
-      this.#violation(
+      this.#addViolation(
         'moved',
         log,
         `${recordIdToString(event)} was acknowledged at offset ${offset} but is stored at ${storedOffsets}`,
@@ -183,7 +183,7 @@ class HistoryCheck {
     if (this.#countIfExcused(event)) return;
     const where = event.offset === null ? '' : ` at offset ${event.offset}`;
     const what = `${recordIdToString(event)} was acknowledged${where} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
-    this.#violation('lost', log, what);
+    this.#addViolation('lost', log, what);
   }
 
   /**
@@ -234,7 +234,7 @@ class HistoryCheck {
       if (known === undefined) leaders.set(record.leaderEpoch, event.leader);
       else if (known !== event.leader) {
         const what = `brokers ${known} and ${event.leader} both acknowledged in leader epoch ${record.leaderEpoch}`;
-        this.#violation('two-leaders-in-one-epoch', log, what);
+        this.#addViolation('two-leaders-in-one-epoch', log, what);
       }
     }
   }
@@ -261,7 +261,7 @@ class HistoryCheck {
         if (stored === name || offset < log.logStartOffset) continue;
         if (log.isCompacted && stored === undefined) continue;
         if (isLossPermitted({ ...partitionOf(log), atMs, leaderEpoch }, this.#history)) continue;
-        this.#violation(
+        this.#addViolation(
           'read-changed',
           log,
           `${name} was read at offset ${offset}; the log now has ${stored ?? 'nothing'} there`,
@@ -280,23 +280,27 @@ class HistoryCheck {
       this.#counts.read++;
       const name = recordIdToString(record);
       if (record.offset <= previous) {
-        this.#violation('read-out-of-order', event, `${event.reader} read offset ${record.offset} after ${previous}`);
+        this.#addViolation(
+          'read-out-of-order',
+          event,
+          `${event.reader} read offset ${record.offset} after ${previous}`,
+        );
       }
       previous = record.offset;
       if (event.highWatermark !== null && record.offset >= event.highWatermark) {
         const what = `${event.reader} read ${name} at offset ${record.offset} with high watermark ${event.highWatermark}`;
-        this.#violation('read-above-high-watermark', event, what);
+        this.#addViolation('read-above-high-watermark', event, what);
       }
       if (typeof event.lastStableOffset === 'number' && record.offset >= event.lastStableOffset) {
         const what = `${event.reader} read ${name} at offset ${record.offset} with last stable offset ${event.lastStableOffset}`;
-        this.#violation('read-above-last-stable-offset', event, what);
+        this.#addViolation('read-above-last-stable-offset', event, what);
       }
       const known = seen.get(record.offset);
       if (known !== undefined && known.name !== name) {
         const { atMs, leaderEpoch } = known;
         if (!isLossPermitted({ ...partitionOf(event), atMs, leaderEpoch }, this.#history)) {
           const what = `offset ${record.offset} was read as ${known.name}, then as ${name} by ${event.reader}`;
-          this.#violation('read-changed', event, what);
+          this.#addViolation('read-changed', event, what);
         }
       }
       if (known?.name !== name) {
@@ -320,7 +324,7 @@ class HistoryCheck {
     const before = known.get(key) ?? 0;
     if (reported < before) {
       const what = `leader ${event.leader} in epoch ${event.leaderEpoch} reported ${before}, then ${reported}`;
-      this.#violation(rule, event, what);
+      this.#addViolation(rule, event, what);
     }
     known.set(key, reported);
   }
@@ -346,7 +350,7 @@ class HistoryCheck {
         if (isBelow && !isLossPermitted({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
           const verb = event.type === 'committed' ? 'committed' : 'fetched';
           const what = `group ${event.group} had ${bound.offset} acknowledged, then ${verb} ${event.offset ?? 'none'}`;
-          this.#violation('commit-fell', event, what);
+          this.#addViolation('commit-fell', event, what);
         }
         if (event.type === 'committed') acknowledged.push(event);
       }
@@ -364,7 +368,7 @@ class HistoryCheck {
     for (const { offset } of log.records) {
       if (offset >= commit.offset || given.has(offset)) continue;
       const what = `group ${commit.group} committed ${commit.offset} but never received offset ${offset}`;
-      this.#violation('skipped-by-group', commit, what);
+      this.#addViolation('skipped-by-group', commit, what);
     }
   }
 }

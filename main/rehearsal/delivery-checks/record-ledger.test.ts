@@ -4,13 +4,13 @@ import { RecordLedger } from './record-ledger.ts';
 it('counts lost, duplicated, reordered and failed-but-written records separately', () => {
   const ledger = new RecordLedger(10);
   for (let sent = 0; sent < 6; sent++) ledger.next();
-  for (const number of [0, 1, 2, 3]) ledger.acknowledged(number);
-  ledger.failed(4);
-  ledger.failed(5);
+  for (const number of [0, 1, 2, 3]) ledger.markAcknowledged(number);
+  ledger.markFailed(4);
+  ledger.markFailed(5);
   // Record #1 is stored before #0 and again after it. Record #4 is stored although its send failed. Record #2 is
   // missing.
-  for (const number of [1, 0, 1]) ledger.found(0, number);
-  for (const number of [3, 4]) ledger.found(1, number);
+  for (const number of [1, 0, 1]) ledger.markFoundInLog(0, number);
+  for (const number of [3, 4]) ledger.markFoundInLog(1, number);
   expect(ledger.count()).toEqual({
     sent: 6,
     acknowledged: 4,
@@ -27,7 +27,7 @@ it('counts lost, duplicated, reordered and failed-but-written records separately
 it('ignores records that were never sent', () => {
   const ledger = new RecordLedger(2);
   ledger.next();
-  ledger.found(0, 1);
-  ledger.found(0, Number.NaN);
+  ledger.markFoundInLog(0, 1);
+  ledger.markFoundInLog(0, Number.NaN);
   expect(ledger.count()).toMatchObject({ sent: 1, inLog: 0, lost: 0 });
 });

@@ -47,16 +47,16 @@ export class RecordLedger {
     return this.#sent++;
   }
 
-  acknowledged(number: number): void {
+  markAcknowledged(number: number): void {
     this.#outcomes[number] = outcomes.acknowledged;
   }
 
-  failed(number: number): void {
+  markFailed(number: number): void {
     this.#outcomes[number] = outcomes.failed;
   }
 
   /** Counts a record found in a partition's log. Must be called in offset order. */
-  found(partition: number, number: number): void {
+  markFoundInLog(partition: number, number: number): void {
     if (!(number >= 0 && number < this.#sent)) return;
     this.#inLog += 1;
     const copies = this.#copies[number] ?? 0;

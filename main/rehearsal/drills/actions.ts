@@ -121,7 +121,7 @@ async function actOnLoad(
       return resultWithDetail(clients.groups.get(action.group)?.addMember() ?? '');
     case 'stopMember':
     case 'crashMember': {
-      const member = clients.groups.get(action.group)?.takeFirst() ?? null;
+      const member = clients.groups.get(action.group)?.removeOldestMember() ?? null;
       if (member === null) throw new ClusterError('NO_MEMBER', `group ${action.group} has no members left`);
       if (action.kind === 'crashMember') member.crash();
       else await member.stop();
@@ -136,7 +136,7 @@ async function actOnLoad(
       clients.groups.get(action.group)?.sendDeadLetters();
       return resultWithDetail('instead of crashing');
     case 'work':
-      clients.groups.get(action.group)?.setWork(action.perRecordMs);
+      clients.groups.get(action.group)?.setProcessingTime(action.perRecordMs);
       return resultWithDetail(`${action.perRecordMs} ms per record`);
     case 'restartClient':
       await clients.restart(action.client);
@@ -178,7 +178,7 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
     case 'programWorks':
       if (!(await program.recover()))
         throw new ClusterError('STANDS_STILL', `${action.program} is not processing records`);
-      program.feed.flow();
+      program.feed.startProducing();
       return 'processing records';
     case 'disturb':
       return injectFaultWhenProgramSends(program, action);

@@ -26,7 +26,7 @@ export class QuotaChangeTracker {
   }
 
   /** Saves a quota change together with the original value. Call it before setting the quota. */
-  async note(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
+  async recordChange(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
     const now = await fetchProducerQuota(client, clientId);
     const { before, given } = this.#changes.all.find((each) => each.clientId === clientId) ?? {
       before: now,

@@ -10,9 +10,9 @@ import { resolveRoleToBrokerId, type BrokerRole, type BrokerRoleResolutionContex
 export type ObservedProducerState = {
   readonly acknowledged: number;
   readonly failed: number;
-  readonly refusals: ReadonlyMap<string, number>;
-  unansweredMs(nowMs: number): number;
-  isAnswered(withinMs: number, nowMs: number): boolean;
+  readonly sendErrorCounts: ReadonlyMap<string, number>;
+  oldestPendingAgeMs(nowMs: number): number;
+  isAcknowledgedWithin(withinMs: number, nowMs: number): boolean;
   acknowledgedSince(sinceMs: number): boolean;
 };
 
@@ -117,7 +117,7 @@ export function checkWaitCondition(wait: WaitCondition, facts: DrillObservations
       return { isMet: count >= wait.more, seen: plural(count, 'refusal') };
     }
     case 'answered': {
-      const isMet = facts.producer(wait.by)?.isAnswered(wait.withinMs, facts.nowMs) === true;
+      const isMet = facts.producer(wait.by)?.isAcknowledgedWithin(wait.withinMs, facts.nowMs) === true;
       return { isMet, seen: isMet ? 'acknowledged in time' : 'acknowledgements are late or writes fail' };
     }
     case 'well':
@@ -130,7 +130,7 @@ export function checkWaitCondition(wait: WaitCondition, facts: DrillObservations
       return { isMet, seen: isMet ? 'acknowledged again' : 'no record sent since the fault is acknowledged' };
     }
     case 'writesStall': {
-      const forMs = facts.producer(wait.by)?.unansweredMs(facts.nowMs) ?? 0;
+      const forMs = facts.producer(wait.by)?.oldestPendingAgeMs(facts.nowMs) ?? 0;
       return { isMet: forMs >= wait.forMs, seen: `the oldest record has waited for ${formatDuration(forMs)}` };
     }
     case 'lag': {
@@ -262,8 +262,8 @@ function progress(count: number, wanted: number): string {
 }
 
 function refusedCount(producer: ObservedProducerState, error: string | null): number {
-  if (error !== null) return producer.refusals.get(error) ?? 0;
+  if (error !== null) return producer.sendErrorCounts.get(error) ?? 0;
   let count = 0;
-  for (const each of producer.refusals.values()) count += each;
+  for (const each of producer.sendErrorCounts.values()) count += each;
   return count;
 }

@@ -29,7 +29,7 @@ async function start(topicNames: readonly string[]) {
   const cluster = new SimulatedCluster(1, 1, singleBrokerSettings);
   await cluster.startAll();
   const topics = topicNames.map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
   const { world } = cluster;
   const environment: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'prefix'> = {
     runtime: world.runtimeFor(50),
@@ -58,7 +58,7 @@ test('an at-least-once read-process-write client processes no record twice when 
   await world.settle(clients.restart('ledger'));
   const before = copied();
   await world.runUntil(() => copied() >= before + 20, 20_000);
-  expect(clients.copiers.get('ledger')?.workedAgain).toBe(0);
+  expect(clients.copiers.get('ledger')?.reprocessedCount).toBe(0);
 });
 
 test('a poison record crashes a consumer that processes records in the background', async () => {

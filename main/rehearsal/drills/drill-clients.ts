@@ -137,7 +137,7 @@ export class DrillClients {
     });
     this.programs.set(name, program);
     await program.start();
-    program.feed.flow();
+    program.feed.startProducing();
   }
 
   startRegistrar(name: string): void {
@@ -188,7 +188,7 @@ export class DrillClients {
     producer?.setRate(producer.plan.rate);
     producer?.setKeys(producer.plan.keys);
     const group = this.groups.get(name);
-    group?.setWork(group.plan.workPerRecordMs);
+    group?.setProcessingTime(group.plan.workPerRecordMs);
   }
 
   /**
@@ -252,7 +252,8 @@ export class DrillClients {
   /** Stops all clients and user programs after a run that could not finish normally. */
   async end(): Promise<void> {
     for (const group of this.groups.values()) {
-      for (let member = group.takeFirst(); member !== null; member = group.takeFirst()) member.crash();
+      for (let member = group.removeOldestMember(); member !== null; member = group.removeOldestMember())
+        member.crash();
     }
     await Promise.allSettled([
       ...[...this.programs.values()].map((program) => program.stop()),

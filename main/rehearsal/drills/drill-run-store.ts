@@ -32,10 +32,10 @@ export class DrillRunStore {
     this.#options = options;
   }
 
-  keep(record: DrillRunRecord): void {
+  save(record: DrillRunRecord): void {
     const { disk, runsDirectory } = this.#options;
     const others = this.list().filter(({ runId }) => runId !== this.#unwritten?.runId);
-    this.#summaries = [this.#summarized(record), ...others];
+    this.#summaries = [this.#summarize(record), ...others];
     try {
       disk.makeDirectory(runsDirectory);
       disk.writeFileAtomic(this.#path(record.runId), Buffer.from(serializeRun(record)));
@@ -57,7 +57,7 @@ export class DrillRunStore {
       .filter((file) => file.endsWith(savedRunFileExtension))
       .flatMap((file) => {
         try {
-          return [this.#summarized(this.read(file.slice(0, -savedRunFileExtension.length)))];
+          return [this.#summarize(this.read(file.slice(0, -savedRunFileExtension.length)))];
         } catch {
           // Skip a file that cannot be read or parsed, but do not delete it.
           return [];
@@ -75,7 +75,7 @@ export class DrillRunStore {
     return this.#topics.has(name);
   }
 
-  #summarized(run: DrillRunRecord): DrillRunSummary {
+  #summarize(run: DrillRunRecord): DrillRunSummary {
     // Run files are only partly validated when they are read, so `topics` may be missing.
     const { topics = [] } = run as Partial<DrillRunRecord>;
     for (const topic of topics) this.#topics.add(topic);

@@ -198,7 +198,7 @@ export class DrillRun {
     this.#client.close();
     const verdict = this.#computeVerdict(failure, logs);
     this.#enterState(this.#isAborted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
-    return this.#record(snapshot, verdict);
+    return this.#buildRunRecord(snapshot, verdict);
   }
 
   async #removeLeftovers(): Promise<void> {
@@ -275,7 +275,7 @@ export class DrillRun {
       if (typeof at !== 'string') return String(this.#steps.resolve(at));
       return isTopic ? world.prefix + at : at;
     });
-    this.#incident?.broke(this.#clock.originMs + (lastAction?.startMs ?? 0), places);
+    this.#incident?.recordFault(this.#clock.originMs + (lastAction?.startMs ?? 0), places);
     const { onCall } = this;
     if (onCall === null) {
       await this.#step(waitStep('unwell', incident));
@@ -371,7 +371,7 @@ export class DrillRun {
     });
   }
 
-  #record(snapshot: ClusterView, verdict: DrillVerdict): DrillRunRecord {
+  #buildRunRecord(snapshot: ClusterView, verdict: DrillVerdict): DrillRunRecord {
     const { plan, runId, seed, world } = this.#options;
     const view = world.view();
     return {

@@ -221,13 +221,13 @@ export class DrillService {
     return {
       wasCreatedByDrill: (topicId) => this.#createdTopics.has(topicId),
       hadTopic: (name) => this.#runStore.hadTopic(name),
-      notePresent: (topicIds) => this.#createdTopics.keepOnly(topicIds),
+      retainExisting: (topicIds) => this.#createdTopics.keepOnly(topicIds),
     };
   }
 
   #onEnd(record: DrillRunRecord): void {
     this.#current = null;
-    this.#runStore.keep(record);
+    this.#runStore.save(record);
     if (this.#progress === null) return;
     this.#options.push({ ...this.#progress, steps: [], samples: [], marks: [], isOver: true });
     this.#progress = null;

@@ -20,7 +20,7 @@ export type EarlierDrillTopicLookup = {
   /** Whether the saved results of any earlier drill list a topic with this name. */
   hadTopic(name: string): boolean;
   /** Forgets every saved topic id that is not in `topicIds`. Pass the ids of all topics that currently exist. */
-  notePresent(topicIds: ReadonlySet<string>): void;
+  retainExisting(topicIds: ReadonlySet<string>): void;
 };
 
 /**
@@ -62,7 +62,7 @@ export async function removeEarlierRunResources(
 ): Promise<void> {
   await client.refresh(null);
   const topics = client.topics();
-  earlier.notePresent(new Set(topics.map(({ topicId }) => topicId)));
+  earlier.retainExisting(new Set(topics.map(({ topicId }) => topicId)));
   const isDrillTopic = async ({ name, topicId }: TopicMetadata): Promise<boolean> => {
     if (!name.startsWith(prefix)) return false;
     if (earlier.wasCreatedByDrill(topicId)) return true;

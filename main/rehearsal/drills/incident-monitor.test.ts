@@ -50,9 +50,9 @@ function factsAt(nowMs: number, seconds: number, scenario: Scenario): DrillObser
     producer: () => ({
       acknowledged: 0,
       failed: scenario.failed?.(seconds) ?? 0,
-      refusals: new Map(),
-      unansweredMs: () => pendingMs,
-      isAnswered: () => scenario.isAnswered?.(seconds) ?? true,
+      sendErrorCounts: new Map(),
+      oldestPendingAgeMs: () => pendingMs,
+      isAcknowledgedWithin: () => scenario.isAnswered?.(seconds) ?? true,
       acknowledgedSince: (sinceMs) => nowMs - pendingMs > sinceMs,
     }),
     group: () => ({ consumed: scenario.consumed?.(seconds) ?? nowMs, lag: () => scenario.lag?.(seconds) ?? 0 }),
@@ -72,7 +72,7 @@ async function close(scenario: Scenario) {
     watch.observe(factsAt(clock.nowMs, seconds(), scenario)),
   );
   const watch = new IncidentMonitor(plan, clock.originMs);
-  watch.broke(clock.originMs, ['payments']);
+  watch.recordFault(clock.originMs, ['payments']);
   await world.settle(clock.pause(closedAtMs));
   await world.settle(
     watch.untilDecided(

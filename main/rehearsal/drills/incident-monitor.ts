@@ -51,7 +51,7 @@ export class IncidentMonitor {
   }
 
   /** Stores the time at which the fault was injected, and the brokers, topics or clients that it targets. */
-  broke(atMs: number, places: readonly string[]): void {
+  recordFault(atMs: number, places: readonly string[]): void {
     this.#faultAtMs = atMs;
     this.#faultTargets = places;
   }
@@ -62,7 +62,7 @@ export class IncidentMonitor {
     const isHealthy = checkWaitCondition({ kind: 'well', all: well }, facts).isMet;
     const lag = well.reduce((sum, wait) => sum + (wait.kind === 'lag' ? (facts.group(wait.of)?.lag() ?? 0) : 0), 0);
     this.#severity = isHealthy ? 0 : 1 + lag;
-    this.#symptoms.note(facts.nowMs, isHealthy);
+    this.#symptoms.addSample(facts.nowMs, isHealthy);
     this.#plan.signals.forEach(({ when }, index) => {
       if (this.#seenMs[index] === null && checkWaitCondition(when, facts).isMet) this.#seenMs[index] = facts.nowMs;
     });
@@ -130,7 +130,7 @@ export class IncidentMonitor {
       if (wait.kind !== 'answered') return checkWaitCondition(wait, facts).isMet;
       const producer = facts.producer(wait.by);
       if (producer === null) return false;
-      const oldestPendingMs = facts.nowMs - producer.unansweredMs(facts.nowMs);
+      const oldestPendingMs = facts.nowMs - producer.oldestPendingAgeMs(facts.nowMs);
       return oldestPendingMs >= sinceMs + workingMs && producer.acknowledgedSince(sinceMs);
     };
     return (await clock.until(() => hasFailed() || well.every(isWorking), closingMsMax)) && !hasFailed();
@@ -151,11 +151,11 @@ export class IncidentMonitor {
       signals: signals.map(({ sees, screen, metric, command }, index) => {
         return { atMs: sinceStart(this.#seenMs[index] ?? null), sees, screen, metric, command };
       }),
-      onCall: call === null ? null : this.#onCall(call),
+      onCall: call === null ? null : this.#buildOnCallReport(call),
     };
   }
 
-  #onCall({ noticedAtMs, diagnoses, repairs }: OnCallView): IncidentReport['onCall'] {
+  #buildOnCallReport({ noticedAtMs, diagnoses, repairs }: OnCallView): IncidentReport['onCall'] {
     const isCorrect = ({ cause, place }: OnCallView['diagnoses'][number]) =>
       cause === this.#plan.cause && this.#faultTargets.includes(place);
     // Find the first diagnosis after the last wrong one. There is none if the user's final diagnosis was wrong.

@@ -47,8 +47,8 @@ export function planDrill(text: string, where: string): DrillPlan {
     expectations: Object.entries(file.expect).map(([measure, bound]) => ({ measure, bound })),
     source: text,
   };
-  for (const { measure } of plan.expectations) names.measure(measure, ['expect', measure]);
-  predict.forEach(({ measure }, index) => names.measure(measure, ['predict', index, 'measure']));
+  for (const { measure } of plan.expectations) names.checkMetric(measure, ['expect', measure]);
+  predict.forEach(({ measure }, index) => names.checkMetric(measure, ['predict', index, 'measure']));
   if (problems.length > 0) throw new DrillFileError(where, problems);
   return plan;
 }
@@ -83,8 +83,8 @@ function planCauseTarget(
   names: DrillReferenceValidator,
 ): BrokerRole | string | null {
   const path = ['incident', 'cause', 'at'];
-  if (kind === 'broker') return names.role(at, path);
-  if (kind === 'topic') names.topic(at, path);
-  else names.anyClient(at, path);
+  if (kind === 'broker') return names.parseRole(at, path);
+  if (kind === 'topic') names.checkTopic(at, path);
+  else names.checkAnyClient(at, path);
   return at;
 }

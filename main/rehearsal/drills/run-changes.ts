@@ -79,7 +79,7 @@ export class DrillChangeTracker {
     this.#requireActive();
     if (!this.#hasSetQuota) await this.#quotas.restoreLeftoverQuotas(client);
     this.#hasSetQuota = true;
-    await this.#quotas.note(client, clientId, bytesPerSecond);
+    await this.#quotas.recordChange(client, clientId, bytesPerSecond);
     this.#requireActive();
     await setQuota(client, clientId, bytesPerSecond);
   }

@@ -44,18 +44,18 @@ test('omits faults injected through the wrapped control from the view until the 
   const { control, view, incidentFilter } = cluster();
   await incidentFilter.over(control).addFault(cut(1));
   await control.addFault(cut(2));
-  expect(incidentFilter.view(view()).faults.map(({ fault }) => fault.brokerId)).toEqual([2]);
-  expect(incidentFilter.view(view()).events).toHaveLength(1);
+  expect(incidentFilter.filterView(view()).faults.map(({ fault }) => fault.brokerId)).toEqual([2]);
+  expect(incidentFilter.filterView(view()).events).toHaveLength(1);
   expect(incidentFilter.lift()).toBe(true);
-  expect(incidentFilter.view(view()).faults).toHaveLength(2);
-  expect(incidentFilter.view(view()).events).toHaveLength(2);
+  expect(incidentFilter.filterView(view()).faults).toHaveLength(2);
+  expect(incidentFilter.filterView(view()).events).toHaveLength(2);
   expect(incidentFilter.lift()).toBe(false);
 });
 
 test('shows a frozen broker as running, and blanks its metrics', async () => {
   const { control, view, incidentFilter } = cluster();
   await incidentFilter.over(control).pause(3);
-  const filteredView = incidentFilter.view(view());
+  const filteredView = incidentFilter.filterView(view());
   expect(filteredView.state).toBe('ready');
   expect(filteredView.events).toEqual([]);
   expect(filteredView.brokers[2]).toMatchObject({ process: 'running', cpuShare: null, messagesInPerSecond: 0 });
@@ -66,7 +66,7 @@ test('shows a killed broker as crashed', async () => {
   const { control, view, incidentFilter, events } = cluster();
   await incidentFilter.over(control).kill(2);
   events.push(event({ kind: 'process.exited', brokerId: 2, pid: 2, signal: 'SIGKILL', code: null, wanted: true }));
-  const filteredView = incidentFilter.view(view());
+  const filteredView = incidentFilter.filterView(view());
   expect(filteredView.state).toBe('degraded');
   expect(filteredView.brokers[1]).toMatchObject({ process: 'crashed' });
   expect(filteredView.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
@@ -76,10 +76,10 @@ test('after a broker has restarted, a later kill by the user is shown as killed,
   const { control, view, incidentFilter, processes } = cluster();
   await incidentFilter.over(control).kill(2);
   processes.set(2, 'running');
-  incidentFilter.delta({ number: 1, events: [event({ kind: 'process.started', brokerId: 2, pid: 7 })] });
+  incidentFilter.filterDelta({ number: 1, events: [event({ kind: 'process.started', brokerId: 2, pid: 7 })] });
   await control.kill(2);
-  expect(incidentFilter.view(view()).brokers[1]).toMatchObject({ process: 'killed' });
-  expect(incidentFilter.delta({ number: 2, events: view().events.slice(-1) }).events).toHaveLength(1);
+  expect(incidentFilter.filterView(view()).brokers[1]).toMatchObject({ process: 'killed' });
+  expect(incidentFilter.filterDelta({ number: 2, events: view().events.slice(-1) }).events).toHaveLength(1);
 });
 
 test('removeClientFreezeEvents drops the timeline events of kind "frozen" and keeps the others', () => {

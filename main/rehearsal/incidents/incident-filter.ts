@@ -34,10 +34,10 @@ export class IncidentFilter {
     return {
       start: (id) => control.start(id),
       resume: (id) => control.resume(id),
-      stop: (id) => control.stop(this.#note(id, 'stopped')),
-      kill: (id) => control.kill(this.#note(id, 'killed')),
-      pause: (id) => control.pause(this.#note(id, 'paused')),
-      powerLoss: (id, how) => control.powerLoss(this.#note(id, 'killed'), how),
+      stop: (id) => control.stop(this.#hideProcessAction(id, 'stopped')),
+      kill: (id) => control.kill(this.#hideProcessAction(id, 'killed')),
+      pause: (id) => control.pause(this.#hideProcessAction(id, 'paused')),
+      powerLoss: (id, how) => control.powerLoss(this.#hideProcessAction(id, 'killed'), how),
       addFault: (fault) => {
         this.#faults.add(fault);
         return control.addFault(fault);
@@ -49,7 +49,7 @@ export class IncidentFilter {
     };
   }
 
-  #note(brokerId: number, action: ProcessAction): number {
+  #hideProcessAction(brokerId: number, action: ProcessAction): number {
     this.#brokers.set(brokerId, action);
     return brokerId;
   }
@@ -62,25 +62,25 @@ export class IncidentFilter {
     return wasHiding;
   }
 
-  view(view: ClusterView): ClusterView {
+  filterView(view: ClusterView): ClusterView {
     if (this.#isEmpty) return view;
     return {
       ...view,
-      state: this.state(view.state),
-      faults: this.faults(view.faults),
-      brokers: view.brokers.map((broker) => this.broker(broker)),
-      events: view.events.flatMap((event) => this.#event(event)),
+      state: this.filterState(view.state),
+      faults: this.filterFaults(view.faults),
+      brokers: view.brokers.map((broker) => this.filterBroker(broker)),
+      events: view.events.flatMap((event) => this.#filterEvent(event)),
     };
   }
 
-  delta(delta: ClusterDelta): ClusterDelta {
+  filterDelta(delta: ClusterDelta): ClusterDelta {
     if (this.#isEmpty) return delta;
     const { cluster, brokers, events } = delta;
     const filtered = {
       ...delta,
-      ...(cluster === undefined ? {} : { cluster: this.#cluster(cluster) }),
-      ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.broker(broker)) }),
-      ...(events === undefined ? {} : { events: events.flatMap((event) => this.#event(event)) }),
+      ...(cluster === undefined ? {} : { cluster: this.#filterCluster(cluster) }),
+      ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.filterBroker(broker)) }),
+      ...(events === undefined ? {} : { events: events.flatMap((event) => this.#filterEvent(event)) }),
     };
     // Once a broker is started or resumed, its injected failure is over, so report its state and events unfiltered
     // again.
@@ -94,7 +94,7 @@ export class IncidentFilter {
    * Returns `faults` without the hidden ones, which the user has to diagnose. Faults that the user injected stay in the
    * list.
    */
-  faults(faults: readonly ActiveFault[]): readonly ActiveFault[] {
+  filterFaults(faults: readonly ActiveFault[]): readonly ActiveFault[] {
     return faults.filter(({ fault }) => !this.#faults.has(fault));
   }
 
@@ -102,7 +102,7 @@ export class IncidentFilter {
    * Disguises an injected broker failure as a real one, so that the user has to diagnose it. A frozen broker appears to
    * be running but has no metrics. A killed or stopped broker appears to have crashed.
    */
-  broker<Shown extends Pick<BrokerView, 'id' | 'process'>>(broker: Shown): Shown {
+  filterBroker<Shown extends Pick<BrokerView, 'id' | 'process'>>(broker: Shown): Shown {
     const action = this.#brokers.get(broker.id);
     if (action === 'paused' && broker.process === 'paused') return { ...broker, process: 'running', ...emptyMetrics };
     if (action !== undefined && (broker.process === 'killed' || broker.process === 'stopped')) {
@@ -115,9 +115,10 @@ export class IncidentFilter {
    * Returns `ready` instead of `degraded` if every broker appears to be running. Otherwise the cluster state would give
    * away a paused broker that the user has to find.
    */
-  state(state: ClusterView['state']): ClusterView['state'] {
+  filterState(state: ClusterView['state']): ClusterView['state'] {
     if (state !== 'degraded') return state;
-    const appearsRunning = ({ id, state: process }: Process) => this.broker({ id, process }).process === 'running';
+    const appearsRunning = ({ id, state: process }: Process) =>
+      this.filterBroker({ id, process }).process === 'running';
     return this.#processes().every(appearsRunning) ? 'ready' : state;
   }
 
@@ -125,16 +126,16 @@ export class IncidentFilter {
     return this.#faults.size === 0 && this.#brokers.size === 0;
   }
 
-  #cluster(cluster: NonNullable<ClusterDelta['cluster']>): NonNullable<ClusterDelta['cluster']> {
+  #filterCluster(cluster: NonNullable<ClusterDelta['cluster']>): NonNullable<ClusterDelta['cluster']> {
     const { state, faults } = cluster;
     return {
       ...cluster,
-      ...(state === undefined ? {} : { state: this.state(state) }),
-      ...(faults === undefined ? {} : { faults: this.faults(faults) }),
+      ...(state === undefined ? {} : { state: this.filterState(state) }),
+      ...(faults === undefined ? {} : { faults: this.filterFaults(faults) }),
     };
   }
 
-  #event(event: JournalEvent): readonly JournalEvent[] {
+  #filterEvent(event: JournalEvent): readonly JournalEvent[] {
     const { entry } = event;
     if ('fault' in entry) return this.#faults.has(entry.fault) ? [] : [event];
     if (!('brokerId' in entry)) return [event];

@@ -7,7 +7,7 @@ import { SymptomTracker } from './symptoms.ts';
  */
 function trackSamples(text: string): SymptomTracker {
   const symptoms = new SymptomTracker();
-  [...text].forEach((sign, index) => symptoms.note(index * 100, sign !== '!'));
+  [...text].forEach((sign, index) => symptoms.addSample(index * 100, sign !== '!'));
   return symptoms;
 }
 

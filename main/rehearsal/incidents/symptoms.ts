@@ -15,7 +15,7 @@ export class SymptomTracker {
   #isHealthy = true;
   #lastMs = 0;
 
-  note(nowMs: number, isHealthy: boolean): void {
+  addSample(nowMs: number, isHealthy: boolean): void {
     const span = this.#spans.at(-1);
     if (!isHealthy && (span === undefined || this.#isHealthy)) this.#spans.push({ fromMs: nowMs, toMs: nowMs });
     else if (!isHealthy && span !== undefined) span.toMs = nowMs;

@@ -17,7 +17,7 @@ export type KeySkewLabProducerOptions = {
   readonly setup: KeySkewLabSetup;
   readonly layout: KeySkewLabTuning;
   /** Called when a record is acknowledged or has failed. `offset` is null if it failed. */
-  settled(partition: number, offset: number | null): void;
+  onSettled(partition: number, offset: number | null): void;
 };
 
 const tickMs = 10;
@@ -63,7 +63,7 @@ export class KeySkewLabProducer {
   }
 
   #tick(): void {
-    const { runtime, topic, setup, settled } = this.#options;
+    const { runtime, topic, setup, onSettled: settled } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
     this.#timer = runtime.clock.at(nowMs + tickMs, () => this.#tick());
     // After a stall, send at most one second's worth of the missed records.

@@ -57,9 +57,9 @@ export class KeySkewLabRun {
   /** The number of processed records per member. */
   readonly #processedByMember = new Map<string, number>();
   readonly #positions = new Map<number, number>();
-  readonly #arriving = new SlidingWindowRates(ratesMs);
-  readonly #working = new SlidingWindowRates(ratesMs);
-  readonly #fetching = new SlidingWindowRates(ratesMs);
+  readonly #produceRates = new SlidingWindowRates(ratesMs);
+  readonly #processingRates = new SlidingWindowRates(ratesMs);
+  readonly #fetchRates = new SlidingWindowRates(ratesMs);
   readonly #links: BrokerBandwidthLimiter;
   #producer: KeySkewLabProducer | null = null;
   #layout: KeySkewLabTuning;
@@ -181,7 +181,10 @@ export class KeySkewLabRun {
     await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(partitions));
     for (let count = 0; count < members; count++) this.#group.addMember();
     const deadlineMs = this.#elapsedMs + readyMs;
-    while (this.#state === 'preparing' && this.#group.readings().filter(({ owner }) => owner).length < partitions) {
+    while (
+      this.#state === 'preparing' &&
+      this.#group.partitionPositions().filter(({ owner }) => owner).length < partitions
+    ) {
       if (this.#elapsedMs > deadlineMs) throw new ClusterError('NO_GROUP', 'the consumer group did not become stable');
       await pause(this.#options.runtime.clock, sampleMs / 10);
     }
@@ -203,7 +206,7 @@ export class KeySkewLabRun {
       topic,
       setup,
       layout: this.#layout,
-      settled: (partition, offset) => {
+      onSettled: (partition, offset) => {
         if (offset === null) {
           this.#failed += 1;
           return;
@@ -224,7 +227,7 @@ export class KeySkewLabRun {
       this.#group.refreshTopic();
     }
     for (let count = before.members; count < layout.members; count++) this.#group.addMember();
-    for (let count = before.members; count > layout.members; count--) await this.#group.takeFirst()?.stop();
+    for (let count = before.members; count > layout.members; count--) await this.#group.removeOldestMember()?.stop();
     this.#layout = layout;
     const lag = this.#lagOf(() => true);
     this.#maxLag = Math.max(this.#maxLag, lag);
@@ -259,15 +262,15 @@ export class KeySkewLabRun {
   async #sample(): Promise<void> {
     // Clear the clients' event history so that it does not grow. Only drills use it.
     this.#history.length = 0;
-    for (const { partition, nextOffset, owner } of this.#group.readings()) {
+    for (const { partition, nextOffset, owner } of this.#group.partitionPositions()) {
       const more = nextOffset - (this.#positions.get(partition) ?? 0);
       this.#positions.set(partition, nextOffset);
       if (owner !== null) this.#processedByMember.set(owner, (this.#processedByMember.get(owner) ?? 0) + more);
     }
     const atMs = this.#elapsedMs;
-    this.#arriving.add(atMs, this.#acknowledged);
-    this.#working.add(atMs, this.#processedByMember);
-    this.#fetching.add(atMs, this.#group.fetchedBytes);
+    this.#produceRates.add(atMs, this.#acknowledged);
+    this.#processingRates.add(atMs, this.#processedByMember);
+    this.#fetchRates.add(atMs, this.#group.fetchedBytes);
     const lag = this.#lagOf(() => true);
     this.#maxLag = Math.max(this.#maxLag, lag);
     this.#noteDrained(atMs, lag);
@@ -285,7 +288,7 @@ export class KeySkewLabRun {
 
   #lagOf(isWanted: (owner: string | null) => boolean): number {
     return this.#group
-      .readings()
+      .partitionPositions()
       .filter(({ owner }) => isWanted(owner))
       .reduce((sum, { partition, nextOffset }) => sum + this.#lag(partition, nextOffset), 0);
   }
@@ -333,17 +336,17 @@ export class KeySkewLabRun {
   }
 
   #measure(): void {
-    const readings = [...this.#group.readings()].sort((a, b) => a.partition - b.partition);
+    const readings = [...this.#group.partitionPositions()].sort((a, b) => a.partition - b.partition);
     const partitions = readings.map(({ partition, nextOffset, owner }) => ({
       partition,
       leader: this.#client.leaderOf(topic, partition),
       member: owner,
-      perSecond: this.#arriving.perSecond(partition),
+      perSecond: this.#produceRates.perSecond(partition),
       lag: this.#lag(partition, nextOffset),
     }));
     const members = this.#group.memberNames.map((name) => {
       const mine = partitions.filter(({ member }) => member === name);
-      const perSecond = this.#working.perSecond(name);
+      const perSecond = this.#processingRates.perSecond(name);
       return {
         name,
         partitions: mine.map(({ partition }) => partition),
@@ -355,7 +358,11 @@ export class KeySkewLabRun {
     const brokers = [...new Set(partitions.map(({ leader }) => leader))]
       .filter((id) => id >= 0)
       .sort((a, b) => a - b)
-      .map((id) => ({ id, bytesPerSecond: this.#fetching.perSecond(id), bytesPerSecondMax: this.#links.limitOf(id) }));
+      .map((id) => ({
+        id,
+        bytesPerSecond: this.#fetchRates.perSecond(id),
+        bytesPerSecondMax: this.#links.limitOf(id),
+      }));
     this.#measured = { partitions, members, brokers };
   }
 }

@@ -170,20 +170,20 @@ export class OutageObserver {
       .filter(
         (each) => previous === null || previous.unreadable.has(nameOf(each)) || previous.unwritable.has(nameOf(each)),
       );
-    const unreadable = await this.#toLeaders(partitions, probeReads);
+    const unreadable = await this.#probeLeaders(partitions, probeReads);
     const readable = partitions.filter((each) => !unreadable.has(nameOf(each)) && canProbeWrites(each.topic));
     const { clock } = this.#options.runtime;
     const [produced, coordinated, cannotCommit] = await Promise.all([
-      this.#toLeaders(
+      this.#probeLeaders(
         readable.filter(({ topic }) => !isInternalTopic(topic)),
         (client, led) => probeWrites(client, led, clock.wallMs()),
       ),
-      this.#each(
+      this.#probeEach(
         readable.filter(({ topic }) => isInternalTopic(topic)),
         nameOf,
         (client, each) => this.#probeCoordinator(client, each),
       ),
-      this.#each(
+      this.#probeEach(
         groups.filter(({ groupId }) => previous?.cannotCommit.has(groupId) ?? true),
         ({ groupId }) => groupId,
         (client, { groupId, hasMembers }) =>
@@ -216,7 +216,7 @@ export class OutageObserver {
   }
 
   /** Sends one request to each leader, and returns the failures. */
-  #toLeaders(
+  #probeLeaders(
     partitions: readonly Partition[],
     probe: (client: ClusterClient, led: PartitionsOfLeader) => Promise<Responses>,
   ): Promise<Responses> {
@@ -231,7 +231,7 @@ export class OutageObserver {
   }
 
   /** Calls `probe` for every element of `items`, each time with a new client. Returns the errors, keyed by `keyOf`. */
-  async #each<Item>(
+  async #probeEach<Item>(
     items: readonly Item[],
     keyOf: (item: Item) => string,
     probe: (client: ClusterClient, item: Item) => Promise<ProbeErrorName>,

@@ -90,7 +90,7 @@ export class ProducerBenchmarkService {
     void this.#run(runOptions, abort.signal).finally(() => {
       this.#abort = null;
       this.#current = null;
-      this.#changed();
+      this.#publishView();
     });
   }
 
@@ -114,7 +114,7 @@ export class ProducerBenchmarkService {
       const trials = this.#waiting.map((preset) => {
         const onPhase = (phase: ProducerBenchmarkPhase) => {
           this.#current = { preset: preset.name, phase, round };
-          this.#changed();
+          this.#publishView();
         };
         return new ProducerPresetBenchmark({
           runtime,
@@ -171,7 +171,7 @@ export class ProducerBenchmarkService {
     };
   }
 
-  #changed(): void {
+  #publishView(): void {
     this.#options.onChange(this.#view());
   }
 }

@@ -174,10 +174,10 @@ async function measureKill(
     await load.producer.close(settleTimeoutMs);
     options.onPhase('counting');
     await readTopic(client, clock, topic, (partition, record) =>
-      ledger.found(partition, parseRecordNumber(record.value())),
+      ledger.markFoundInLog(partition, parseRecordNumber(record.value())),
     );
     await electPreferred(client);
-    return { ...ledger.count(), brokerId: victim, longestSilenceMs: load.longestSilenceAfter(killedMs) };
+    return { ...ledger.count(), brokerId: victim, longestSilenceMs: load.longestAckGapAfter(killedMs) };
   } finally {
     await load.producer.close(0);
     await deleteBenchmarkTopic(client, topic);

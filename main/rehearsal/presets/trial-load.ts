@@ -72,7 +72,7 @@ export class BenchmarkLoadGenerator {
     const beganMs = clock.monotonicMs();
     while (clock.monotonicMs() < beganMs + forMs && !signal.aborted) {
       for (let sent = 0; sent < burstRecords; sent++) {
-        if (!this.#send()) await this.producer.room();
+        if (!this.#send()) await this.producer.waitForBufferSpace();
       }
       await new Promise<void>((resolve) => clock.soon(resolve));
     }
@@ -98,7 +98,7 @@ export class BenchmarkLoadGenerator {
     }
   }
 
-  longestSilenceAfter(fromMs: number): number {
+  longestAckGapAfter(fromMs: number): number {
     return this.#gaps.reduce((most, gap) => (gap.fromMs + gap.ms >= fromMs ? Math.max(most, gap.ms) : most), 0);
   }
 
@@ -120,10 +120,10 @@ export class BenchmarkLoadGenerator {
 
   #settle(number: number, sentMs: number, outcome: SendOutcome): void {
     if (outcome.type === 'failed') {
-      this.#ledger?.failed(number);
+      this.#ledger?.markFailed(number);
       return;
     }
-    this.#ledger?.acknowledged(number);
+    this.#ledger?.markAcknowledged(number);
     if (this.#ledger === null && this.#latencies === null) return;
     const nowMs = this.#options.runtime.clock.monotonicMs();
     this.#latencies?.add(nowMs - sentMs);

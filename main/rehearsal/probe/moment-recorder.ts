@@ -31,7 +31,7 @@ export type FaultTestRecorderOptions = {
    * Called at the end of each fault test with the cluster events, the program output and the result recorded during
    * that test.
    */
-  readonly keep: (run: Omit<DrillRunRecord, 'runId'>) => void;
+  readonly saveRun: (run: Omit<DrillRunRecord, 'runId'>) => void;
 };
 
 type Recording = {
@@ -54,7 +54,7 @@ export class FaultTestRecorder implements ProbeRunListener {
     this.#options = options;
   }
 
-  trying(): void {
+  onTrialStart(): void {
     this.#recording?.end();
     const { world } = this.#options;
     const { clock } = world.runtime;
@@ -97,18 +97,18 @@ export class FaultTestRecorder implements ProbeRunListener {
     recording.marks.push({ atMs, client, kind: life, text, count: 1, untilMs: atMs });
   }
 
-  tried(result: ProbeMomentResult, struckMs: number | null): void {
+  onTrialEnd(result: ProbeMomentResult, struckMs: number | null): void {
     const recording = this.#recording;
     if (recording === null) return;
     recording.end();
     this.#recording = null;
-    const { plan, keep } = this.#options;
+    const { plan, saveRun: keep } = this.#options;
     const elapsedMs = this.#sinceBegin(recording);
     const { cluster, snapshot, startedWallMs, samples, marks } = recording;
     const struckAtMs = struckMs === null ? null : Math.min(elapsedMs, Math.max(0, struckMs - startedWallMs));
     const steps = stepsOf(result, struckAtMs, elapsedMs);
     const topics = [...plan.inputs, ...plan.outputs];
-    const verdict = this.#judge(result, { recording, steps, topics });
+    const verdict = this.#computeVerdict(result, { recording, steps, topics });
     keep({
       drill: 'probe',
       title: capitalize(describeInjectedFault(result.moment)),
@@ -136,7 +136,7 @@ export class FaultTestRecorder implements ProbeRunListener {
     return Math.round(this.#options.world.runtime.clock.monotonicMs() - cluster.originMs);
   }
 
-  #judge(
+  #computeVerdict(
     result: ProbeMomentResult,
     run: { recording: Recording; steps: readonly DrillStepRecord[]; topics: readonly string[] },
   ): DrillVerdict {

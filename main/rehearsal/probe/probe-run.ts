@@ -44,14 +44,14 @@ export type ProbeRunOptions = {
 
 /** Receives callbacks while faults are being injected into the program under test. */
 export type ProbeRunListener = {
-  trying(): void;
+  onTrialStart(): void;
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
   /**
    * Called when the testing of one fault has finished. `struckMs` is the wall-clock time at which that fault was first
    * injected, or null if it never was.
    */
-  tried(result: ProbeMomentResult, struckMs: number | null): void;
+  onTrialEnd(result: ProbeMomentResult, struckMs: number | null): void;
 };
 
 type Trial = { readonly attempts: readonly FaultTrialResult[]; readonly result: ProbeMomentResult };
@@ -115,7 +115,7 @@ export class ProbeRun {
     let failure: string | null = null;
     try {
       await this.#observe();
-      await this.#tryAll();
+      await this.#runAllTrials();
     } catch (error) {
       if (!(error instanceof ProbeAborted)) failure = messageOf(error);
     }
@@ -128,7 +128,7 @@ export class ProbeRun {
     const program = this.#program;
     this.#reportProgress(0, 0, 'starting the program');
     const { irregularity } = await program.start(() => this.#reportProgress(0, 0, 'observing the program'));
-    this.#apiUsage = program.conversation.steps(program.workingMs);
+    this.#apiUsage = program.requestLog.steps(program.workingMs);
     if (irregularity !== null) {
       throw new ProgramNotReadyError(
         `the program is too inconsistent to evaluate: ${irregularity}`,
@@ -146,7 +146,7 @@ export class ProbeRun {
     );
   }
 
-  async #tryAll(): Promise<void> {
+  async #runAllTrials(): Promise<void> {
     for (
       let [moment] = this.#remainingTrials;
       moment !== undefined && this.#hasTime;
@@ -154,7 +154,7 @@ export class ProbeRun {
     ) {
       const { length } = this.#trials;
       this.#reportProgress(length, length + this.#remainingTrials.length, describeInjectedFault(moment));
-      const trial = await this.#try(moment);
+      const trial = await this.#runTrial(moment);
       this.#trials.push(trial);
       this.#remainingTrials = this.#remainingTrials.slice(1);
       this.#options.onResult?.(trial.result);
@@ -169,18 +169,18 @@ export class ProbeRun {
     }
   }
 
-  async #try(moment: ProbeMoment): Promise<Trial> {
+  async #runTrial(moment: ProbeMoment): Promise<Trial> {
     const startMs = this.#elapsedMs;
     const isAtStart = this.#apiUsage.find(({ api }) => api === moment.api)?.phase === 'start';
     const attempts: FaultTrialResult[] = [];
-    this.#options.observer?.trying();
+    this.#options.observer?.onTrialStart();
     while (needsAnotherAttempt(moment, attempts, this.#context)) {
       const attempt = await runFaultTrial(this.#program, moment, isAtStart);
       attempts.push(attempt);
       this.#recoversCommitted ||= attempt.hasRecoveredCommitted;
     }
     const result = combineFaultAttempts(moment, attempts, this.#context, this.#elapsedMs - startMs);
-    this.#options.observer?.tried(result, attempts.find(({ struckMs }) => struckMs !== null)?.struckMs ?? null);
+    this.#options.observer?.onTrialEnd(result, attempts.find(({ struckMs }) => struckMs !== null)?.struckMs ?? null);
     return { attempts, result };
   }
 
@@ -218,7 +218,7 @@ export class ProbeRun {
   }
 
   get #context(): FaultAttemptContext {
-    const { conversation, baseline } = this.#program;
+    const { requestLog: conversation, baseline } = this.#program;
     return {
       promise: this.#options.promise,
       commitsEarly: this.#commitsEarly,
@@ -233,14 +233,14 @@ export class ProbeRun {
 
   /** The producer settings that the program uses for its output topics. */
   get #producers(): readonly ProducerSettings[] {
-    const { conversation, results } = this.#program;
+    const { requestLog: conversation, results } = this.#program;
     const topics = new Set([...results.copies.values()].flat().map(({ topic }) => topic));
     return [...conversation.writes].flatMap(([topic, settings]) => (topics.has(topic) ? [settings] : []));
   }
 
   #report(startedWallMs: number, error: string | null): ProbeReport {
     const { plan, promise, only } = this.#options;
-    const { conversation } = this.#program;
+    const { requestLog: conversation } = this.#program;
     const context = this.#context;
     // Recompute each result that reported lost records. Their output may have arrived in the meantime, in which case it
     // was only delayed.
@@ -288,7 +288,7 @@ export class ProbeRun {
   }
 
   #storyOf(attempts: readonly FaultTrialResult[]): Pick<ProbeMomentResult, 'story'> {
-    const { feed, conversation } = this.#program;
+    const { feed, requestLog: conversation } = this.#program;
     const [story] = attempts.flatMap(
       ({ count, lastMs }) =>
         buildLostRecordHistory({

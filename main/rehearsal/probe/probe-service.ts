@@ -128,7 +128,7 @@ export class ProbeService {
         world,
         plan,
         promise,
-        keep: (run) => this.#store.keepRun({ ...run, runId: buildProbeTrialId(probeId, count++) }),
+        saveRun: (run) => this.#store.saveRun({ ...run, runId: buildProbeTrialId(probeId, count++) }),
       });
       const run = new ProbeRun({
         world,
@@ -146,7 +146,7 @@ export class ProbeService {
       });
       this.#run = run;
       if (this.#isStopped) run.abort();
-      this.#store.keep(probeId, { report: await run.run(), plan, partitions });
+      this.#store.save(probeId, { report: await run.run(), plan, partitions });
     } finally {
       this.#run = null;
       await close();

@@ -22,10 +22,10 @@ test('keeps the ten newest probe reports and their recordings, and does not dele
   const runOf = (runId: string) =>
     ({ runId, steps: [], samples: [], marks: [], deltas: [], events: [] }) as unknown as DrillRunRecord;
   // Simulate a probe that crashed after saving a recorded fault test but before writing its report.
-  kept.keepRun(runOf(buildProbeTrialId('a0', 0)));
+  kept.saveRun(runOf(buildProbeTrialId('a0', 0)));
   for (let number = 10; number < 22; number++) {
-    kept.keepRun(runOf(buildProbeTrialId(`b${number}`, 0)));
-    kept.keep(`b${number}`, { report, plan, partitions: 2 });
+    kept.saveRun(runOf(buildProbeTrialId(`b${number}`, 0)));
+    kept.save(`b${number}`, { report, plan, partitions: 2 });
   }
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(Array.from({ length: 10 }, (_, index) => `b${21 - index}`));
   const runs = disk.list('/probes').filter((name) => name.startsWith('probe.'));
@@ -41,12 +41,12 @@ test('if the disk is full, keeps the unsaved report in memory until the next rep
   const plan = createProgramPlan('program', { command: ['node'], from: 'orders' });
   const reportOf = (failure: string) =>
     ({ findings: [], command: ['node'], moments: [], notTried: [], failure }) as unknown as ProbeReport;
-  const keep = (probeId: string) => kept.keep(probeId, { report: reportOf(`of ${probeId}`), plan, partitions: 2 });
+  const keep = (probeId: string) => kept.save(probeId, { report: reportOf(`of ${probeId}`), plan, partitions: 2 });
   keep('b1');
   const room = world.disk(1).capacityBytes;
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
   const run = { runId: buildProbeTrialId('b2', 0), steps: [], samples: [], marks: [], deltas: [], events: [] };
-  kept.keepRun(run as unknown as DrillRunRecord);
+  kept.saveRun(run as unknown as DrillRunRecord);
   keep('b2');
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(['b2', 'b1']);
   expect(kept.read('b2').report.failure).toBe('of b2');

@@ -40,11 +40,11 @@ export class ProbeStore {
    * Saves the events and output that were recorded while one fault was tested. Disk errors are ignored, so that testing
    * can continue.
    */
-  keepRun(run: DrillRunRecord): void {
+  saveRun(run: DrillRunRecord): void {
     this.#write(`${this.#directory}/${run.runId}${savedRunFileExtension}`, serializeRun(run));
   }
 
-  keep(probeId: string, probe: SavedProbeResult): void {
+  save(probeId: string, probe: SavedProbeResult): void {
     const isWritten = this.#write(this.#path(probeId), `${JSON.stringify({ format, ...probe }, null, 1)}\n`);
     this.#unwritten = isWritten ? null : { probeId, probe };
     if (!isWritten) return;

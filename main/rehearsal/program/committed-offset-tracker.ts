@@ -60,7 +60,7 @@ export class CommittedOffsetTracker {
   }
 
   async #readGroup(group: string): Promise<readonly Position[]> {
-    const topics = await this.#coordinators.committed(group, { requireStable: false });
+    const topics = await this.#coordinators.fetchCommittedOffsets(group, { requireStable: false });
     return [...topics.values()]
       .flatMap((partitions) => [...partitions.values()])
       .map(({ topic, partition, committedOffset: offset }) => ({ topic, partition, offset }));

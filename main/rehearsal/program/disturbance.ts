@@ -114,7 +114,7 @@ async function kill(
 ): Promise<readonly InputRecord[]> {
   const { ledger, positions } = program;
   const findExposed = (): readonly InputRecord[] =>
-    ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.judge(record)));
+    ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.classify(record)));
   if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
     // Keep holding the Produce requests until the program commits the offset of a record whose output is not written
     // yet. A kill at that point loses the record.
@@ -123,7 +123,7 @@ async function kill(
     // (`filtered`), and wait for one more.
     await positions.refresh();
     const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
-    await program.pollUntil(() => findExposed().length > filtered, program.patience.overtakeMs);
+    await program.pollUntil(() => findExposed().length > filtered, program.timeouts.overtakeMs);
   }
   await program.instances.kill();
   // The broker is still holding the program's request. To simulate a kill before the request was sent, drop it.
@@ -163,7 +163,7 @@ async function freeze(program: ProgramUnderTest, holds: BrokerFaultSet): Promise
  * start counts as successful when no instance exits within twice the usual startup duration.
  */
 async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
-  const { instances, conversation, patience, times } = program;
+  const { instances, requestLog: conversation, timeouts: patience, times } = program;
   const earlier = await program.listMembers();
   const { ended } = instances;
   program.instances.start();
@@ -225,7 +225,7 @@ async function loseUnreplicatedWrite(
   await holds.end('deliver');
   // Use `sleepUntil` instead of `pollUntil`. The latter fetches the output topics, and would block on the leader that
   // was just cut off.
-  await program.sleepUntil(() => program.conversation.hasAcceptedWrite(brokerId, cutMs), isolatedMs);
+  await program.sleepUntil(() => program.requestLog.hasAcceptedWrite(brokerId, cutMs), isolatedMs);
   await crashBroker(program, brokerId, cut);
 }
 
@@ -250,7 +250,7 @@ async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: 
  * by committing the next offset for the program's group. Being stuck loses no data, so it is not reported as a failure.
  */
 async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> {
-  const { feed, ledger, instances, positions, patience, times } = program;
+  const { feed, ledger, instances, positions, timeouts: patience, times } = program;
   const [inputPartition] = feed.partitions;
   // Wait until all earlier records are processed. The malformed record written below may have to be skipped with an
   // offset commit, which would also skip any unprocessed records before it.
@@ -262,7 +262,7 @@ async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> 
   const offset = await feed.writeMalformed(inputPartition);
   if (offset === null) return null;
   const position = { ...inputPartition, offset };
-  feed.flow();
+  feed.startProducing();
   const isBlocked = (): boolean => instances.ended - ended >= poisonExitsMax;
   await program.pollUntil(() => positions.isPast(position) || isBlocked(), patience.reachMs + 2 * times.startMs);
   if (positions.isPast(position)) return { atMs };

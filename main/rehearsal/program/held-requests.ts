@@ -95,7 +95,7 @@ export async function holdNextMessage(
     forMs: holdMsMax,
   }));
   if (isAtStart) {
-    program.feed.flow();
+    program.feed.startProducing();
     program.instances.start();
   }
   const find = (): ActiveFault | null => holds.active.find(({ held }) => held !== undefined) ?? null;
@@ -133,7 +133,7 @@ function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => Active
  * timeout.
  */
 export async function awaitRequest(program: ProgramUnderTest, hasArrived: () => boolean): Promise<boolean> {
-  const { startMs, reachMs } = program.patience;
+  const { startMs, reachMs } = program.timeouts;
   await program.pollUntil(() => hasArrived() || program.isConnected, startMs);
   return program.pollUntil(hasArrived, reachMs + program.times.startMs);
 }

@@ -148,16 +148,16 @@ export class InputRecordFeed {
   /**
    * Rethrows a fatal error from writing input records in the background, such as a record that could not be encoded.
    */
-  requireWorking(): void {
+  throwIfFailed(): void {
     if (this.#failure !== null) throw this.#failure;
   }
 
-  flow(): void {
+  startProducing(): void {
     if (this.#timer !== null) return;
     const { clock } = this.#options.runtime;
     const next = (): void => {
       try {
-        this.#supply();
+        this.#produceNext();
       } catch (error) {
         this.#failure = error;
         return;
@@ -201,7 +201,7 @@ export class InputRecordFeed {
     await this.#producer.close(2000);
   }
 
-  #supply(): void {
+  #produceNext(): void {
     const inputPartition = this.partitions[this.#turn++ % this.partitions.length];
     if (inputPartition === undefined) return;
     const { plan, countToWrite } = this.#options;

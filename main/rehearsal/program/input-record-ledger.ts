@@ -124,7 +124,7 @@ export class InputRecordLedger {
     };
   }
 
-  judge(record: InputRecord): InputRecordVerdict {
+  classify(record: InputRecord): InputRecordVerdict {
     return classifyInputRecord(this.evidence(record), this.rules);
   }
 
@@ -145,7 +145,7 @@ export class InputRecordLedger {
     const before = this.#judged;
     const counts = this.#count(records, before);
     const duplicatesOf = (verdict: InputRecordVerdict): number => ('duplicates' in verdict ? verdict.duplicates : 0);
-    this.#judged = new Map(records.map((record) => [record.id, duplicatesOf(this.judge(record))]));
+    this.#judged = new Map(records.map((record) => [record.id, duplicatesOf(this.classify(record))]));
     const own = records.filter(({ id }) => !before.has(id));
     return () => ({ ...counts, lost: counts.lost.length === 0 ? [] : this.count(own).lost });
   }

@@ -55,7 +55,7 @@ export function createRecordEncoder(
  */
 function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolean): (text: string) => Uint8Array {
   if (schema === null) return (text) => Buffer.from(text);
-  const { write, messageIndexes } = createMessageWriter(schema).writing(schema.message);
+  const { write, messageIndexes } = createMessageWriter(schema).writerFor(schema.message);
   const generated = createValueGenerator(schema, schema.message)(seededRandom('input'));
   const form = buildFormForSchema(schema, schema.message);
   const fields = form.kind === 'record' ? form.fields() : [];

@@ -19,7 +19,7 @@ export class ProgramNotReadyError extends Error {
  * `commandFailure` describes a failed `send` or `check` command, if any.
  */
 export function explainWhyProgramNotReady(
-  { instances, plan, conversation, results }: ProgramUnderTestContext,
+  { instances, plan, requestLog: conversation, results }: ProgramUnderTestContext,
   waitedMs: number,
   commandFailure: string | null,
 ): ProgramNotReadyError {

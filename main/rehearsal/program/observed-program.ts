@@ -18,12 +18,12 @@ export type ProgramUnderTestContext = {
   readonly plan: ProgramPlan;
   readonly feed: InputRecordFeed;
   readonly results: ProgramOutputCollector;
-  readonly conversation: RequestLog;
+  readonly requestLog: RequestLog;
   readonly instances: ProgramInstances;
   readonly positions: CommittedOffsetTracker;
   readonly ledger: InputRecordLedger;
   readonly isConnected: boolean;
-  readonly patience: ProgramTimeouts;
+  readonly timeouts: ProgramTimeouts;
   readonly lateResultMs: number;
   times: ProgramTimings;
   waitFor(isMet: Condition, progress?: () => unknown, limitMs?: number): Promise<boolean>;

@@ -79,7 +79,7 @@ export class ProgramHarness {
    */
   async open(onPoll: () => void): Promise<void> {
     const { world, plan } = this.#options;
-    this.#ports = await this.#freePorts.take(instancePorts);
+    this.#ports = await this.#freePorts.allocate(instancePorts);
     const schemas = await world.programSetup.prepare(plan);
     if (plan.reset !== null) await this.#reset(plan.reset, onPoll);
     await this.results.open();
@@ -91,7 +91,7 @@ export class ProgramHarness {
    * user's `check` command.
    */
   async poll(): Promise<void> {
-    this.feed.requireWorking();
+    this.feed.throwIfFailed();
     await this.results.poll();
   }
 

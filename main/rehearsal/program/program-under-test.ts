@@ -65,7 +65,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   readonly plan: ProgramPlan;
   readonly feed: InputRecordFeed;
   readonly results: ProgramOutputCollector;
-  readonly conversation: RequestLog;
+  readonly requestLog: RequestLog;
   readonly instances: ProgramInstances;
   readonly positions: CommittedOffsetTracker;
   readonly ledger: InputRecordLedger;
@@ -107,13 +107,13 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     this.feed = feed;
     this.results = results;
     this.instances = instances;
-    this.conversation = new RequestLog(world.requests);
-    this.positions = new CommittedOffsetTracker(client, runtime.clock, this.conversation);
+    this.requestLog = new RequestLog(world.requests);
+    this.positions = new CommittedOffsetTracker(client, runtime.clock, this.requestLog);
     this.ledger = new InputRecordLedger({
       plan,
       feed,
       results,
-      requests: this.conversation,
+      requests: this.requestLog,
       positions: this.positions,
     });
   }
@@ -125,10 +125,10 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
 
   /** Whether the cluster has received a client request since the newest instance of the program was started. */
   get isConnected(): boolean {
-    return this.conversation.lastRequestMs > this.instances.startedMs;
+    return this.requestLog.lastRequestMs > this.instances.startedMs;
   }
 
-  get patience(): ProgramTimeouts {
+  get timeouts(): ProgramTimeouts {
     return deriveProgramTimeouts(this.times);
   }
 
@@ -156,7 +156,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     const isReady = (): boolean => plan.ready === null || instances.hasPrintedReady;
     const isStarted = (): boolean => isReady() && this.handlesAllSince(0);
     await this.pollUntil(() => {
-      if (isReady()) this.feed.flow();
+      if (isReady()) this.feed.startProducing();
       if (!this.isWorking && results.copies.size > 0) this.workingMs = this.#wallMs;
       return isStarted() || instances.isCrashLooping || Boolean(instances.lastExit?.problem);
     }, startMsMax);
@@ -176,7 +176,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
 
   async stop(): Promise<void> {
     await this.#io.close();
-    this.conversation.close();
+    this.requestLog.close();
     this.#client.close();
   }
 
@@ -223,7 +223,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   async awaitNewResults(limitMs?: number): Promise<boolean> {
     const sinceMs = this.#wallMs;
     const earlier = this.ledger.newRecords;
-    this.feed.flow();
+    this.feed.startProducing();
     const countEarlierResults = (): number =>
       earlier.reduce((sum, { id }) => sum + (this.results.copies.get(id)?.length ?? 0), 0);
     return this.waitFor(() => this.handlesAllSince(sinceMs), countEarlierResults, limitMs);
@@ -240,8 +240,8 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     if (!(await waitForRecordOutcomes(this, records, limitMs))) return false;
     if (!rules.countsDuplicates) return true;
     const isQuiet = (): boolean =>
-      !this.conversation.isWriting && this.#wallMs - this.results.lastSeenMs > quietMs + 2 * this.times.paceMs;
-    await this.pollUntil(isQuiet, this.patience.reachMs);
+      !this.requestLog.isWriting && this.#wallMs - this.results.lastSeenMs > quietMs + 2 * this.times.paceMs;
+    await this.pollUntil(isQuiet, this.timeouts.reachMs);
     return waitForRecordOutcomes(this, records, limitMs);
   }
 
@@ -252,13 +252,13 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   async waitFor(
     isMet: Condition,
     progress: () => unknown = () => 0,
-    limitMs = this.patience.stallMs,
+    limitMs = this.timeouts.stallMs,
   ): Promise<boolean> {
-    const { silenceMs } = this.patience;
+    const { silenceMs } = this.timeouts;
     let [seen, idleMs, totalMs] = [progress(), 0, 0];
     while (!(await isMet())) {
       if (progress() !== seen) [seen, idleMs] = [progress(), 0];
-      const isSilent = this.isConnected && Math.min(idleMs, this.conversation.silentMs(this.#wallMs)) > silenceMs;
+      const isSilent = this.isConnected && Math.min(idleMs, this.requestLog.idleMs(this.#wallMs)) > silenceMs;
       const isGone = !this.plan.restarts && this.instances.running === 0;
       if (isSilent || isGone || idleMs > limitMs || totalMs > stallPeriodsMax * limitMs) return false;
       const tookMs = await this.#poll();
@@ -289,7 +289,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
   async #poll(): Promise<number> {
     const startMs = this.#nowMs;
     this.#options.onPoll?.(this);
-    for (const topic of this.conversation.writes.keys()) {
+    for (const topic of this.requestLog.writes.keys()) {
       if (!this.plan.inputs.includes(topic) && !stateTopic.test(topic)) this.results.watch(topic);
     }
     if (startMs >= this.#nextPositionsMs) {
@@ -313,7 +313,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
       // process, so treat it as connected.
       isConnected: this.isConnected || this.plan.send !== null,
       paceMs: this.times.paceMs,
-      idleMs: this.patience.idleMs,
+      idleMs: this.timeouts.idleMs,
     });
   }
 

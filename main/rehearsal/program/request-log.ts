@@ -36,7 +36,7 @@ export class RequestLog {
 
   constructor(source: ClientRequestFeed) {
     this.#source = source;
-    this.#end = source.follow((push) => this.#note(push));
+    this.#end = source.follow((push) => this.#applyUpdate(push));
   }
 
   /**
@@ -72,7 +72,7 @@ export class RequestLog {
   }
 
   /** Returns the time since the last request began, or 0 while one is in flight. */
-  silentMs(nowMs: number): number {
+  idleMs(nowMs: number): number {
     return this.#inFlight.size > 0 ? 0 : nowMs - this.lastRequestMs;
   }
 
@@ -95,7 +95,7 @@ export class RequestLog {
     );
   }
 
-  #note({ requests, clients }: RequestMonitorUpdate): void {
+  #applyUpdate({ requests, clients }: RequestMonitorUpdate): void {
     for (const { kind, software } of clients ?? []) {
       if (kind === 'client' && software !== null) this.#software.add(software);
     }

@@ -13,11 +13,11 @@ test('matches an output record to its input when the id is at the end of a large
   await cluster.startAll();
   const { world } = cluster;
   const topic = 'results';
-  await cluster.ask(1, createTopicsApi, {
+  await cluster.sendWithRetry(1, createTopicsApi, {
     topics: [{ name: topic, numPartitions: 1, replicationFactor: 3, assignments: [] }],
     timeoutMs: 5000,
   });
-  await cluster.until(1, topic, ([only]) => (only?.leaderId ?? -1) >= 0);
+  await cluster.waitForPartitions(1, topic, ([only]) => (only?.leaderId ?? -1) >= 0);
   const runtime = world.runtimeFor(200);
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'probe' });
@@ -25,7 +25,7 @@ test('matches an output record to its input when the id is at the end of a large
   const value = Buffer.from(JSON.stringify({ lines: 'x'.repeat(200_000), orderId: 'record-1' }));
   const record = { partition: 0, key: null, value, headers: [], timestamp: 1 };
   const how = { topic, acks: -1, compression: 'none' } as const;
-  const written = await world.settle(new MessageProducer(client, runtime).many(how, [record], [0]));
+  const written = await world.settle(new MessageProducer(client, runtime).produceMany(how, [record], [0]));
   expect(written).toEqual([{ partition: 0, offset: 0 }]);
 
   const results = new ProgramOutputCollector({

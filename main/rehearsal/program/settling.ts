@@ -24,11 +24,11 @@ export async function waitForRecordOutcomes(
 ): Promise<boolean> {
   const { ledger } = program;
   const findAwaited = (record: InputRecord): readonly InputRecord[] =>
-    ledger.judge(record).state === 'waiting' ? [ledger.controlOf(record) ?? record] : [];
+    ledger.classify(record).state === 'waiting' ? [ledger.controlOf(record) ?? record] : [];
   for (;;) {
-    const open = records.filter((record) => !('expected' in ledger.judge(record)));
+    const open = records.filter((record) => !('expected' in ledger.classify(record)));
     if (open.length === 0) return true;
-    const uncontrolled = open.filter((record) => ledger.judge(record).state === 'needs control');
+    const uncontrolled = open.filter((record) => ledger.classify(record).state === 'needs control');
     if (!(await resendRecordsWithNewIds(program, uncontrolled))) return false;
     if (!(await waitForFinalOutput(program, () => open.flatMap(findAwaited), limitMs))) return false;
   }
@@ -62,7 +62,7 @@ export function waitForFinalOutput(
   findAwaited: () => readonly InputRecord[],
   limitMs?: number,
 ): Promise<boolean> {
-  const { ledger, results, conversation } = program;
+  const { ledger, results, requestLog: conversation } = program;
   const { clock } = program.world.runtime;
   const passedMs = new Map<string, number>();
   const fill = createFiller(program);
@@ -105,9 +105,9 @@ function createFiller(
   let [seen, sinceMs, factor] = ['', 0, 1];
   return async (stuck, progress) => {
     const nowMs = clock.monotonicMs();
-    const isRestarting = !program.isConnected && program.conversation.requests.size > 0;
+    const isRestarting = !program.isConnected && program.requestLog.requests.size > 0;
     if (progress !== seen || isRestarting) [seen, sinceMs, factor] = [progress, nowMs, 1];
-    if (nowMs - sinceMs < factor * program.patience.idleMs) return;
+    if (nowMs - sinceMs < factor * program.timeouts.idleMs) return;
     const count = program.times.paceMs > slowProcessingThresholdMs ? 1 : Math.min(fillerMax, factor);
     for (const inputPartition of new Map(stuck.map((record) => [inputPartitionName(record), record])).values()) {
       for (let written = 0; written < count; written++) await program.feed.writeOne(inputPartition, null);

@@ -55,7 +55,7 @@ export async function runFaultTrial(
 ): Promise<FaultTrialResult> {
   const { instances, feed, ledger } = program;
   const ended = instances.ended;
-  feed.flow();
+  feed.startProducing();
   const strike = await injectFaultIntoProgram(program, moment, isAtStart);
   const restartedMs = instances.startedMs;
   const struckMs = strike?.atMs ?? null;
@@ -63,7 +63,7 @@ export async function runFaultTrial(
   // A program is allowed to stop after a fatal error. Do not report that as a stall, and do not wait the full timeout
   // for a recovery that may never come.
   const mayStop = moment.disturbance === 'fatal';
-  const hasResumed = await program.recover(mayStop ? program.patience.silenceMs : undefined);
+  const hasResumed = await program.recover(mayStop ? program.timeouts.silenceMs : undefined);
   const lastWords = hasResumed ? null : (instances.lastLines.at(-1) ?? null);
   const wasStarting = !program.isConnected && instances.running > 0;
   let isHealthy = hasResumed;
@@ -83,7 +83,7 @@ export async function runFaultTrial(
   // If the program under test was killed and restarted, attribute a record in an output topic to the new process only
   // if it appeared after that process's first request. An earlier record may come from a write that the old process had
   // in flight.
-  const resumedMs = program.conversation.firstRequestAfter(restartedMs);
+  const resumedMs = program.requestLog.firstRequestAfter(restartedMs);
   const isFromNewProcess = ({ topic, absentUntilMs }: ProgramOutputRecord): boolean =>
     absentUntilMs > (topic === null ? lastMs : resumedMs);
   const hasRecoveredCommitted = (strike?.exposed ?? []).some(

@@ -47,11 +47,11 @@ export async function measureProgramBaseline(
   program: ProgramUnderTestContext,
   startMs: number,
 ): Promise<ProgramBaseline | null> {
-  const { feed, ledger, conversation, positions, plan } = program;
+  const { feed, ledger, requestLog: conversation, positions, plan } = program;
   const { clock } = program.world.runtime;
   // Ignore the records written so far. A program that starts at the end of the log may legitimately have skipped them.
   ledger.exclude(feed.records.values());
-  feed.flow();
+  feed.startProducing();
   const untilMs = clock.monotonicMs() + sampleMsMax;
   const hasSample = (): boolean =>
     ledger.records.length >= (clock.monotonicMs() < untilMs ? sampleSize : 2 * feed.partitionCount);
@@ -88,7 +88,7 @@ function findEarlyCommitsOf(program: ProgramUnderTestContext, records: readonly 
   const direct = records.filter((record) => !program.ledger.wasForwarded(record));
   return findCommitsBeforeOutput(
     direct.map((record) => ({ ...record, absentUntilMs: findAbsenceEnd(program, record) })),
-    program.conversation.commits,
+    program.requestLog.commits,
   );
 }
 

@@ -53,10 +53,15 @@ export class DrillCommentaryGenerator {
     if (faults.includes(entry.kind)) this.#fault = event;
     if ('topic' in entry && !this.#topics.includes(entry.topic)) return null;
     if ('groupId' in entry && !entry.groupId.startsWith(this.#groupPrefix)) return null;
-    return this.#aboutPartition(event) ?? this.#aboutQuorum(event) ?? aboutBroker(entry) ?? this.#aboutGroup(event);
+    return (
+      this.#describePartitionEvent(event) ??
+      this.#describeQuorumEvent(event) ??
+      aboutBroker(entry) ??
+      this.#describeGroupEvent(event)
+    );
   }
 
-  #aboutPartition(event: JournalEvent): DrillCommentarySentence | null {
+  #describePartitionEvent(event: JournalEvent): DrillCommentarySentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'partition.leaderElected': {
@@ -92,7 +97,7 @@ export class DrillCommentaryGenerator {
     }
   }
 
-  #aboutQuorum(event: JournalEvent): DrillCommentarySentence | null {
+  #describeQuorumEvent(event: JournalEvent): DrillCommentarySentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'quorum.prospective':
@@ -112,7 +117,7 @@ export class DrillCommentaryGenerator {
     }
   }
 
-  #aboutGroup(event: JournalEvent): DrillCommentarySentence | null {
+  #describeGroupEvent(event: JournalEvent): DrillCommentarySentence | null {
     const { entry } = event;
     if ('transactionalId' in entry && entry.kind !== 'transaction.fenced')
       this.#transactional.add(entry.transactionalId);

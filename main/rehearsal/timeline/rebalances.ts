@@ -129,7 +129,7 @@ const newerTypes: ReadonlySet<string> = new Set(['consumer', 'share', 'streams']
 
 class GroupHistoryBuilder {
   readonly #protocolType: string;
-  readonly #deaths: MemberCrashTimes;
+  readonly #crashTimes: MemberCrashTimes;
   readonly #rebalances: OpenRebalance[] = [];
   readonly #lanes = new Map<string, OpenLane>();
   readonly #held = new Map<string, ReadonlySet<string>>();
@@ -144,7 +144,7 @@ class GroupHistoryBuilder {
 
   constructor(protocolType: string, deaths: MemberCrashTimes) {
     this.#protocolType = protocolType;
-    this.#deaths = deaths;
+    this.#crashTimes = deaths;
   }
 
   add({ id, wallMs, entry }: JournalEvent): void {
@@ -160,7 +160,7 @@ class GroupHistoryBuilder {
       }
       case 'group.stable':
       case 'group.empty':
-        this.#settle(id, wallMs, entry);
+        this.#completeRebalance(id, wallMs, entry);
         break;
       case 'group.memberJoined':
         this.#join(wallMs, entry);
@@ -193,7 +193,11 @@ class GroupHistoryBuilder {
     return this.#open ?? this.#next;
   }
 
-  #settle(id: string, wallMs: number, entry: Extract<JournalEntry, { kind: 'group.stable' | 'group.empty' }>): void {
+  #completeRebalance(
+    id: string,
+    wallMs: number,
+    entry: Extract<JournalEntry, { kind: 'group.stable' | 'group.empty' }>,
+  ): void {
     // If the event that triggered the rebalance was not seen, the duration of the rebalance is unknown.
     const begun = this.#open ?? Object.assign(this.#next, { id, wallMs });
     if (this.#open === null) {
@@ -232,7 +236,7 @@ class GroupHistoryBuilder {
 
   #remove(wallMs: number, memberId: string, reason: string): void {
     const lane = this.#lanes.get(memberId);
-    const endedMs = Math.min(wallMs, this.#deaths.get(lane?.clientId ?? '') ?? wallMs);
+    const endedMs = Math.min(wallMs, this.#crashTimes.get(lane?.clientId ?? '') ?? wallMs);
     if (lane !== undefined) {
       lane.removed = { atMs: wallMs, reason };
       closeLast(lane, endedMs);

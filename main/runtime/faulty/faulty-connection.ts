@@ -89,7 +89,7 @@ export class FaultyConnection implements Connection {
 
   resume(): void {
     this.#isPaused = false;
-    this.#in?.proceed();
+    this.#in?.resume();
     this.#updateReading();
   }
 

@@ -49,10 +49,10 @@ export class FaultyDisk implements Disk {
     this.#block = options.block;
     this.#host = {
       check: (operation, path) => this.#check(operation, path),
-      room: (path, bytes) => this.#reserveSpace(path, bytes),
+      reserveSpace: (path, bytes) => this.#reserveSpace(path, bytes),
       syncDelay: () => this.#syncDelay(),
       directoryChangeMark: () => this.#directoryChanges.mark,
-      markDirectoryChangesDurable: (mark) => this.#directoryChanges.settle(mark),
+      markDirectoryChangesDurable: (mark) => this.#directoryChanges.markDurableUpTo(mark),
       addSavedBytes: (bytes) => this.#files.addSavedBytes(bytes),
     };
   }
@@ -71,7 +71,7 @@ export class FaultyDisk implements Disk {
     this.#hasLostPower = true;
     let lostFiles = 0;
     let lostBytes = 0;
-    for (const path of this.#files.unsafe()) {
+    for (const path of this.#files.unsyncedPaths()) {
       if (!this.#base.exists(path)) continue;
       const file = this.#base.open(path, 'write');
       const unsynced = this.#files.get(path, () => file.size());
@@ -106,13 +106,13 @@ export class FaultyDisk implements Disk {
     this.#files.add(path, unsynced);
     if (isNew) {
       this.#directoryChanges.add({ kind: 'made-file', path });
-      this.#newDirectory.fileCreated(path);
+      this.#newDirectory.onFileCreated(path);
     }
     return new FaultyFile(file, unsynced, this.#host);
   }
 
   exists(path: string): boolean {
-    return this.#newDirectory.holds(path) ?? this.#base.exists(path);
+    return this.#newDirectory.exists(path) ?? this.#base.exists(path);
   }
 
   isDirectory(path: string): boolean {
@@ -133,12 +133,12 @@ export class FaultyDisk implements Disk {
       this.#directoryChanges.add({ kind: 'made-directory', path: path.slice(0, end) });
     }
     if (first !== path) this.#directoryChanges.add({ kind: 'made-directory', path });
-    this.#newDirectory.made(path);
+    this.#newDirectory.onDirectoryCreated(path);
     return first;
   }
 
   remove(path: string): void {
-    this.#newDirectory.forget();
+    this.#newDirectory.invalidate();
     this.#check('write', path);
     if (!this.#base.exists(path)) return;
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
@@ -147,38 +147,38 @@ export class FaultyDisk implements Disk {
     // A simulated power loss can undo a removal only from an in-memory copy of the contents, and there is none for a
     // directory or a large file. In that case, mark the removal as durable. Directory changes become durable in order,
     // so mark all earlier changes as durable too.
-    if (contents === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
+    if (contents === null) this.#directoryChanges.markDurableUpTo(this.#directoryChanges.mark);
     else this.#directoryChanges.add({ kind: 'removed', path, contents });
   }
 
   removeTree(path: string): void {
-    this.#newDirectory.forget();
+    this.#newDirectory.invalidate();
     this.#check('write', path);
     this.#base.removeTree(path);
     this.#files.delete(path);
-    this.#directoryChanges.settle(this.#directoryChanges.mark);
+    this.#directoryChanges.markDurableUpTo(this.#directoryChanges.mark);
   }
 
   async discard(path: string): Promise<void> {
-    this.#newDirectory.forget();
+    this.#newDirectory.invalidate();
     this.#check('write', path);
     if (!this.#base.exists(path)) return;
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#files.delete(path);
     // `#directoryChanges` is the undo log for a simulated power loss. Record the removal there before the await below.
     // Otherwise a concurrent rename could be recorded first, and the two would be undone in the wrong order.
-    if (contents === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
+    if (contents === null) this.#directoryChanges.markDurableUpTo(this.#directoryChanges.mark);
     else this.#directoryChanges.add({ kind: 'removed', path, contents });
     await this.#base.discard(path);
   }
 
   rename(from: string, to: string): void {
-    this.#newDirectory.forget();
+    this.#newDirectory.invalidate();
     this.#check('write', from);
     const isReplacing = this.#base.exists(to) && !this.#base.isDirectory(to);
     const replaced = isReplacing ? this.#durableContents(to) : null;
     this.#base.rename(from, to);
-    if (isReplacing && replaced === null) this.#directoryChanges.settle(this.#directoryChanges.mark);
+    if (isReplacing && replaced === null) this.#directoryChanges.markDurableUpTo(this.#directoryChanges.mark);
     this.#directoryChanges.add({ kind: 'renamed', from, to, replaced });
     this.#files.move(from, to);
   }
@@ -188,7 +188,7 @@ export class FaultyDisk implements Disk {
     this.#block(this.#faults.syncDelayMs);
     const mark = this.#directoryChanges.mark;
     this.#base.syncDirectory(path);
-    this.#directoryChanges.settle(mark);
+    this.#directoryChanges.markDurableUpTo(mark);
   }
 
   async syncDirectoryAsync(path: string): Promise<void> {
@@ -196,7 +196,7 @@ export class FaultyDisk implements Disk {
     const mark = this.#directoryChanges.mark;
     await this.#syncDelay().wait();
     await this.#base.syncDirectoryAsync(path);
-    this.#directoryChanges.settle(mark);
+    this.#directoryChanges.markDurableUpTo(mark);
   }
 
   readFile(path: string): Uint8Array {
@@ -205,14 +205,14 @@ export class FaultyDisk implements Disk {
   }
 
   writeFileAtomic(path: string, bytes: Uint8Array): void {
-    this.#newDirectory.forget();
+    this.#newDirectory.invalidate();
     this.#check('write', path);
     this.#check('sync', path);
     if (this.#reserveSpace(path, bytes.length) < bytes.length) throw diskFullError(path);
     this.#block(this.#faults.syncDelayMs);
     this.#base.writeFileAtomic(path, bytes);
     this.#files.delete(path);
-    this.#directoryChanges.settle(this.#directoryChanges.mark);
+    this.#directoryChanges.markDurableUpTo(this.#directoryChanges.mark);
   }
 
   modifiedMs(path: string): number {
@@ -224,7 +224,7 @@ export class FaultyDisk implements Disk {
   }
 
   markPower(path: string): void {
-    this.#newDirectory.forget();
+    this.#newDirectory.invalidate();
     this.#check('write', path);
     this.#powerMarks.add(path);
     this.#base.markPower(path);

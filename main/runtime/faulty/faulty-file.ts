@@ -9,7 +9,7 @@ export type FaultyFileDependencies = {
   /** Applies the active faults to an operation. It may throw a DiskError, or block to simulate a slow write. */
   check(operation: DiskOperation, path: string): void;
   /** Reserves space for up to `bytes` more bytes and returns how many fit. Throws if the disk is already full. */
-  room(path: string, bytes: number): number;
+  reserveSpace(path: string, bytes: number): number;
   syncDelay(): { block(): void; wait(): Promise<void> | null };
   directoryChangeMark(): number;
   markDirectoryChangesDurable(mark: number): void;
@@ -109,7 +109,7 @@ export class FaultyFile implements File {
     const unsynced = this.#unsynced;
     if (unsynced === null) return length;
     const growth = Math.max(0, position + length - unsynced.size);
-    const fitting = growth === 0 ? length : length - growth + this.#host.room(this.path, growth);
+    const fitting = growth === 0 ? length : length - growth + this.#host.reserveSpace(this.path, growth);
     const keptBefore = unsynced.keptBytes;
     unsynced.beforeWrite(position, position + fitting, this.#read);
     if (unsynced.keptBytes > keptBefore) this.#host.addSavedBytes(unsynced.keptBytes - keptBefore);

@@ -70,14 +70,14 @@ export class InFlightDataQueue {
   }
 
   /**
-   * Suspends delivery until `proceed` is called. Data that becomes due in the meantime is delivered as soon as delivery
+   * Suspends delivery until `resume` is called. Data that becomes due in the meantime is delivered as soon as delivery
    * resumes.
    */
   hold(): void {
     this.#isHeld = true;
   }
 
-  proceed(): void {
+  resume(): void {
     this.#isHeld = false;
     this.#schedule();
   }
@@ -110,10 +110,10 @@ export class InFlightDataQueue {
     this.#timer = null;
     const next = this.#inFlight[0];
     if (next === undefined || next.arrivalMs === Infinity || this.#isHeld || this.#isStopped) return;
-    this.#timer = this.#clock.at(next.arrivalMs, () => this.#arrive());
+    this.#timer = this.#clock.at(next.arrivalMs, () => this.#deliverDue());
   }
 
-  #arrive(): void {
+  #deliverDue(): void {
     this.#timer = null;
     const now = this.#clock.monotonicMs();
     for (;;) {

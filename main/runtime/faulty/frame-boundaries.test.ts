@@ -13,7 +13,7 @@ test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chu
   const tracker = new FrameBoundaryTracker();
   const found: number[] = [];
   for (let at = 0; at < stream.length; at += chunkBytes) {
-    tracker.pass(stream.subarray(at, at + chunkBytes), (from) => {
+    tracker.scan(stream.subarray(at, at + chunkBytes), (from) => {
       found.push(at + from);
       return false;
     });
@@ -24,10 +24,10 @@ test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chu
 test('FrameBoundaryTracker.pass stops at the frame for which the callback returns true, and can resume from there', () => {
   const tracker = new FrameBoundaryTracker();
   const third = starts[2] ?? 0;
-  expect(tracker.pass(stream, (from) => from === third)).toBe(third);
+  expect(tracker.scan(stream, (from) => from === third)).toBe(third);
   const rest = stream.subarray(third);
   const seen: number[] = [];
-  expect(tracker.pass(rest, (from) => seen.push(from) === 0)).toBe(rest.length);
+  expect(tracker.scan(rest, (from) => seen.push(from) === 0)).toBe(rest.length);
   expect(seen).toEqual([0, (starts[3] ?? 0) - third]);
 });
 

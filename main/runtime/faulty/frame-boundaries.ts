@@ -16,7 +16,7 @@ export type RequestHeaderFields = {
 
 export class FrameBoundaryTracker {
   /** How many bytes of the current frame are still to come in later chunks. */
-  #left = 0;
+  #remainingBytes = 0;
   /** Accumulates a length prefix that is split across chunks. */
   #length = 0;
   #lengthBytes = 0;
@@ -25,12 +25,12 @@ export class FrameBoundaryTracker {
    * Scans the chunk for frame boundaries, and calls `stopsAt` with the start position of each frame. Returns the
    * position of the first frame for which `stopsAt` returns true, or else the end of the chunk.
    */
-  pass(chunk: Buffer, stopsAt: ((from: number) => boolean) | null): number {
-    let at = this.#left;
+  scan(chunk: Buffer, stopsAt: ((from: number) => boolean) | null): number {
+    let at = this.#remainingBytes;
     while (at < chunk.length) {
       if (this.#lengthBytes === 0) {
         if (stopsAt?.(at) === true) {
-          this.#left = 0;
+          this.#remainingBytes = 0;
           return at;
         }
         if (at + prefixBytes <= chunk.length) {
@@ -44,7 +44,7 @@ export class FrameBoundaryTracker {
       this.#length = 0;
       this.#lengthBytes = 0;
     }
-    this.#left = at - chunk.length;
+    this.#remainingBytes = at - chunk.length;
     return chunk.length;
   }
 }

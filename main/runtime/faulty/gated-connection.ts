@@ -22,7 +22,7 @@ export class InterceptingConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #base: Connection;
-  readonly #gate: MessageInterceptor;
+  readonly #interceptor: MessageInterceptor;
   readonly #frameBoundaries = new FrameBoundaryTracker();
   #receivers: ConnectionCallbacks | null = null;
   /**
@@ -48,7 +48,7 @@ export class InterceptingConnection implements Connection {
 
   constructor(base: Connection, gate: MessageInterceptor) {
     this.#base = base;
-    this.#gate = gate;
+    this.#interceptor = gate;
     this.remoteAddress = base.remoteAddress;
     this.remotePort = base.remotePort;
   }
@@ -73,7 +73,9 @@ export class InterceptingConnection implements Connection {
     let from = 0;
     if (this.#heldResponse === null) {
       from =
-        this.#gate.isWaiting && this.#awaitedRequests.length > 0 ? this.#findResponseToHold(chunks) : chunks.length;
+        this.#interceptor.isWaiting && this.#awaitedRequests.length > 0
+          ? this.#findResponseToHold(chunks)
+          : chunks.length;
       if (from === chunks.length) return this.#base.write(chunks);
       if (from > 0) this.#base.write(chunks.slice(0, from));
     }
@@ -111,8 +113,8 @@ export class InterceptingConnection implements Connection {
   }
 
   #onData(chunk: Buffer, receivers: ConnectionCallbacks): void {
-    if (!this.#gate.isWaiting && this.#unread.length === 0) {
-      this.#frameBoundaries.pass(chunk, null);
+    if (!this.#interceptor.isWaiting && this.#unread.length === 0) {
+      this.#frameBoundaries.scan(chunk, null);
       receivers.onData(chunk);
       return;
     }
@@ -127,7 +129,7 @@ export class InterceptingConnection implements Connection {
    */
   #deliver(passesFirst: boolean): void {
     const bytes = Buffer.concat(this.#unread);
-    const end = this.#frameBoundaries.pass(bytes, (from) => (from > 0 || !passesFirst) && this.#stopsAt(bytes, from));
+    const end = this.#frameBoundaries.scan(bytes, (from) => (from > 0 || !passesFirst) && this.#stopsAt(bytes, from));
     this.#unread = end < bytes.length ? [bytes.subarray(end)] : [];
     if (end > 0) this.#receivers?.onData(bytes.subarray(0, end));
   }
@@ -137,12 +139,12 @@ export class InterceptingConnection implements Connection {
     if (request === null) return false;
     // The header is incomplete, so wait for more data.
     if (request === 'more') return true;
-    if (this.#gate.wants(request, 'answer'))
+    if (this.#interceptor.shouldIntercept(request, 'answer'))
       this.#awaitedRequests = [...this.#awaitedRequests.slice(1 - awaitedRequestsMax), request];
     const frameBytes = bytes.readUInt32BE(from);
     const frame = bytes.subarray(from + prefixBytes, from + prefixBytes + frameBytes);
-    const holder: HeldMessageControls = { release: () => this.#releaseRequest(), drop: () => this.#break() };
-    this.#heldRequest = this.#gate.catch(request, 'request', { frame, frameBytes, holder });
+    const holder: HeldMessageControls = { release: () => this.#releaseRequest(), drop: () => this.#destroyIfHolding() };
+    this.#heldRequest = this.#interceptor.intercept(request, 'request', { frame, frameBytes, holder });
     return this.#heldRequest !== null;
   }
 
@@ -174,8 +176,11 @@ export class InterceptingConnection implements Connection {
       if (request !== undefined) {
         this.#awaitedRequests = this.#awaitedRequests.filter((each) => each !== request);
         const frame = Buffer.concat(chunks.slice(index)).subarray(prefixBytes, prefixBytes + frameBytes);
-        const holder: HeldMessageControls = { release: () => this.#releaseResponse(), drop: () => this.#break() };
-        this.#heldResponse = this.#gate.catch(request, 'answer', { frame, frameBytes, holder });
+        const holder: HeldMessageControls = {
+          release: () => this.#releaseResponse(),
+          drop: () => this.#destroyIfHolding(),
+        };
+        this.#heldResponse = this.#interceptor.intercept(request, 'answer', { frame, frameBytes, holder });
         if (this.#heldResponse !== null) return index;
       }
       for (let left = prefixBytes + frameBytes; left > 0 && index < chunks.length; index++) {
@@ -198,13 +203,13 @@ export class InterceptingConnection implements Connection {
   }
 
   /** TCP cannot skip a message, so dropping one breaks the connection. */
-  #break(): void {
+  #destroyIfHolding(): void {
     if (this.#heldRequest !== null || this.#heldResponse !== null) this.destroy();
   }
 
   #onClose(reason: Error | null, receivers: ConnectionCallbacks): void {
     for (const holdId of [this.#heldRequest, this.#heldResponse])
-      if (holdId !== null) this.#gate.notifySenderClosed(holdId);
+      if (holdId !== null) this.#interceptor.notifySenderClosed(holdId);
     // If an injected fault is holding back a request, defer the close event. The data that the peer sent before closing
     // must still be delivered when the fault releases the request.
     if (this.#heldRequest !== null) this.#closed = { reason };

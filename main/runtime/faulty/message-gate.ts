@@ -66,7 +66,7 @@ export class MessageInterceptor {
   /**
    * Whether an active fault would intercept the message. `message` selects either the request itself or its response.
    */
-  wants(request: RequestHeaderFields, message: MessagePart): boolean {
+  shouldIntercept(request: RequestHeaderFields, message: MessagePart): boolean {
     return this.#holdFor(request, message) !== null;
   }
 
@@ -74,7 +74,7 @@ export class MessageInterceptor {
    * Intercepts the message if it matches a fault that has not intercepted one yet. Returns that fault's id, or null if
    * none matches.
    */
-  catch(
+  intercept(
     request: RequestHeaderFields,
     message: MessagePart,
     {

@@ -5,18 +5,18 @@ export class NewDirectoryCache {
   #path: string | null = null;
   readonly #names = new Set<string>();
 
-  made(path: string): void {
+  onDirectoryCreated(path: string): void {
     this.#path = path;
     this.#names.clear();
   }
 
-  fileCreated(path: string): void {
+  onFileCreated(path: string): void {
     const name = this.#nameOf(path);
     if (name !== null) this.#names.add(name);
   }
 
   /** Invalidates the cache, for example after a rename or removal. */
-  forget(): void {
+  invalidate(): void {
     this.#path = null;
   }
 
@@ -24,7 +24,7 @@ export class NewDirectoryCache {
    * Whether the path exists. Returns null (unknown) if the cache was invalidated or the path is not directly inside the
    * most recently created directory.
    */
-  holds(path: string): boolean | null {
+  exists(path: string): boolean | null {
     const name = this.#nameOf(path);
     return name === null ? null : this.#names.has(name);
   }

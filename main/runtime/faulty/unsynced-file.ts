@@ -38,7 +38,7 @@ export class UnsyncedFile {
   #syncedSize: number;
   /** The position at which the written data ends. The file may be longer, but the rest is only preallocated space. */
   #dataEnd: number;
-  #kept = noSavedRanges;
+  #savedRanges = noSavedRanges;
   #keptBytes = 0;
   #changeCount = 0;
 
@@ -58,15 +58,15 @@ export class UnsyncedFile {
   }
 
   get isNeverSynced(): boolean {
-    return this.#syncedSize === 0 && this.#kept.length === 0;
+    return this.#syncedSize === 0 && this.#savedRanges.length === 0;
   }
 
   get writtenBytes(): number {
     return this.#dataEnd;
   }
 
-  get isSafe(): boolean {
-    return this.#kept.length === 0 && this.#syncedSize === this.size;
+  get isDurable(): boolean {
+    return this.#savedRanges.length === 0 && this.#syncedSize === this.size;
   }
 
   get keptBytes(): number {
@@ -83,7 +83,7 @@ export class UnsyncedFile {
    * the file's current contents.
    */
   beforeWrite(position: number, end: number, read: (position: number, length: number) => Buffer): void {
-    if (position < this.#syncedSize) this.#keep(position, Math.min(end, this.#syncedSize), read);
+    if (position < this.#syncedSize) this.#saveRange(position, Math.min(end, this.#syncedSize), read);
     if (end > this.size) this.size = end;
     if (end > this.#dataEnd) this.#dataEnd = end;
   }
@@ -91,7 +91,7 @@ export class UnsyncedFile {
   /** Records a truncation, and saves the synced bytes that it is about to remove. */
   beforeTruncate(length: number, read: (position: number, length: number) => Buffer): void {
     if (length < this.#syncedSize) {
-      this.#keep(length, this.#syncedSize, read);
+      this.#saveRange(length, this.#syncedSize, read);
       this.#syncedSize = length;
     }
     this.size = length;
@@ -106,12 +106,12 @@ export class UnsyncedFile {
     // If the file was overwritten or truncated during the sync, either the old or the new contents may have reached the
     // device. Assume the new contents.
     this.#syncedSize = mark.changeCount === this.#changeCount ? Math.max(this.#syncedSize, mark.size) : this.size;
-    this.#kept = noSavedRanges;
+    this.#savedRanges = noSavedRanges;
     this.#keptBytes = 0;
   }
 
   /** Marks the whole file as durable, as if the OS had written it back. */
-  settle(): void {
+  markDurable(): void {
     this.finishSync(this.beginSync());
   }
 
@@ -129,16 +129,16 @@ export class UnsyncedFile {
       const pages = Math.floor(end / pageBytes) - firstPage;
       if (pages > 0) file.write(Buffer.alloc(pageBytes), (firstPage + torn.below(pages)) * pageBytes);
     }
-    for (const { position, bytes } of [...this.#kept].reverse()) {
+    for (const { position, bytes } of [...this.#savedRanges].reverse()) {
       if (!survives()) file.write(bytes, position);
     }
   }
 
-  #keep(position: number, end: number, read: (position: number, length: number) => Buffer): void {
+  #saveRange(position: number, end: number, read: (position: number, length: number) => Buffer): void {
     this.#changeCount++;
     if (end - position > keptBytesMax) return;
     const bytes = read(position, end - position);
-    this.#kept = [...this.#kept, { position, bytes }];
+    this.#savedRanges = [...this.#savedRanges, { position, bytes }];
     this.#keptBytes += bytes.length;
   }
 }

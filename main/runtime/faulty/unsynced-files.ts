@@ -58,8 +58,8 @@ export class UnsyncedFileTracker {
   }
 
   /** Yields the paths of the files that a power loss would change. */
-  *unsafe(): Generator<string> {
-    for (const [path, file] of this.#files.entries()) if (typeof file === 'number' || !file.isSafe) yield path;
+  *unsyncedPaths(): Generator<string> {
+    for (const [path, file] of this.#files.entries()) if (typeof file === 'number' || !file.isDurable) yield path;
   }
 
   /**
@@ -76,7 +76,7 @@ export class UnsyncedFileTracker {
     if (this.#keptBytes <= keptBytesMax / 2) return;
     this.#count = this.#files.replaceAll((file) => {
       if (typeof file === 'number') return null;
-      file.settle();
+      file.markDurable();
       return file;
     });
     this.#keptBytes = 0;
@@ -85,7 +85,7 @@ export class UnsyncedFileTracker {
   #prune(): void {
     this.#count = this.#files.replaceAll((file) => {
       if (typeof file === 'number' || file.openCount > 0) return file;
-      if (file.isSafe) return null;
+      if (file.isDurable) return null;
       return file.isNeverSynced ? file.writtenBytes : file;
     });
     this.#pruneAtCount = Math.max(pruneFilesMin, Math.ceil(this.#count * pruneGrowth));

@@ -24,7 +24,7 @@ export class UnsyncedDirectoryChanges {
 
   /**
    * The number of directory changes recorded so far. A sync reads it when it starts, and when it finishes calls
-   * `settle` to make that many changes durable. Changes made during the sync stay unsynced.
+   * `markDurableUpTo` to make that many changes durable. Changes made during the sync stay unsynced.
    */
   get mark(): number {
     return this.#settledCount + this.#changes.length;
@@ -33,14 +33,14 @@ export class UnsyncedDirectoryChanges {
   add(change: NameChange): void {
     this.#changes.push(change);
     this.#keptBytes += bytesOf(change);
-    if (this.#changes.length > changesMax || this.#keptBytes > keptBytesMax) this.settle(this.mark);
+    if (this.#changes.length > changesMax || this.#keptBytes > keptBytesMax) this.markDurableUpTo(this.mark);
   }
 
   /**
    * Makes the changes durable up to a position in the change log. `mark` is that position, as returned earlier by the
    * `mark` getter.
    */
-  settle(mark: number): void {
+  markDurableUpTo(mark: number): void {
     const count = mark - this.#settledCount;
     if (count <= 0) return;
     for (const change of this.#changes.slice(0, count)) this.#keptBytes -= bytesOf(change);

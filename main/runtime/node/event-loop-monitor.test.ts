@@ -6,7 +6,7 @@ import { EventLoopMonitor } from './event-loop-monitor.ts';
 
 test.each(['at', 'soon'] as const)('longestMs includes the time spent in a blocking clock.%s callback', async (how) => {
   const monitor = new EventLoopMonitor();
-  const clock = monitor.watched(nodeClock());
+  const clock = monitor.instrumentClock(nodeClock());
   const before = monitor.longestMs;
   const work = (done: () => void) => (): void => {
     blockProcess(60);
@@ -28,7 +28,7 @@ test('longestMs reports a recent stall once an older, longer one is outside the 
   const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => now.mockRestore());
   const monitor = new EventLoopMonitor();
-  const clock = monitor.watched({
+  const clock = monitor.instrumentClock({
     ...nodeClock(),
     soon: (action) => {
       action();

@@ -26,7 +26,7 @@ export class EventLoopMonitor {
   }
 
   /** Wraps a clock so that the monitor measures its timer callbacks. */
-  watched(clock: Clock): Clock {
+  instrumentClock(clock: Clock): Clock {
     return {
       ...clock,
       at: (deadlineMs, action) =>
@@ -40,7 +40,7 @@ export class EventLoopMonitor {
         clock.soon(() => {
           const beganMs = performance.now();
           action();
-          this.#note(performance.now() - beganMs);
+          this.#recordDuration(performance.now() - beganMs);
         }),
     };
   }
@@ -52,10 +52,10 @@ export class EventLoopMonitor {
 
   readonly #end = (): void => {
     this.#isTiming = false;
-    this.#note(performance.now() - this.#beganMs);
+    this.#recordDuration(performance.now() - this.#beganMs);
   };
 
-  #note(tookMs: number): void {
+  #recordDuration(tookMs: number): void {
     this.#rotatePeriod(performance.now());
     this.#longestMs = Math.max(this.#longestMs, tookMs);
   }

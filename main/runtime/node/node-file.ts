@@ -26,7 +26,7 @@ const chunkCountMax = 1024;
 export class PendingSyncTracker {
   readonly #files = new Set<NodeFile>();
 
-  async during(file: NodeFile, sync: () => Promise<void>): Promise<void> {
+  async track(file: NodeFile, sync: () => Promise<void>): Promise<void> {
     this.#files.add(file);
     try {
       await sync();
@@ -98,7 +98,7 @@ export class NodeFile implements File {
   async sync(): Promise<void> {
     const descriptor = this.#open('sync');
     try {
-      await this.#pendingSyncs.during(this, () => sharedFsyncBatcher.sync(descriptor, fdatasync));
+      await this.#pendingSyncs.track(this, () => sharedFsyncBatcher.sync(descriptor, fdatasync));
       reportFsyncCompleted();
     } catch (error) {
       if (!this.#isAbandoned) throw toDiskError(error, this.path, 'sync');

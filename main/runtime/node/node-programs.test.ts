@@ -47,8 +47,8 @@ describe.runIf(process.platform === 'linux')('the processes of a program', { tim
   test("a program's processes are killed when Highwater itself receives SIGKILL", async () => {
     const register = fileURLToPath(new URL('../../../build/typescript/register.mjs', import.meta.url));
     const command = JSON.stringify(['/bin/sh', '-c', `${leaveChildren} $$; wait`]);
-    const script = `const { nodePrograms } = await import(${JSON.stringify(new URL('node-programs.ts', import.meta.url))});
-      nodePrograms().start({ command: ${command}, env: {}, directory: null }).onLine(console.log);`;
+    const script = `const { nodeProgramLauncher } = await import(${JSON.stringify(new URL('node-programs.ts', import.meta.url))});
+      nodeProgramLauncher().start({ command: ${command}, env: {}, directory: null }).onLine(console.log);`;
     const owner = spawn(process.execPath, ['--import', register, '--input-type=module', '-e', script]);
     const pids = String(await once(owner.stdout, 'data'))
       .trim()

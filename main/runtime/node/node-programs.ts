@@ -26,7 +26,7 @@ export function nodeProgramLauncher(): ProgramLauncher {
   return {
     canFreeze: supportsSigstop,
     start: (command) => {
-      const family = guardian.createFamily();
+      const family = guardian.createProcessTree();
       try {
         return new NodeProgram(spawnCommand({ ...command, env: { ...command.env, ...family.env } }), family);
       } catch (error) {
@@ -71,18 +71,18 @@ class NodeProgram implements RunningProgram {
   readonly #child: ChildProcess;
   readonly #onLine: ((line: string) => void)[] = [];
   readonly #onExit: ((exit: ProgramExit) => void)[] = [];
-  readonly #family: ProgramProcessTree;
+  readonly #processTree: ProgramProcessTree;
   #exit: ProgramExit | null = null;
   #isShuttingDown = false;
   /**
    * True once the program has exited and its process group has been killed. The group must not be signaled again,
    * because its id may have been reused.
    */
-  #isSwept = false;
+  #isGroupKilled = false;
 
   constructor(child: ChildProcess, family: ProgramProcessTree) {
     this.#child = child;
-    this.#family = family;
+    this.#processTree = family;
     if (child.pid !== undefined) family.adopt(child.pid);
     for (const stream of [child.stdout, child.stderr]) {
       if (stream === null) continue;
@@ -98,11 +98,14 @@ class NodeProgram implements RunningProgram {
     };
     child.on('error', (error) => ended({ code: null, signal: null, problem: error.message }));
     const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
-    child.on('exit', (code, signal) => void this.#sweep(closed).then(() => ended({ code, signal, problem: null })));
+    child.on(
+      'exit',
+      (code, signal) => void this.#killRemainingProcesses(closed).then(() => ended({ code, signal, problem: null })),
+    );
   }
 
   /** Kills the processes that the program has left behind, and waits for the end of its output. */
-  async #sweep(outputClosed: Promise<void>): Promise<void> {
+  async #killRemainingProcesses(outputClosed: Promise<void>): Promise<void> {
     const { pid } = this.#child;
     if (pid !== undefined && !isWindows) {
       // After SIGTERM, give the process group time to shut down before killing it. A start script exits immediately,
@@ -114,7 +117,7 @@ class NodeProgram implements RunningProgram {
         await pause(shutdownPollMs);
       this.signal('SIGKILL');
     }
-    this.#isSwept = true;
+    this.#isGroupKilled = true;
     await Promise.race([outputClosed, pause(outputWaitMs, undefined, { ref: false })]);
   }
 
@@ -128,7 +131,7 @@ class NodeProgram implements RunningProgram {
   }
 
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean {
-    if (this.#exit !== null || this.#isSwept) return false;
+    if (this.#exit !== null || this.#isGroupKilled) return false;
     if (name === 'SIGTERM' || name === 'SIGKILL') this.#isShuttingDown = name === 'SIGTERM';
     const isSent = signalGroup(this.#child, name);
     // Some descendants may have left the process group. `signalMarked` finds them by the `HIGHWATER_RUN_…` environment
@@ -136,7 +139,7 @@ class NodeProgram implements RunningProgram {
     //
     // SIGTERM is not sent this way, because processes that are still in the process group would receive it twice, and
     // many programs abort their shutdown on a second SIGTERM.
-    if (name !== 'SIGTERM') this.#family.signalMarked(name);
+    if (name !== 'SIGTERM') this.#processTree.signalMarked(name);
     return isSent;
   }
 }

@@ -26,7 +26,7 @@ export type NodeRuntimeOptions = {
 export function nodeRuntime(options: NodeRuntimeOptions = {}): Runtime {
   const eventLoopMonitor = new EventLoopMonitor();
   return {
-    clock: eventLoopMonitor.watched(nodeClock()),
+    clock: eventLoopMonitor.instrumentClock(nodeClock()),
     random: nodeRandom(),
     disk: nodeDisk(),
     network: nodeNetwork({

@@ -25,20 +25,20 @@ export class TlsAcceptor {
   constructor(context: NodeTlsContext, timeoutMs = handshakeMsMax) {
     this.#clientAuth = context.clientAuth;
     this.#timeoutMs = timeoutMs;
-    this.#server = this.#serverWith(context);
+    this.#server = this.#createServer(context);
   }
 
   /** Switches to a new context. Handshakes in progress finish with the old certificate. */
   use(context: NodeTlsContext): void {
     this.#clientAuth = context.clientAuth;
-    this.#server = this.#serverWith(context);
+    this.#server = this.#createServer(context);
   }
 
-  #serverWith({ options }: NodeTlsContext): Server {
+  #createServer({ options }: NodeTlsContext): Server {
     const server = loadTlsModule().createServer({ ...options, handshakeTimeout: this.#timeoutMs });
-    server.on('secureConnection', (socket) => this.#secured(socket));
+    server.on('secureConnection', (socket) => this.#onSecureConnection(socket));
     server.on('tlsClientError', (error, socket) =>
-      this.#connectionOf(socket)?.failed(handshakeFailureReason(error, socket)),
+      this.#connectionOf(socket)?.onHandshakeFailed(handshakeFailureReason(error, socket)),
     );
     return server;
   }
@@ -59,19 +59,19 @@ export class TlsAcceptor {
   #begin(raw: Socket, connection: NodeTlsConnection): void {
     if (this.#handshakes.size >= handshakesMax) {
       const [oldest] = this.#handshakes.values();
-      oldest?.failed('too many concurrent handshakes, and this one was the oldest');
+      oldest?.onHandshakeFailed('too many concurrent handshakes, and this one was the oldest');
     }
     this.#handshakes.set(raw, connection);
     this.#server.emit('connection', raw);
   }
 
-  #secured(socket: TLSSocket): void {
+  #onSecureConnection(socket: TLSSocket): void {
     const connection = this.#connectionOf(socket);
     if (connection === null) return void socket.destroy();
     const presented = this.#clientAuth === 'none' ? undefined : socket.getPeerX509Certificate();
     // Like Java, reject an untrusted certificate even if certificates are optional.
-    if (presented !== undefined && !socket.authorized) return connection.failed(untrusted(socket));
-    connection.secured(socket, { certificate: presented?.raw ?? null });
+    if (presented !== undefined && !socket.authorized) return connection.onHandshakeFailed(untrusted(socket));
+    connection.onHandshakeComplete(socket, { certificate: presented?.raw ?? null });
   }
 
   /**
@@ -122,7 +122,7 @@ class NodeTlsConnection implements Connection {
     raw.on('error', () => undefined);
     // Handle the socket's close in the next event-loop iteration, because Node reports a handshake error just after the
     // socket has closed.
-    raw.on('close', () => setImmediate(() => this.#ended()));
+    raw.on('close', () => setImmediate(() => this.#onRawClosed()));
   }
 
   handle(receivers: ConnectionCallbacks): void {
@@ -135,7 +135,7 @@ class NodeTlsConnection implements Connection {
     this.#handshake.begin();
   }
 
-  secured(socket: TLSSocket, peer: TlsPeer): void {
+  onHandshakeComplete(socket: TLSSocket, peer: TlsPeer): void {
     const receivers = this.#receivers;
     if (receivers === null || this.#state !== 'shaking-hands') return void socket.destroy();
     this.#state = 'secured';
@@ -149,7 +149,7 @@ class NodeTlsConnection implements Connection {
     if (this.#isPaused) socket.pause();
   }
 
-  failed(message: string | null): void {
+  onHandshakeFailed(message: string | null): void {
     if (this.#state !== 'shaking-hands') return;
     if (message !== null) this.#failure = new NetworkError('handshake', `TLS handshake failed: ${message}`);
     this.#raw.destroy();
@@ -188,7 +188,7 @@ class NodeTlsConnection implements Connection {
    * Calls the `onClose` callback if the connection closed before its TLS handshake completed. After the handshake, the
    * wrapped NodeConnection calls it instead.
    */
-  #ended(): void {
+  #onRawClosed(): void {
     if (this.#state === 'secured' || this.#state === 'ended') return;
     this.#state = 'ended';
     this.#handshake.ended();

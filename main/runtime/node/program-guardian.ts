@@ -86,7 +86,7 @@ export class ProgramWatchdog {
    * Prepares the tracking of one program's processes, and starts the watchdog process if it is not running. Call it
    * immediately before spawning the program.
    */
-  createFamily(): ProgramProcessTree {
+  createProcessTree(): ProgramProcessTree {
     this.#process ??= this.#spawn();
     const value = `${++this.#count}.`;
     const older = new Set(listLinuxProcesses());

@@ -78,7 +78,7 @@ export class NodeIncarnation implements EventSchedulingNode {
   }
 
   /** Schedules an action as a separate event at the current time. */
-  after(action: () => void): void {
+  scheduleNow(action: () => void): void {
     this.at(this.#time.nowMs, action);
   }
 

@@ -66,7 +66,7 @@ export class SimulatedConnection implements Connection {
 
   handle(receivers: ConnectionCallbacks): void {
     this.#receivers = receivers;
-    if (this.#received.length > 0) this.life.after(() => this.#deliver());
+    if (this.#received.length > 0) this.life.scheduleNow(() => this.#deliver());
   }
 
   write(chunks: readonly Uint8Array[]): boolean {
@@ -88,27 +88,27 @@ export class SimulatedConnection implements Connection {
   resume(): void {
     if (!this.#isPaused) return;
     this.#isPaused = false;
-    if (this.#received.length > 0) this.life.after(() => this.#deliver());
+    if (this.#received.length > 0) this.life.scheduleNow(() => this.#deliver());
   }
 
   end(): void {
     if (this.#isClosed || this.#isEnding) return;
     this.#isEnding = true;
     this.#wire.send(this, { kind: 'end' });
-    // If the peer has already read everything that was sent, close now. Otherwise `wasTaken` closes the connection once
+    // If the peer has already read everything that was sent, close now. Otherwise `onPeerRead` closes the connection once
     // the peer has done so.
-    if (this.#bytesInFlight === 0) this.life.after(() => this.#close(null));
+    if (this.#bytesInFlight === 0) this.life.scheduleNow(() => this.#close(null));
   }
 
   destroy(): void {
     if (this.#isClosed) return;
     this.#wire.send(this, { kind: 'reset' });
-    this.life.after(() => this.#report(null));
+    this.life.scheduleNow(() => this.#report(null));
     this.#markClosed();
   }
 
   /** Breaks the connection and reports the error to this end. The peer is not notified. */
-  breakNow(message: string): void {
+  abort(message: string): void {
     this.#close(new NetworkError('closed', message));
   }
 
@@ -117,7 +117,7 @@ export class SimulatedConnection implements Connection {
     this.#markClosed();
   }
 
-  arrive(segment: TcpSegment): void {
+  receiveSegment(segment: TcpSegment): void {
     if (this.#isClosed) {
       if (segment.kind === 'data' && this.life.isAlive) this.#wire.send(this, { kind: 'reset' });
       return;
@@ -140,7 +140,7 @@ export class SimulatedConnection implements Connection {
     const splitAt = this.#wire.splitAt(bytes);
     const first = splitAt > 0 && splitAt < bytes.length ? bytes.subarray(0, splitAt) : bytes;
     if (first.length < bytes.length) this.#received.unshift({ kind: 'data', bytes: bytes.subarray(first.length) });
-    this.#peer?.wasTaken(first.length);
+    this.#peer?.onPeerRead(first.length);
     this.#receivers?.onData(first);
   }
 
@@ -148,13 +148,13 @@ export class SimulatedConnection implements Connection {
    * Called when the peer has read `count` of the bytes that this end sent. Completes a pending `end`, and schedules
    * `onDrain` once the send buffer is empty.
    */
-  wasTaken(count: number): void {
+  onPeerRead(count: number): void {
     this.#bytesInFlight -= count;
     if (this.#isClosed || !this.life.isAlive) return;
-    if (this.#isEnding && this.#bytesInFlight === 0) this.life.after(() => this.#close(null));
+    if (this.#isEnding && this.#bytesInFlight === 0) this.life.scheduleNow(() => this.#close(null));
     if (!this.#isDrainAwaited || this.bufferedBytes > 0) return;
     this.#isDrainAwaited = false;
-    this.life.after(() => {
+    this.life.scheduleNow(() => {
       if (!this.#isClosed) this.#receivers?.onDrain();
     });
   }

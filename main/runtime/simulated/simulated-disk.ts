@@ -16,7 +16,7 @@ export class SimulatedDirectory {
    * Saves a copy of the last synced entries, so that a simulated power loss can roll back to them. Call it before every
    * change to this directory's entries.
    */
-  keepDurable(): void {
+  saveDurableEntries(): void {
     this.durableNames ??= new Map(this.names);
   }
 }
@@ -114,7 +114,7 @@ export class SimulatedDisk {
   losePower(torn: Random | null): void {
     this.locks.clear();
     this.powerMarks.clear();
-    this.#loseIn(this.root, torn);
+    this.#applyPowerLoss(this.root, torn);
     this.usedBytes = directorySize(this.root);
   }
 
@@ -127,14 +127,14 @@ export class SimulatedDisk {
     this.usedBytes = 0;
   }
 
-  #loseIn(directory: SimulatedDirectory, torn: Random | null): void {
+  #applyPowerLoss(directory: SimulatedDirectory, torn: Random | null): void {
     // When the power loss is simulated as partial (`torn`), one coin flip keeps or discards all of this directory's
     // unsynced entry changes. A rename within the directory therefore stays atomic.
     const isKept = torn !== null && torn.below(2) === 0;
     if (directory.durableNames !== null && !isKept) directory.names = directory.durableNames;
     directory.durableNames = null;
     for (const [name, entry] of directory.names) {
-      if (entry.kind === 'directory') this.#loseIn(entry, torn);
+      if (entry.kind === 'directory') this.#applyPowerLoss(entry, torn);
       else entry.losePower(torn, (bytes, at) => this.mayFlip(name, bytes, at));
     }
   }

@@ -95,7 +95,7 @@ export class SimulatedFile {
   }
 
   write(source: Uint8Array, position: number): void {
-    if (position < this.#size) this.#keepDurable();
+    if (position < this.#size) this.#saveDurableContents();
     const end = position + source.length;
     this.#grow(end);
     this.#bytes.set(source, position);
@@ -105,7 +105,7 @@ export class SimulatedFile {
 
   truncate(length: number): void {
     if (length < this.#size) {
-      this.#keepDurable();
+      this.#saveDurableContents();
       this.#size = length;
       if (this.#filledSize <= length) return;
       this.#bytes.fill(0, length, this.#filledSize);
@@ -133,7 +133,7 @@ export class SimulatedFile {
 
   /** Discards the unsynced bytes. With `torn`, any unsynced page may survive, possibly corrupted. */
   losePower(torn: Random | null, mayFlip: BitFlipPredicate = () => true): void {
-    const { size, filled } = this.#durable ?? this.#synced();
+    const { size, filled } = this.#durable ?? this.#syncedContents();
     const left = torn === null ? filled : this.#tear(withZeros(filled, size), torn, mayFlip);
     this.#size = torn === null ? size : left.length;
     this.#filledSize = filledSizeOf(left);
@@ -162,12 +162,12 @@ export class SimulatedFile {
     return torn;
   }
 
-  #keepDurable(): void {
+  #saveDurableContents(): void {
     this.#changeCount++;
-    this.#durable ??= this.#synced();
+    this.#durable ??= this.#syncedContents();
   }
 
-  #synced(): { readonly size: number; readonly filled: Buffer } {
+  #syncedContents(): { readonly size: number; readonly filled: Buffer } {
     const filledSize = Math.min(this.#syncedSize, this.#filledSize);
     return { size: this.#syncedSize, filled: Buffer.from(this.#bytes.subarray(0, filledSize)) };
   }

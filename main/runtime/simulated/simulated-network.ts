@@ -92,7 +92,7 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
     for (const connection of [...this.#connections]) {
       const other = connection.peer?.life.nodeId;
       if ((connection.life.nodeId === a && other === b) || (connection.life.nodeId === b && other === a)) {
-        connection.life.after(() => connection.breakNow('connection dropped by the simulated network'));
+        connection.life.scheduleNow(() => connection.abort('connection dropped by the simulated network'));
       }
     }
   }
@@ -134,7 +134,7 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
     }
     const arrivalMs = Math.max(this.#nowMs() + this.#delayMs(from.life.nodeId, to.life.nodeId), from.lastArrivalMs);
     from.lastArrivalMs = arrivalMs;
-    to.life.at(arrivalMs, () => to.arrive(segment));
+    to.life.at(arrivalMs, () => to.receiveSegment(segment));
   }
 
   splitAt(bytes: Buffer): number {
@@ -214,7 +214,7 @@ export class SimulatedNetwork implements SimulatedTcpNetwork {
         const remote = new SimulatedConnection(target.life, options.port, local.localPort, this);
         SimulatedConnection.join(local, remote);
         this.#connections.add(local).add(remote);
-        target.life.after(() => target.onConnection(remote));
+        target.life.scheduleNow(() => target.onConnection(remote));
         settle(() => resolve(local));
       });
     });

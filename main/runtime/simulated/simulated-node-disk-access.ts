@@ -15,40 +15,40 @@ type Operation = 'read' | 'write' | 'sync';
 
 export class SimulatedNodeDiskAccess implements Disk {
   readonly #disk: SimulatedDisk;
-  readonly #user: SimulatedDiskOwner;
+  readonly #owner: SimulatedDiskOwner;
 
   constructor(disk: SimulatedDisk, user: SimulatedDiskOwner) {
     this.#disk = disk;
-    this.#user = user;
+    this.#owner = user;
   }
 
   open(path: string, mode: OpenMode): File {
     this.#check(path, mode === 'create' ? 'write' : 'read');
-    this.#checkOpens(path);
+    this.#checkOpenFileLimit(path);
     const found = this.#disk.find(path);
     if (found?.kind === 'directory') throw new DiskError('io', path, `${path} is a directory, not a file`);
     if (found !== null) return this.#fileHandle(path, found, mode !== 'read');
     if (mode !== 'create') throw new DiskError('not-found', path, `${path} does not exist`);
     const { directory, name } = this.#disk.parentOf(path);
     const file = new SimulatedFile();
-    file.modifiedMs = this.#user.clock.wallMs();
-    directory.keepDurable();
+    file.modifiedMs = this.#owner.clock.wallMs();
+    directory.saveDurableEntries();
     directory.names.set(name, file);
     return this.#fileHandle(path, file, true);
   }
 
   exists(path: string): boolean {
-    this.#user.requireAlive();
+    this.#owner.requireAlive();
     return this.#disk.find(path) !== null;
   }
 
   isDirectory(path: string): boolean {
-    this.#user.requireAlive();
+    this.#owner.requireAlive();
     return this.#disk.find(path)?.kind === 'directory';
   }
 
   list(path: string): string[] {
-    this.#checkOpens(path);
+    this.#checkOpenFileLimit(path);
     return [...this.#directory(path).names.keys()].sort();
   }
 
@@ -62,8 +62,8 @@ export class SimulatedNodeDiskAccess implements Disk {
       let entry = directory.names.get(this.#disk.nameIn(directory, part));
       if (entry === undefined) {
         entry = new SimulatedDirectory();
-        entry.modifiedMs = this.#user.clock.wallMs();
-        directory.keepDurable();
+        entry.modifiedMs = this.#owner.clock.wallMs();
+        directory.saveDurableEntries();
         directory.names.set(part, entry);
         first ??= prefix;
       }
@@ -104,8 +104,8 @@ export class SimulatedNodeDiskAccess implements Disk {
     }
     const source = this.#disk.parentOf(from);
     const destination = this.#disk.parentOf(to);
-    source.directory.keepDurable();
-    destination.directory.keepDurable();
+    source.directory.saveDurableEntries();
+    destination.directory.saveDurableEntries();
     source.directory.names.delete(source.name);
     if (target?.kind === 'file') this.#disk.usedBytes -= target.size;
     destination.directory.names.set(destination.name, entry);
@@ -117,28 +117,28 @@ export class SimulatedNodeDiskAccess implements Disk {
     const entry = directory.names.get(name);
     const spelling = path.slice(path.lastIndexOf('/') + 1);
     if (entry === undefined || spelling === name) return;
-    directory.keepDurable();
+    directory.saveDurableEntries();
     directory.names.delete(name);
     directory.names.set(spelling, entry);
   }
 
   syncDirectory(path: string): void {
     this.#check(path, 'sync');
-    this.#checkOpens(path);
+    this.#checkOpenFileLimit(path);
     this.#directory(path).durableNames = null;
     this.#disk.syncNamesTo(path);
   }
 
   async syncDirectoryAsync(path: string): Promise<void> {
     this.#check(path, 'sync');
-    const { clock } = this.#user;
+    const { clock } = this.#owner;
     await pause(clock, this.#disk.syncDelayMs);
     this.syncDirectory(path);
   }
 
   readFile(path: string): Uint8Array {
     this.#check(path, 'read');
-    this.#checkOpens(path);
+    this.#checkOpenFileLimit(path);
     const entry = this.#disk.find(path);
     if (entry?.kind !== 'file') throw new DiskError('not-found', path, `${path} does not exist`);
     return entry.contents();
@@ -175,12 +175,12 @@ export class SimulatedNodeDiskAccess implements Disk {
   }
 
   hasKeptPower(path: string): boolean {
-    this.#user.requireAlive();
+    this.#owner.requireAlive();
     return this.#disk.powerMarks.has(path);
   }
 
   volume(): { totalBytes: number; usableBytes: number } {
-    this.#user.requireAlive();
+    this.#owner.requireAlive();
     const { capacityBytes, usedBytes } = this.#disk;
     return { totalBytes: capacityBytes, usableBytes: Math.max(0, capacityBytes - usedBytes) };
   }
@@ -209,7 +209,7 @@ export class SimulatedNodeDiskAccess implements Disk {
       const before = file.size;
       change();
       disk.usedBytes += file.size - before;
-      file.modifiedMs = this.#user.clock.wallMs();
+      file.modifiedMs = this.#owner.clock.wallMs();
     };
     const write = (source: Uint8Array, position: number): void => {
       check('write');
@@ -248,7 +248,7 @@ export class SimulatedNodeDiskAccess implements Disk {
       sync: async () => {
         check('sync');
         const begun = file.beginSync();
-        const { clock } = this.#user;
+        const { clock } = this.#owner;
         await pause(clock, disk.syncDelayMs);
         this.#check(path, 'sync');
         finish(begun);
@@ -264,7 +264,7 @@ export class SimulatedNodeDiskAccess implements Disk {
     const entry = directory.names.get(name);
     if (entry === undefined) return;
     this.#disk.usedBytes -= entry.kind === 'directory' ? directorySize(entry) : entry.size;
-    directory.keepDurable();
+    directory.saveDurableEntries();
     directory.names.delete(name);
   }
 
@@ -280,7 +280,7 @@ export class SimulatedNodeDiskAccess implements Disk {
    * Throws if the `too-many-files` fault is active for the path, as a real process does when it has no file descriptors
    * left.
    */
-  #checkOpens(path: string): void {
+  #checkOpenFileLimit(path: string): void {
     if (this.#disk.fault !== 'too-many-files' || !this.#isUnderFault(path)) return;
     throw new DiskError('exhausted', path, `${path}: too many open files in this process: raise \`ulimit -n\` (open)`);
   }
@@ -291,7 +291,7 @@ export class SimulatedNodeDiskAccess implements Disk {
   }
 
   #check(path: string, operation: Operation): void {
-    this.#user.requireAlive();
+    this.#owner.requireAlive();
     const { fault } = this.#disk;
     if (fault === null || fault === 'too-many-files' || !this.#isUnderFault(path)) return;
     // An `io` fault fails reads, writes and syncs. A full or read-only disk fails only writes.

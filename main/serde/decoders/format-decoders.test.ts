@@ -129,7 +129,7 @@ const rowTypes = [DecimalValue, DecimalValue, TimeValue, TimeValue].map((type) =
 const valuesOf = (value: unknown): readonly unknown[] => (value instanceof Map ? [...value.values()] : []);
 
 function expectWritable(schema: WriterSchema, json: string, hex: string): void {
-  const writer = createMessageWriter(schema).writing(null);
+  const writer = createMessageWriter(schema).writerFor(null);
   expect(encodeHex(encodeJsonText(writer, json))).toBe(hex);
   expect(() => writer.write(createValueGenerator(schema, null)(seededRandom('connect')))).not.toThrow();
 }
@@ -148,7 +148,7 @@ test('decodes and encodes Debezium’s decimals and dates in Avro', () => {
   ];
   const schema = { kind: 'AVRO', text: JSON.stringify({ type: 'record', name: 'Value', fields }) } as const;
   const raw = '{"price":9.5,"qty":{"scale":1,"value":"0x7d"},"born":19948,"changed":1723542120000000}';
-  const hex = encodeHex(encodeJsonText(createMessageWriter(schema).writing(null), raw));
+  const hex = encodeHex(encodeJsonText(createMessageWriter(schema).writerFor(null), raw));
   const { text, value } = withSchema('avro', schema.text, hex);
   expect([text, valuesOf(value)]).toEqual([row, rowTypes]);
   expectWritable(schema, row, hex);

@@ -10,7 +10,7 @@ function decoded(kind: SavedSchema['kind'], text: string, hex: string) {
 }
 
 function written(schema: WriterSchema, json: string): string {
-  return encodeHex(encodeJsonText(createMessageWriter(schema).writing(null), json));
+  return encodeHex(encodeJsonText(createMessageWriter(schema).writerFor(null), json));
 }
 
 test('accepts whitespace and comments around the dots of a Protobuf name', () => {

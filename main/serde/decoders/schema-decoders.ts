@@ -241,7 +241,7 @@ export function parseProtobufFraming(
   try {
     const reader = new ByteReader(bytes, confluentFramingBytes);
     const count = Number(reader.zigzag('the message index'));
-    if (count < 0 || count > reader.left) reader.fail(`a message can’t be nested ${count} deep`);
+    if (count < 0 || count > reader.remaining) reader.fail(`a message can’t be nested ${count} deep`);
     const messageIndexes = Array.from({ length: count }, () => Number(reader.zigzag('the message index')));
     if (first >= lowestTag && nameAt(messageIndexes) === null) return withoutIndexes;
     return { from: reader.at, messageIndexes: count === 0 ? [0] : messageIndexes };

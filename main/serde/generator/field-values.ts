@@ -35,15 +35,15 @@ const yearMs = 365 * 86_400_000;
  */
 export class FieldValueGenerator {
   readonly random: RandomSource;
-  readonly #first: string;
-  readonly #last: string;
-  readonly #place: SampleLocation;
+  readonly #firstName: string;
+  readonly #lastName: string;
+  readonly #location: SampleLocation;
 
   constructor(random: RandomSource) {
     this.random = random;
-    this.#first = this.pick(firstNames);
-    this.#last = this.pick(lastNames);
-    this.#place = this.pick(sampleLocations);
+    this.#firstName = this.pick(firstNames);
+    this.#lastName = this.pick(lastNames);
+    this.#location = this.pick(sampleLocations);
   }
 
   pick<Item>(items: readonly Item[]): Item {
@@ -103,13 +103,13 @@ export class FieldValueGenerator {
   }
 
   #rangeOf(words: string): Range {
-    if (/\blat(?:itude)?$/.test(words)) return [this.#place.latitude, this.#place.latitude + 0.05, 5];
-    if (/\b(?:lon|lng|longitude)$/.test(words)) return [this.#place.longitude, this.#place.longitude + 0.05, 5];
+    if (/\blat(?:itude)?$/.test(words)) return [this.#location.latitude, this.#location.latitude + 0.05, 5];
+    if (/\b(?:lon|lng|longitude)$/.test(words)) return [this.#location.longitude, this.#location.longitude + 0.05, 5];
     return numbers.find(([pattern]) => pattern.test(words))?.[1] ?? [1, 1000, 2];
   }
 
   #facts(words: string): Facts {
-    return { words, first: this.#first, last: this.#last, place: this.#place };
+    return { words, first: this.#firstName, last: this.#lastName, place: this.#location };
   }
 }
 

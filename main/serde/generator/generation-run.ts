@@ -25,9 +25,9 @@ type GenerationHooks = {
   readonly pause: (ms: number) => Promise<void>;
   readonly isRunning: () => boolean;
   /** Produces one batch of generated messages. Rejects if the batch fails. */
-  readonly ask: (batch: GeneratedMessageBatch) => Promise<void>;
-  readonly onRefused: (batch: GeneratedMessageBatch, error: unknown) => void;
-  readonly onPortion: (tookMs: number) => void;
+  readonly produceBatch: (batch: GeneratedMessageBatch) => Promise<void>;
+  readonly onBatchFailed: (batch: GeneratedMessageBatch, error: unknown) => void;
+  readonly onBatchSettled: (tookMs: number) => void;
 };
 
 const batchIntervalMs = 500;
@@ -65,13 +65,13 @@ export async function runMessageGenerator(
     const batch = { from: requested, count, atLeastMs: Math.max(0, Math.min(2 * batchIntervalMs, nextMs - nowMs)) };
     requested += count;
     try {
-      await hooks.ask(batch);
+      await hooks.produceBatch(batch);
       lastResponseMs = hooks.nowMs();
     } catch (error) {
-      hooks.onRefused(batch, error);
+      hooks.onBatchFailed(batch, error);
       if (hooks.nowMs() - lastResponseMs > refusedForMsMax) return;
       await hooks.pause(batchIntervalMs);
     }
-    hooks.onPortion(hooks.nowMs() - startedMs);
+    hooks.onBatchSettled(hooks.nowMs() - startedMs);
   }
 }

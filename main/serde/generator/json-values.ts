@@ -34,7 +34,7 @@ export class JsonValueGenerator {
   #value(schema: Json, name: string, depth: number): Json {
     const values = this.#values;
     this.#budget.spend(schema, depth);
-    const merged = this.#resolved(schema, depth);
+    const merged = this.#resolveSchema(schema, depth);
     if (merged.has('const')) return merged.get('const') ?? null;
     for (const keyword of this.#usesExamples ? ['enum', 'examples'] : ['enum']) {
       const choices = merged.get(keyword);
@@ -66,7 +66,7 @@ export class JsonValueGenerator {
   }
 
   /** Merges the schema with its `$ref`, its `allOf` parts and one randomly chosen branch of `anyOf` and `oneOf`. */
-  #resolved(schema: Json, depth: number, seen = new Set<Json>()): JsonObject {
+  #resolveSchema(schema: Json, depth: number, seen = new Set<Json>()): JsonObject {
     if (!isObject(schema) || seen.has(schema) || seen.size > partsMax) return new Map();
     seen.add(schema);
     const [all, reference] = [schema.get('allOf'), schema.get('$ref')];
@@ -75,7 +75,10 @@ export class JsonValueGenerator {
     for (const choices of [schema.get('anyOf'), schema.get('oneOf')]) {
       if (isArray(choices) && choices.length > 0) parts.push(this.#alternative(choices, depth));
     }
-    return parts.reduce<JsonObject>((merged, part) => mergeSchemas(merged, this.#resolved(part, depth, seen)), schema);
+    return parts.reduce<JsonObject>(
+      (merged, part) => mergeSchemas(merged, this.#resolveSchema(part, depth, seen)),
+      schema,
+    );
   }
 
   #alternative(choices: readonly Json[], depth: number): Json {

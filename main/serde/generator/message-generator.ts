@@ -127,7 +127,7 @@ function partMaker(plan: KeyOrValueGenerationPlan, name = ''): MakePart {
     });
   }
   const generate = createValueGenerator(plan.schema, plan.message, name);
-  const { write, messageIndexes } = createMessageWriter(plan.schema).writing(plan.message);
+  const { write, messageIndexes } = createMessageWriter(plan.schema).writerFor(plan.message);
   const { id } = plan.schema;
   const bytes = (value: Json): Uint8Array =>
     id === null ? write(value) : addConfluentFraming(id, messageIndexes, write(value));

@@ -52,7 +52,7 @@ type TextGenerator = () => string;
 class PatternReader {
   readonly #pattern: string;
   readonly #random: RandomSource;
-  #at = 0;
+  #position = 0;
   #repeats = 0;
 
   constructor(pattern: string, random: RandomSource) {
@@ -62,53 +62,53 @@ class PatternReader {
 
   text(): string {
     const make = this.#alternatives();
-    if (this.#at < this.#pattern.length) this.#fail();
+    if (this.#position < this.#pattern.length) this.#fail();
     return make();
   }
 
   #fail(): never {
-    throw new Error(`"${this.#pattern.slice(this.#at)}" is not supported`);
+    throw new Error(`"${this.#pattern.slice(this.#position)}" is not supported`);
   }
 
-  #takes(token: string): boolean {
-    if (!this.#pattern.startsWith(token, this.#at)) return false;
-    this.#at += token.length;
+  #tryConsume(token: string): boolean {
+    if (!this.#pattern.startsWith(token, this.#position)) return false;
+    this.#position += token.length;
     return true;
   }
 
   #next(): string {
-    const token = this.#pattern[this.#at++];
+    const token = this.#pattern[this.#position++];
     return token ?? this.#fail();
   }
 
   #alternatives(): TextGenerator {
     const choices = [this.#sequence()];
-    while (this.#takes('|')) choices.push(this.#sequence());
+    while (this.#tryConsume('|')) choices.push(this.#sequence());
     return () => choices[this.#random.below(choices.length)]?.() ?? '';
   }
 
   #sequence(): TextGenerator {
     const parts: TextGenerator[] = [];
-    while (this.#at < this.#pattern.length && !'|)'.includes(this.#pattern[this.#at] ?? '')) {
-      if (this.#takes('^') || this.#takes('$')) continue;
+    while (this.#position < this.#pattern.length && !'|)'.includes(this.#pattern[this.#position] ?? '')) {
+      if (this.#tryConsume('^') || this.#tryConsume('$')) continue;
       parts.push(this.#repeated(this.#atom()));
     }
     return () => parts.map((part) => part()).join('');
   }
 
   #repeated(make: TextGenerator): TextGenerator {
-    const counted = /^\{(\d+)(?:(,)(\d*))?\}/.exec(this.#pattern.slice(this.#at));
+    const counted = /^\{(\d+)(?:(,)(\d*))?\}/.exec(this.#pattern.slice(this.#position));
     let range: readonly [min: number, max: number] = [1, 1];
-    if (this.#takes('?')) range = [0, 1];
-    else if (this.#takes('*')) range = [0, repeatsMax];
-    else if (this.#takes('+')) range = [1, repeatsMax];
+    if (this.#tryConsume('?')) range = [0, 1];
+    else if (this.#tryConsume('*')) range = [0, repeatsMax];
+    else if (this.#tryConsume('+')) range = [1, repeatsMax];
     else if (counted !== null) {
-      this.#at += counted[0].length;
+      this.#position += counted[0].length;
       const min = Number(counted[1]);
       range = [min, counted[2] === undefined ? min : counted[3] ? Number(counted[3]) : min + repeatsMax];
     } else return make;
     // Skip the lazy modifier, which does not change the set of matching strings.
-    this.#takes('?');
+    this.#tryConsume('?');
     const [min, max] = range;
     return () => {
       const drawn = min + this.#random.below(max - min + 1);
@@ -120,13 +120,13 @@ class PatternReader {
   }
 
   #atom(): TextGenerator {
-    if (this.#takes('(')) {
-      if (this.#takes('?') && !this.#takes(':')) this.#fail();
+    if (this.#tryConsume('(')) {
+      if (this.#tryConsume('?') && !this.#tryConsume(':')) this.#fail();
       const make = this.#alternatives();
-      if (!this.#takes(')')) this.#fail();
+      if (!this.#tryConsume(')')) this.#fail();
       return make;
     }
-    const characters = this.#takes('[') ? this.#class() : this.#takes('.') ? letters : this.#character();
+    const characters = this.#tryConsume('[') ? this.#class() : this.#tryConsume('.') ? letters : this.#character();
     return () => characters[this.#random.below(characters.length)] ?? '';
   }
 
@@ -143,16 +143,17 @@ class PatternReader {
   }
 
   #class(): string {
-    const isNegated = this.#takes('^');
+    const isNegated = this.#tryConsume('^');
     let characters = '';
-    while (!this.#takes(']')) {
+    while (!this.#tryConsume(']')) {
       const first = this.#character();
-      const isRange = first.length === 1 && this.#pattern[this.#at] === '-' && this.#pattern[this.#at + 1] !== ']';
+      const isRange =
+        first.length === 1 && this.#pattern[this.#position] === '-' && this.#pattern[this.#position + 1] !== ']';
       if (!isRange) {
         characters += first;
         continue;
       }
-      this.#at += 1;
+      this.#position += 1;
       const last = this.#character();
       for (let code = first.charCodeAt(0); code <= last.charCodeAt(0); code++) characters += String.fromCharCode(code);
     }

@@ -11,7 +11,7 @@ function generated(kind: WriterSchema['kind'], schema: string | object, count = 
   const text = typeof schema === 'string' ? schema : JSON.stringify(schema);
   const [generate, { write }] = [
     createValueGenerator({ kind, text }, null),
-    createMessageWriter({ kind, text }).writing(null),
+    createMessageWriter({ kind, text }).writerFor(null),
   ];
   return Array.from({ length: count }, (_, seed) => {
     const value = generate(seededRandom('budget', seed));

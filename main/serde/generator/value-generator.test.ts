@@ -11,7 +11,7 @@ import { createValueGenerator } from './value-generator.ts';
 /** Generates a value and throws if it is not valid for the schema. */
 function generated(schema: WriterSchema, seed: number): string {
   const value = createValueGenerator(schema, null)(seededRandom('values', seed));
-  createMessageWriter(schema).writing(null).write(value);
+  createMessageWriter(schema).writerFor(null).write(value);
   return printJson(value);
 }
 
@@ -56,7 +56,7 @@ test('generates every branch of a union of records, even when their fields are i
   const text = JSON.stringify(['Placed', 'Cancelled'].map((name) => ({ type: 'record', name, fields: fields('id') })));
   const firstBytes = Array.from({ length: 20 }, (_, seed) => {
     const value = createValueGenerator({ kind: 'AVRO', text }, null)(seededRandom('values', seed));
-    return createMessageWriter({ kind: 'AVRO', text }).writing(null).write(value)[0];
+    return createMessageWriter({ kind: 'AVRO', text }).writerFor(null).write(value)[0];
   });
   expect(new Set(firstBytes)).toEqual(new Set([0, 2]));
 });

@@ -15,7 +15,7 @@ export function encodeAvroValues(...values: readonly (number | string | Uint8Arr
     writer.zigzag(bytes?.length ?? Number(value));
     if (bytes !== null) writer.bytes(bytes);
   }
-  return writer.written();
+  return writer.toBytes();
 }
 
 /** Builds an Avro container file. Blocks are compressed only if the codec is `deflate` or `snappy`. */
@@ -34,5 +34,5 @@ function snappyLiterals(bytes: Uint8Array): Uint8Array {
   const checksum = Buffer.alloc(4);
   checksum.writeUInt32BE(crc32(bytes));
   writer.bytes(checksum);
-  return writer.written();
+  return writer.toBytes();
 }

@@ -69,7 +69,7 @@ export async function* convertAvroToJsonLines(input: ByteQueue): AsyncGenerator<
         yield encodeUtf8(text);
         text = '';
       }
-      if (reader.left > 0) reader.fail(`${reader.left} bytes follow it in its block`);
+      if (reader.remaining > 0) reader.fail(`${reader.remaining} bytes follow it in its block`);
     }
     yield encodeUtf8(text);
   } catch (cause) {

@@ -49,7 +49,7 @@ class Parser {
   readonly #text: string;
   readonly #space: RegExp;
   readonly #depthMax: number;
-  #at = 0;
+  #position = 0;
   #depth = 0;
 
   constructor(text: string, space: RegExp, depthMax: number) {
@@ -61,13 +61,13 @@ class Parser {
   document(): Json {
     const value = this.#value();
     this.#skipSpace();
-    if (this.#at < this.#text.length) this.#fail('unexpected text after the JSON value');
+    if (this.#position < this.#text.length) this.#fail('unexpected text after the JSON value');
     return value;
   }
 
   #value(): Json {
     this.#skipSpace();
-    switch (this.#text[this.#at]) {
+    switch (this.#text[this.#position]) {
       case '{':
         return this.#nested(() => this.#object());
       case '[':
@@ -94,33 +94,33 @@ class Parser {
 
   #object(): JsonObject {
     const entries = new Map<string, Json>();
-    this.#at++;
-    if (this.#takes('}')) return entries;
+    this.#position++;
+    if (this.#tryConsume('}')) return entries;
     do {
       this.#skipSpace();
       const key = this.#string();
-      if (!this.#takes(':')) this.#fail(`":" is missing after "${key}"`);
+      if (!this.#tryConsume(':')) this.#fail(`":" is missing after "${key}"`);
       entries.set(key, this.#value());
-    } while (this.#takes(','));
-    if (!this.#takes('}')) this.#fail('"," or "}" is missing');
+    } while (this.#tryConsume(','));
+    if (!this.#tryConsume('}')) this.#fail('"," or "}" is missing');
     return entries;
   }
 
   #array(): readonly Json[] {
     const items: Json[] = [];
-    this.#at++;
-    if (this.#takes(']')) return items;
+    this.#position++;
+    if (this.#tryConsume(']')) return items;
     do items.push(this.#value());
-    while (this.#takes(','));
-    if (!this.#takes(']')) this.#fail('"," or "]" is missing');
+    while (this.#tryConsume(','));
+    if (!this.#tryConsume(']')) this.#fail('"," or "]" is missing');
     return items;
   }
 
   #string(): string {
-    const end = this.#text[this.#at] === '"' ? endOfString(this.#text, this.#at) : null;
+    const end = this.#text[this.#position] === '"' ? endOfString(this.#text, this.#position) : null;
     try {
-      const value = JSON.parse(this.#text.slice(this.#at, end ?? this.#at)) as string;
-      this.#at = end ?? this.#at;
+      const value = JSON.parse(this.#text.slice(this.#position, end ?? this.#position)) as string;
+      this.#position = end ?? this.#position;
       return value;
     } catch {
       return this.#fail('a quoted string is missing or not closed');
@@ -128,33 +128,33 @@ class Parser {
   }
 
   #word<Value>(word: string, value: Value): Value {
-    if (!this.#text.startsWith(word, this.#at)) this.#fail('a JSON value is missing');
-    this.#at += word.length;
+    if (!this.#text.startsWith(word, this.#position)) this.#fail('a JSON value is missing');
+    this.#position += word.length;
     return value;
   }
 
-  #takes(character: string): boolean {
+  #tryConsume(character: string): boolean {
     this.#skipSpace();
-    if (this.#text[this.#at] !== character) return false;
-    this.#at++;
+    if (this.#text[this.#position] !== character) return false;
+    this.#position++;
     return true;
   }
 
   #skipSpace(): void {
-    this.#space.lastIndex = this.#at;
-    if (this.#space.test(this.#text)) this.#at = this.#space.lastIndex;
+    this.#space.lastIndex = this.#position;
+    if (this.#space.test(this.#text)) this.#position = this.#space.lastIndex;
   }
 
   #match(pattern: RegExp): string | null {
-    pattern.lastIndex = this.#at;
+    pattern.lastIndex = this.#position;
     const found = pattern.exec(this.#text);
     if (found === null) return null;
-    this.#at = pattern.lastIndex;
+    this.#position = pattern.lastIndex;
     return found[0];
   }
 
   #fail(message: string): never {
-    const before = this.#text.slice(0, this.#at).split('\n');
+    const before = this.#text.slice(0, this.#position).split('\n');
     throw new JsonParseError(`line ${before.length}, column ${(before.at(-1) ?? '').length + 1}: ${message}`);
   }
 }

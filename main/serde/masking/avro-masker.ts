@@ -46,8 +46,8 @@ class AvroMasker {
 
   run(type: AvroType, cursor: MaskingRuleCursor): Uint8Array {
     this.#value(type, cursor, 0);
-    if (this.#reader.left > 0) this.#reader.fail('bytes are left over');
-    return this.#out.written();
+    if (this.#reader.remaining > 0) this.#reader.fail('bytes are left over');
+    return this.#out.toBytes();
   }
 
   #value(declared: AvroType, field: MaskingRuleCursor, depth: number): void {

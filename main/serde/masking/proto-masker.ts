@@ -52,7 +52,7 @@ export class ProtoMasker {
       throw new UnmaskableRecordError('has a field that its schema does not declare');
     }
     const out = new ByteWriter();
-    if (this.#maskWellKnown(type, written, cursor, out, depth)) return out.written();
+    if (this.#maskWellKnown(type, written, cursor, out, depth)) return out.toBytes();
     const isWrapper = scalarOfWrapperType(type.fullName) !== null;
     const isTransparent = isWrapper || transparentTypes.test(type.fullName);
     const present = new Set(written.map(({ number }) => number));
@@ -70,7 +70,7 @@ export class ProtoMasker {
       const [field, inner] = fields.get(one.number) ?? [];
       if (field !== undefined && inner !== undefined) this.#maskField(field, one, inner, out, depth);
     }
-    return out.written();
+    return out.toBytes();
   }
 
   #maskField(field: MessageField, written: WireField, cursor: MaskingRuleCursor, out: ByteWriter, depth: number): void {
@@ -81,9 +81,9 @@ export class ProtoMasker {
     const inner = new ByteWriter();
     const reader = new ByteReader(contentsOf(written));
     if (mapKey !== null) this.#maskEntry(mapKey, type, readFields(reader, null, depth), cursor, inner, depth);
-    else while (reader.left > 0) this.#maskValue(type, reader, cursor, inner, depth);
+    else while (reader.remaining > 0) this.#maskValue(type, reader, cursor, inner, depth);
     writeTag(out, written.number, lengthDelimited);
-    writeLengthDelimited(out, inner.written());
+    writeLengthDelimited(out, inner.toBytes());
   }
 
   #maskSingle(
@@ -163,7 +163,7 @@ export class ProtoMasker {
         contentsOf(last(2, lengthDelimited)),
       ];
       if (value.length === 0) return replace(2, value);
-      const packed = this.#types.known(url.slice(url.lastIndexOf('/') + 1));
+      const packed = this.#types.findByFullName(url.slice(url.lastIndexOf('/') + 1));
       if (packed === null) throw new UnmaskableRecordError('has an Any field whose type its schema does not declare');
       return replace(2, this.mask(value, packed, cursor, depth + 1));
     }
@@ -190,13 +190,13 @@ export class ProtoMasker {
 function readFields(reader: ByteReader, group: number | null, depth: number): WireField[] {
   if (depth > depthMax) reader.fail('groups are nested too deeply');
   const fields: WireField[] = [];
-  while (group !== null || reader.left > 0) {
+  while (group !== null || reader.remaining > 0) {
     const [number, wire] = readTag(reader);
     if (wire === proto2GroupWireTypes.end && number === group) break;
     if (wire === proto2GroupWireTypes.start) {
       const body = new ByteWriter();
       for (const inner of readFields(reader, number, depth + 1)) writeField(body, inner);
-      fields.push({ number, wire, body: body.written() });
+      fields.push({ number, wire, body: body.toBytes() });
       continue;
     }
     const from = reader.at;

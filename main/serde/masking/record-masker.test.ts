@@ -41,7 +41,7 @@ const maskPlain = (masker: RecordMasker, text: string): string =>
   textOf(mask(masker, { value: encodeUtf8(text) }).value);
 
 function encode(schema: Schema, json: string): Uint8Array {
-  const writer = createMessageWriter(schema).writing(null);
+  const writer = createMessageWriter(schema).writerFor(null);
   return addConfluentFraming(schema.id, writer.messageIndexes, encodeJsonText(writer, json));
 }
 

@@ -38,7 +38,7 @@ export class ScalarMasker {
     if (known !== undefined) return known;
     const above = 10n ** BigInt(String(value < 0n ? -value : value).length);
     const [from, to] = value < 0n ? [1n - above, 1n - above / 10n] : [above === 10n ? 0n : above / 10n, above];
-    const masked = this.#within('integer', value, [from, to], typeLimits);
+    const masked = this.#maskWithinRange('integer', value, [from, to], typeLimits);
     if (this.#integers.size >= cachedIntegersMax) this.#integers.clear();
     this.#integers.set(value, masked);
     return masked;
@@ -61,7 +61,7 @@ export class ScalarMasker {
   /** Masks a date given in days since 1970. The result is in the same ten-year block as the original. */
   day(days: bigint): bigint {
     const from = floorDivide(days, decadeDays) * decadeDays;
-    return this.#within('day', days, [from, from + decadeDays], [...dayLimits, ...typeLimits]);
+    return this.#maskWithinRange('day', days, [from, from + decadeDays], [...dayLimits, ...typeLimits]);
   }
 
   /** Masks the seconds since midnight. */
@@ -107,7 +107,12 @@ export class ScalarMasker {
    * Maps `value` to another value in the range [from, to) without crossing any of `limits`. For example, with the limit
    * 2^31, a value below 2^31 stays below it.
    */
-  #within(domain: string, value: bigint, [from, to]: readonly [bigint, bigint], limits: readonly bigint[]): bigint {
+  #maskWithinRange(
+    domain: string,
+    value: bigint,
+    [from, to]: readonly [bigint, bigint],
+    limits: readonly bigint[],
+  ): bigint {
     for (const limit of limits) {
       if (limit <= value && limit > from) from = limit;
       if (limit > value && limit < to) to = limit;

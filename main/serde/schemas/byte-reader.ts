@@ -29,7 +29,7 @@ export class ByteReader {
     this.#end = to;
   }
 
-  get left(): number {
+  get remaining(): number {
     return this.#end - this.at;
   }
 
@@ -39,13 +39,13 @@ export class ByteReader {
   }
 
   byte(what: string): number {
-    this.#need(1, what);
+    this.#requireBytes(1, what);
     return this.#bytes[this.at++] ?? 0;
   }
 
   take(length: number, what: string): Uint8Array {
     if (length < 0) this.fail(`${what} has a length of ${length}`);
-    this.#need(length, what);
+    this.#requireBytes(length, what);
     const taken = this.#bytes.subarray(this.at, this.at + length);
     this.at += length;
     return taken;
@@ -99,7 +99,7 @@ export class ByteReader {
    * TextDecoder.
    */
   string(length: number, what: string): string {
-    if (length >= 0 && length <= shortTextBytes && length <= this.left) {
+    if (length >= 0 && length <= shortTextBytes && length <= this.remaining) {
       const codes = new Array<number>(length);
       let bits = 0;
       for (let index = 0; index < length; index++) bits |= codes[index] = this.#bytes[this.at + index] ?? 0;
@@ -123,13 +123,13 @@ export class ByteReader {
   }
 
   #fixed(count: number, what: string): DataView {
-    this.#need(count, what);
+    this.#requireBytes(count, what);
     for (let index = 0; index < count; index++) scratch.setUint8(index, this.#bytes[this.at++] ?? 0);
     return scratch;
   }
 
-  #need(count: number, what: string): void {
-    if (this.left < count) this.fail(`${what} needs ${count} bytes, ${this.left} are left`);
+  #requireBytes(count: number, what: string): void {
+    if (this.remaining < count) this.fail(`${what} needs ${count} bytes, ${this.remaining} are left`);
   }
 }
 

@@ -15,17 +15,17 @@ export class ByteWriter {
   }
 
   /** Returns a copy of the bytes written so far. */
-  written(): Uint8Array<ArrayBuffer> {
+  toBytes(): Uint8Array<ArrayBuffer> {
     return this.#bytes.slice(0, this.#length);
   }
 
   /** Returns a copy of the bytes from position `start` to the end. */
-  writtenFrom(start: number): Uint8Array<ArrayBuffer> {
+  sliceFrom(start: number): Uint8Array<ArrayBuffer> {
     return this.#bytes.slice(start, this.#length);
   }
 
   /** Discards everything after `length`. */
-  cutTo(length: number): void {
+  truncate(length: number): void {
     this.#length = length;
   }
 

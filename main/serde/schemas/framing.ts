@@ -18,7 +18,7 @@ export function addConfluentFraming(
   for (const shift of [24, 16, 8, 0]) out.byte((id >>> shift) & 0xff);
   writeMessageIndexes(out, messageIndexes);
   out.bytes(payload);
-  return out.written();
+  return out.toBytes();
 }
 
 export type SchemaHeaderName = '__key_schema_id' | '__value_schema_id';
@@ -32,7 +32,7 @@ export function encodeSchemaHeader(guid: string, messageIndexes: readonly number
   out.byte(1);
   out.bytes(parseHexText(`0x${guid.replaceAll('-', '')}`) ?? new Uint8Array());
   writeMessageIndexes(out, messageIndexes);
-  return out.written();
+  return out.toBytes();
 }
 
 /**

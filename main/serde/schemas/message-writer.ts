@@ -36,7 +36,7 @@ export type MessageWriter = {
    * Returns the encoder for the Protobuf message type `message`, or for the first type if `message` is null. Other
    * formats ignore `message`. Throws InvalidSchema for an unknown type.
    */
-  writing(message: string | null): ValueWriter;
+  writerFor(message: string | null): ValueWriter;
   /**
    * Returns the full name of the Protobuf message type that Confluent's message indexes select, or null if there is
    * none.
@@ -46,7 +46,7 @@ export type MessageWriter = {
    * Decodes an Avro payload to JSON for editing, with union branch names where they are needed. Returns null for an
    * undecodable payload and for other formats. The caller then falls back to the record's displayed text.
    */
-  toEdit(payload: Uint8Array): string | null;
+  decodeForEditing(payload: Uint8Array): string | null;
 };
 
 export type ValueWriter = {
@@ -68,22 +68,26 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
       if (type.kind === 'bytes' && typeof schema.id === 'number') {
         return {
           ...withoutMessages,
-          writing: () => ({ write: (value) => stripLengthPrefix(write(value)), messageIndexes: null }),
+          writerFor: () => ({ write: (value) => stripLengthPrefix(write(value)), messageIndexes: null }),
         };
       }
-      const toEdit = withSchemaStackOverflowGuard(() => createAvroToEditableJsonConverter(type));
-      return { ...withoutMessages, writing: () => ({ write, messageIndexes: null }), toEdit };
+      const decodeForEditing = withSchemaStackOverflowGuard(() => createAvroToEditableJsonConverter(type));
+      return {
+        ...withoutMessages,
+        writerFor: () => ({ write, messageIndexes: null }),
+        decodeForEditing: decodeForEditing,
+      };
     }
     case 'PROTOBUF': {
       const types = parseProtoMessageTypes(schema);
       return {
         messages: schema.isMainFirst === false ? types.names : types.mainFileNames,
-        writing: (message) => {
+        writerFor: (message) => {
           const type = types.find(message);
           return { write: createProtoWriter(types, type), messageIndexes: types.messageIndexesOf(type.fullName) };
         },
         messageAt: (messageIndexes) => types.nameAt(messageIndexes),
-        toEdit: () => null,
+        decodeForEditing: () => null,
       };
     }
     case 'JSON': {
@@ -92,12 +96,12 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
         check(value);
         return encodeUtf8(printJson(value));
       };
-      return { ...withoutMessages, writing: () => ({ write, messageIndexes: null }) };
+      return { ...withoutMessages, writerFor: () => ({ write, messageIndexes: null }) };
     }
   }
 }
 
-const withoutMessages = { messages: [], messageAt: () => null, toEdit: () => null };
+const withoutMessages = { messages: [], messageAt: () => null, decodeForEditing: () => null };
 
 /**
  * Parses JSON text and encodes it. Throws JsonParseError for invalid JSON, and SchemaValueError if the value does not

@@ -28,7 +28,7 @@ export type Authenticator = {
    */
   readonly isAuthenticated: boolean;
   /** Processes one frame, and sets the principal on `source` when authentication succeeds. */
-  take(frame: Buffer, source: RequestSource): AuthenticatorDecision;
+  handleFrame(frame: Buffer, source: RequestSource): AuthenticatorDecision;
 };
 
 export type ListenerAuthentication = {

@@ -40,9 +40,9 @@ const delayedCloseMax = 511;
 export type AdmissionCallbacks = {
   admit(connection: Connection, address: string): void;
   /** Called for each connection that admission control rejects. */
-  refused(): void;
+  onRefused(): void;
   /** Reports the number of connections waiting for admission. */
-  waiting(count: number): void;
+  onWaitingCountChanged(count: number): void;
 };
 
 export type AdmissionOptions = {
@@ -100,21 +100,21 @@ export class ConnectionAdmission {
     // If other connections are waiting, this one joins the queue. It is counted against the creation rate later, when
     // it reaches the front.
     const waitMs = this.#waiting.length === 0 ? this.#waitMs() : null;
-    if (waitMs === 0 && this.#hasRoom()) {
+    if (waitMs === 0 && this.#hasCapacity()) {
       if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address);
       return;
     }
     const held: UnadmittedConnection = new UnadmittedConnection(connection, () => this.#onHeldClosed(held));
     const notBeforeMs = waitMs === null ? null : this.#clock.monotonicMs() + waitMs;
     this.#waiting.push({ connection: held, address, notBeforeMs });
-    this.#callbacks.waiting(this.#waiting.length);
+    this.#callbacks.onWaitingCountChanged(this.#waiting.length);
     this.#arm();
   }
 
   /** Frees the slot of an admitted connection that has closed. */
-  left(address: string): void {
+  releaseSlot(address: string): void {
     this.#count--;
-    this.#quotas.left(address);
+    this.#quotas.releaseSlot(address);
   }
 
   close(): void {
@@ -146,8 +146,8 @@ export class ConnectionAdmission {
     return Math.max(nodeThrottleMs, Math.min(this.#rate.throttleMs(listenerRateMax, nowMs), rateSampleMs));
   }
 
-  #hasRoom(): boolean {
-    return this.#count < this.#limits.listenerCountMax && (this.#isProtected || this.#quotas.hasRoom);
+  #hasCapacity(): boolean {
+    return this.#count < this.#limits.listenerCountMax && (this.#isProtected || this.#quotas.hasCapacity);
   }
 
   #arm(): void {
@@ -167,9 +167,9 @@ export class ConnectionAdmission {
       if (first.notBeforeMs > this.#clock.monotonicMs()) return this.#arm();
       // Stop admitting while the connection count is at its limit. Admission resumes when a connection closes or the
       // limit is raised.
-      if (!this.#hasRoom()) return;
+      if (!this.#hasCapacity()) return;
       this.#waiting.shift();
-      this.#callbacks.waiting(this.#waiting.length);
+      this.#callbacks.onWaitingCountChanged(this.#waiting.length);
       const { connection, address } = first;
       if (!this.#checkAddressLimits(connection, address)) continue;
       this.#admit(connection, address);
@@ -179,7 +179,7 @@ export class ConnectionAdmission {
 
   #onHeldClosed(connection: UnadmittedConnection): void {
     this.#waiting = this.#waiting.filter((each) => each.connection !== connection);
-    this.#callbacks.waiting(this.#waiting.length);
+    this.#callbacks.onWaitingCountChanged(this.#waiting.length);
     this.#delayedCloses.get(connection)?.cancel();
     this.#delayedCloses.delete(connection);
     if (this.#waiting.length > 0) this.#arm();
@@ -196,14 +196,14 @@ export class ConnectionAdmission {
       this.#closeLater(connection, throttleMs);
       return false;
     }
-    if (this.#quotas.hasRoomFor(address)) return true;
+    if (this.#quotas.hasCapacityFor(address)) return true;
     this.#refuse(connection);
     return false;
   }
 
   #admit(connection: Connection, address: string): void {
     this.#count++;
-    this.#quotas.entered(address);
+    this.#quotas.acquireSlot(address);
     this.#callbacks.admit(connection, address);
   }
 
@@ -222,11 +222,11 @@ export class ConnectionAdmission {
       held.destroy();
     });
     this.#delayedCloses.set(held, timer);
-    this.#callbacks.refused();
+    this.#callbacks.onRefused();
   }
 
   #refuse(connection: Connection): void {
-    this.#callbacks.refused();
+    this.#callbacks.onRefused();
     if (!(connection instanceof UnadmittedConnection)) {
       connection.handle({ onData: () => undefined, onClose: () => undefined, onDrain: () => undefined });
     }

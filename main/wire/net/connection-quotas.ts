@@ -58,7 +58,7 @@ export class ConnectionQuotas {
     this.#notifyCapacity();
   }
 
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.#count < this.#limits.connectionCountMax;
   }
 
@@ -102,18 +102,18 @@ export class ConnectionQuotas {
     return throttleMs;
   }
 
-  hasRoomFor(address: string): boolean {
+  hasCapacityFor(address: string): boolean {
     const { connectionsPerAddressMax, connectionsPerAddressOverrides } = this.#limits;
     const most = connectionsPerAddressOverrides.get(address) ?? connectionsPerAddressMax;
     return (this.#countOfAddress.get(address) ?? 0) < most;
   }
 
-  entered(address: string): void {
+  acquireSlot(address: string): void {
     this.#count++;
     this.#countOfAddress.set(address, (this.#countOfAddress.get(address) ?? 0) + 1);
   }
 
-  left(address: string): void {
+  releaseSlot(address: string): void {
     this.#count--;
     const count = (this.#countOfAddress.get(address) ?? 1) - 1;
     if (count > 0) this.#countOfAddress.set(address, count);

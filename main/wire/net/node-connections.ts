@@ -56,7 +56,7 @@ type NodeState = {
   open: RpcClient | null;
   failureCount: number;
   blockedUntilMs: number;
-  /** The number of `send` and `post` calls that are waiting for the connection or for a response. */
+  /** The number of `send` and `sendWithoutResponse` calls that are waiting for the connection or for a response. */
   pendingCount: number;
   closesWhenIdle: boolean;
 };
@@ -79,8 +79,8 @@ export class NodeConnections {
   }
 
   /** Sends a request that has no response. Returns false if the connection has closed in the meantime. */
-  post<Q, P>(nodeId: number, api: Api<Q, P>, body: Encodable<Q>, version?: number): Promise<boolean> {
-    return this.#withConnection(nodeId, (client) => client.post(api, body, version));
+  sendWithoutResponse<Q, P>(nodeId: number, api: Api<Q, P>, body: Encodable<Q>, version?: number): Promise<boolean> {
+    return this.#withConnection(nodeId, (client) => client.sendWithoutResponse(api, body, version));
   }
 
   async #withConnection<T>(nodeId: number, use: (client: RpcClient) => Promise<T>): Promise<T> {
@@ -89,14 +89,14 @@ export class NodeConnections {
     try {
       // Await even if the connection is already open. Otherwise this request could overtake an earlier one that is
       // still awaiting the connection.
-      let client = await this.#connected(nodeId, state);
+      let client = await this.#getOrConnect(nodeId, state);
       const renewal = this.#options.loginGate === undefined ? null : client.renewLoginIfDue();
       if (renewal !== null) {
         // A failed re-authentication closes the connection, which starts a reconnect backoff. Clear the backoff and log
         // in again, so that the caller gets the login's result instead of an "unreachable" error.
         await renewal;
         if (!client.isOpen) state.blockedUntilMs = 0;
-        client = await this.#connected(nodeId, state);
+        client = await this.#getOrConnect(nodeId, state);
       }
       return await use(client);
     } finally {
@@ -107,7 +107,7 @@ export class NodeConnections {
 
   /** Opens the connection if necessary. Fails immediately with NetworkError during the node's backoff. */
   async connect(nodeId: number): Promise<void> {
-    await this.#connected(nodeId, this.#state(nodeId));
+    await this.#getOrConnect(nodeId, this.#state(nodeId));
   }
 
   isConnected(nodeId: number): boolean {
@@ -118,8 +118,8 @@ export class NodeConnections {
    * Whether the node supports the API, according to the ApiVersions response on its latest connection. Returns true if
    * that is unknown.
    */
-  serves(nodeId: number, api: Api): boolean {
-    return this.#nodes.get(nodeId)?.open?.serves(api) ?? true;
+  supportsApi(nodeId: number, api: Api): boolean {
+    return this.#nodes.get(nodeId)?.open?.supportsApi(api) ?? true;
   }
 
   /**
@@ -172,7 +172,7 @@ export class NodeConnections {
     return state;
   }
 
-  #connected(nodeId: number, state: NodeState): Promise<RpcClient> {
+  #getOrConnect(nodeId: number, state: NodeState): Promise<RpcClient> {
     const isUsable = state.open === null || state.open.isOpen;
     if (state.client !== null && isUsable) return state.client;
     const { clock } = this.#options;

@@ -16,13 +16,13 @@ export class RequestMemoryLimiter {
     return this.#bytesMax > 0 && this.#usedBytes >= this.#bytesMax;
   }
 
-  setBound(bytesMax: number): void {
+  setLimit(bytesMax: number): void {
     this.#bytesMax = bytesMax;
     this.#wake();
   }
 
   /** Updates the total after one connection's request memory changed from `before` to `after` bytes. */
-  change(before: number, after: number): void {
+  updateUsage(before: number, after: number): void {
     this.#usedBytes += after - before;
     if (after < before) this.#wake();
   }
@@ -32,7 +32,7 @@ export class RequestMemoryLimiter {
     this.#waiting.add(resume);
   }
 
-  forget(resume: () => void): void {
+  removeWaiter(resume: () => void): void {
     this.#waiting.delete(resume);
   }
 

@@ -10,14 +10,14 @@ import type { DecodedRequest, RequestSource } from './router.ts';
  */
 export type RequestProgressCallbacks = {
   /** Called when the handler returns a promise, which means that the response is delayed. */
-  waits(): void;
+  onResponseDelayed(): void;
   /** Called when the handler has produced its response. Null means that no response is sent. */
-  decided(response: unknown): void;
+  onResponseReady(response: unknown): void;
   /**
    * Called when the response is queued for writing, after the responses to earlier requests. `encoded` is null if the
    * request has no response.
    */
-  sent(encoded: EncodedChunks | null): void;
+  onResponseQueued(encoded: EncodedChunks | null): void;
 };
 
 export type RequestTap = {
@@ -27,6 +27,6 @@ export type RequestTap = {
    */
   begin(request: DecodedRequest): RequestProgressCallbacks | null;
   /** Called for a frame that cannot be served. Its connection is then closed. */
-  refused(frame: Buffer, source: RequestSource): void;
-  closed(connectionId: string): void;
+  onRequestRefused(frame: Buffer, source: RequestSource): void;
+  onConnectionClosed(connectionId: string): void;
 };

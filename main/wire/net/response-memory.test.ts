@@ -17,13 +17,13 @@ test('when unread responses exceed 128 MiB, closes the connection that has been 
     EvictableConnection,
     EvictableConnection,
   ];
-  memory.hold(a, 60 * mebibyte);
-  memory.hold(b, 60 * mebibyte);
+  memory.setUnreadBytes(a, 60 * mebibyte);
+  memory.setUnreadBytes(b, 60 * mebibyte);
   expect(lost).toEqual([]);
   // Client `a` reads its response and gets a new one, so client `b` has now been stalled the longest.
-  memory.hold(a, 0);
-  memory.hold(a, 60 * mebibyte);
-  memory.hold(c, 60 * mebibyte);
+  memory.setUnreadBytes(a, 0);
+  memory.setUnreadBytes(a, 60 * mebibyte);
+  memory.setUnreadBytes(c, 60 * mebibyte);
   expect(lost).toEqual(['b']);
 });
 
@@ -32,9 +32,9 @@ test('a single oversized response does not close its connection, but shrinks oth
   const lost: string[] = [];
   const only = holderIn(lost, 'only');
   expect(memory.recordBudgetBytes).toBe(32 * mebibyte);
-  memory.hold(only, 200 * mebibyte);
+  memory.setUnreadBytes(only, 200 * mebibyte);
   expect(lost).toEqual([]);
   expect(memory.recordBudgetBytes).toBe(64 * 1024);
-  memory.hold(only, 0);
+  memory.setUnreadBytes(only, 0);
   expect(memory.recordBudgetBytes).toBe(32 * mebibyte);
 });

@@ -31,7 +31,7 @@ export class ResponseMemoryLimiter {
   }
 
   /** Sets the number of unread bytes for a connection. Zero means that the client has read everything. */
-  hold(holder: EvictableConnection, bytes: number): void {
+  setUnreadBytes(holder: EvictableConnection, bytes: number): void {
     this.#heldBytes += bytes - (this.#holders.get(holder) ?? 0);
     if (bytes === 0) this.#holders.delete(holder);
     else this.#holders.set(holder, bytes);
@@ -40,7 +40,7 @@ export class ResponseMemoryLimiter {
       // Close the longest-stalled connections to free memory. Stop at `holder` itself, because its client has not had
       // time to read the new response.
       if (first === undefined || first === holder) return;
-      this.hold(first, 0);
+      this.setUnreadBytes(first, 0);
       first.evict();
     }
   }

@@ -85,7 +85,7 @@ export class Router {
    * Finds the route for a frame and decodes the request. For an ApiVersions request of an unsupported version, returns
    * the encoded error response instead. Throws RequestRefused for any other request that cannot be served.
    */
-  open(frame: Buffer, source: RequestSource, receivedMs: number): DecodedRequest | EncodedChunks {
+  decodeRequest(frame: Buffer, source: RequestSource, receivedMs: number): DecodedRequest | EncodedChunks {
     if (frame.length < headerBytesMin) {
       throw new RequestRefused('undecodable', `request of ${frame.length} bytes is too short for a header`);
     }
@@ -123,8 +123,8 @@ export class Router {
    * Serves a request that was forwarded in an Envelope. Returns the response with its header but without the length
    * prefix, or null if the handler sends no response.
    */
-  async answer(frame: Buffer, source: RequestSource, receivedMs: number): Promise<Buffer | null> {
-    const opened = this.open(frame, source, receivedMs);
+  async handleForwarded(frame: Buffer, source: RequestSource, receivedMs: number): Promise<Buffer | null> {
+    const opened = this.decodeRequest(frame, source, receivedMs);
     let encoded: EncodedChunks;
     if (isDecodedRequest(opened)) {
       const response = await opened.route.handler(opened.context, opened.body);

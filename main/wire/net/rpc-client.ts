@@ -107,7 +107,7 @@ export class RpcClient {
     this.#splitter = new FrameSplitter({ frameBytesMax, eagerFrameBytesMax: eagerResponseBytesMax });
     connection.handle({
       onData: (chunk) => this.#onData(chunk),
-      nextReadBuffer: () => this.#splitter.room,
+      nextReadBuffer: () => this.#splitter.directReadBuffer,
       onDrain: () => undefined,
       onClose: (reason) => this.#close(reason ?? new NetworkError('closed', `${this.#address} closed the connection`)),
     });
@@ -160,7 +160,7 @@ export class RpcClient {
   }
 
   /** Whether the node listed the API in its ApiVersions response. Returns true if versions were not negotiated. */
-  serves(api: Api): boolean {
+  supportsApi(api: Api): boolean {
     return this.#supportedVersions?.has(api.key) ?? true;
   }
 
@@ -208,7 +208,11 @@ export class RpcClient {
   }
 
   /** Sends a request that has no response (Produce with acks=0). Returns false if the connection is closed. */
-  async post<Q, P>(api: Api<Q, P>, body: Encodable<Q>, version = this.versionOf(api as Api)): Promise<boolean> {
+  async sendWithoutResponse<Q, P>(
+    api: Api<Q, P>,
+    body: Encodable<Q>,
+    version = this.versionOf(api as Api),
+  ): Promise<boolean> {
     const renewal = this.renewLoginIfDue();
     if (renewal !== null) await renewal;
     if (!this.#isOpen) return false;

@@ -128,7 +128,7 @@ export class ServerConnection implements RequestSource {
   /** The timer that delays the rejection of a client that failed to authenticate. */
   #refusal: Timer | null = null;
   readonly #resume = (): void => {
-    if (this.#isOpen) this.#proceed();
+    if (this.#isOpen) this.#processQueues();
   };
 
   constructor(connection: Connection, connectionId: string, environment: ServerConnectionDependencies) {
@@ -146,10 +146,10 @@ export class ServerConnection implements RequestSource {
     this.lastActiveMs = environment.clock.monotonicMs();
     connection.handle({
       onData: (chunk) => this.#onData(chunk),
-      nextReadBuffer: () => this.#splitter.room,
+      nextReadBuffer: () => this.#splitter.directReadBuffer,
       onDrain: () => this.#onDrain(),
       onClose: (reason) => {
-        if (reason instanceof NetworkError && reason.code === 'handshake') this.#authenticationFailed(reason.message);
+        if (reason instanceof NetworkError && reason.code === 'handshake') this.#onAuthenticationFailed(reason.message);
         this.#onPeerClosed();
       },
     });
@@ -172,7 +172,7 @@ export class ServerConnection implements RequestSource {
     const nowMs = clock.monotonicMs();
     this.lastActiveMs = nowMs;
     counters.bytesIn += chunk.length;
-    if (!this.#isIdentified && !this.#identify()) return;
+    if (!this.#isIdentified && !this.#resolvePrincipal()) return;
     try {
       this.#splitter.push(chunk, (frame) => {
         this.#waiting.push({ frame, receivedMs: nowMs });
@@ -186,25 +186,25 @@ export class ServerConnection implements RequestSource {
       this.#flush();
       return this.#close('bad-frame', error);
     }
-    this.#proceed();
+    this.#processQueues();
   }
 
   /**
    * Derives the principal from the client's certificate. If that fails, closes the connection, as Kafka does, and
    * returns false.
    */
-  #identify(): boolean {
+  #resolvePrincipal(): boolean {
     try {
       this.principal = this.#environment.tls?.principalOf(this.#connection.tlsPeer ?? null) ?? anonymousPrincipal;
       this.#isIdentified = true;
     } catch (error) {
-      this.#authenticationFailed(errorMessage(error));
+      this.#onAuthenticationFailed(errorMessage(error));
       this.destroy();
     }
     return this.#isIdentified;
   }
 
-  #authenticationFailed(message: string): void {
+  #onAuthenticationFailed(message: string): void {
     const { counters, onProblem } = this.#environment;
     counters.authenticationsFailed++;
     const { connectionId, clientAddress } = this;
@@ -212,7 +212,7 @@ export class ServerConnection implements RequestSource {
   }
 
   /** Starts queued requests, sends ready responses, and pauses or resumes reading. */
-  #proceed(): void {
+  #processQueues(): void {
     this.#startRequests();
     this.#flush();
     if (this.#isPeerClosed && this.#waiting.length === 0) this.#onClose();
@@ -245,7 +245,7 @@ export class ServerConnection implements RequestSource {
     this.#unmute = clock.at(untilMs, () => {
       this.#unmute = null;
       this.lastActiveMs = clock.monotonicMs();
-      if (this.#isOpen) this.#proceed();
+      if (this.#isOpen) this.#processQueues();
     });
     return true;
   }
@@ -259,7 +259,7 @@ export class ServerConnection implements RequestSource {
     const { router, counters, tap } = this.#environment;
     try {
       if (this.#authenticator !== null && !this.#authenticate(this.#authenticator, frame)) return;
-      const opened = router.open(frame, this, receivedMs);
+      const opened = router.decodeRequest(frame, this, receivedMs);
       if (!isDecodedRequest(opened)) {
         this.#outgoing.push(...opened.chunks);
         return;
@@ -268,12 +268,12 @@ export class ServerConnection implements RequestSource {
       this.clientId = opened.context.clientId;
       const trace = tap === null ? null : tap.begin(opened);
       const response = opened.route.handler(opened.context, opened.body);
-      if (response instanceof Promise) return this.#await(opened, trace, response);
-      trace?.decided(response);
+      if (response instanceof Promise) return this.#trackPendingResponse(opened, trace, response);
+      trace?.onResponseReady(response);
       const encoded = response === null ? null : router.encode(opened, response);
       this.#respond({ opened, trace, encoded, isDone: true });
     } catch (error) {
-      if (error instanceof RequestRefused) tap?.refused(frame, this);
+      if (error instanceof RequestRefused) tap?.onRequestRefused(frame, this);
       this.#fail(error);
     }
   }
@@ -283,7 +283,7 @@ export class ServerConnection implements RequestSource {
    * authenticator has handled it.
    */
   #authenticate(authenticator: Authenticator, frame: Buffer): boolean {
-    const step = authenticator.take(frame, this);
+    const step = authenticator.handleFrame(frame, this);
     if (authenticator.isAuthenticated) this.#splitter.frameBytesMax = this.#environment.limits.requestBytesMax;
     if (step.kind === 'answer') this.#outgoing.push(...step.answer.chunks);
     else if (step.kind === 'refuse') this.#refuse(step);
@@ -299,7 +299,7 @@ export class ServerConnection implements RequestSource {
     this.#flush();
     this.#connection.pause();
     this.#stop();
-    this.#authenticationFailed(message);
+    this.#onAuthenticationFailed(message);
     const finish = (): void => {
       if (answer !== null) this.#connection.write(answer.chunks);
       this.#connection.end();
@@ -309,14 +309,18 @@ export class ServerConnection implements RequestSource {
     else finish();
   }
 
-  #await(opened: DecodedRequest, trace: RequestProgressCallbacks | null, response: Promise<unknown>): void {
+  #trackPendingResponse(
+    opened: DecodedRequest,
+    trace: RequestProgressCallbacks | null,
+    response: Promise<unknown>,
+  ): void {
     const entry: InFlight = { opened, trace, encoded: null, isDone: false };
-    trace?.waits();
+    trace?.onResponseDelayed();
     this.#inFlight.push(entry);
     response.then(
       (value) => {
         if (!this.#isOpen) return;
-        trace?.decided(value);
+        trace?.onResponseReady(value);
         try {
           entry.encoded = value === null ? null : this.#environment.router.encode(opened, value);
         } catch (error) {
@@ -324,7 +328,7 @@ export class ServerConnection implements RequestSource {
         }
         entry.isDone = true;
         this.#sendCompleted();
-        this.#proceed();
+        this.#processQueues();
       },
       (error: unknown) => this.#fail(error),
     );
@@ -350,7 +354,7 @@ export class ServerConnection implements RequestSource {
     const { clock, counters } = this.#environment;
     const latencyMs = clock.monotonicMs() - opened.context.receivedMs;
     counters.countResponse(opened.context.apiKey, encoded?.size ?? 0, latencyMs);
-    trace?.sent(encoded);
+    trace?.onResponseQueued(encoded);
     if (encoded === null) return;
     for (const chunk of encoded.chunks) this.#outgoing.push(chunk);
     this.#outgoingBytes += encoded.size;
@@ -364,7 +368,7 @@ export class ServerConnection implements RequestSource {
     if (this.#isPeerClosed) return;
     for (const chunk of chunks) this.#environment.counters.bytesOut += chunk.length;
     this.#isDrained = this.#connection.write(chunks);
-    if (!this.#isDrained) this.#environment.answers.hold(this, this.#connection.bufferedBytes);
+    if (!this.#isDrained) this.#environment.answers.setUnreadBytes(this, this.#connection.bufferedBytes);
     this.lastActiveMs = this.#environment.clock.monotonicMs();
   }
 
@@ -378,9 +382,9 @@ export class ServerConnection implements RequestSource {
 
   #onDrain(): void {
     this.#isDrained = true;
-    this.#environment.answers.hold(this, 0);
+    this.#environment.answers.setUnreadBytes(this, 0);
     this.lastActiveMs = this.#environment.clock.monotonicMs();
-    this.#proceed();
+    this.#processQueues();
   }
 
   #updateFlowControl(): void {
@@ -408,7 +412,7 @@ export class ServerConnection implements RequestSource {
     for (const { opened } of this.#inFlight) if (opened.route.isPipelined) held += opened.context.requestFrame.length;
     const before = this.#heldBytes;
     this.#heldBytes = held;
-    if (held !== before) this.#environment.memory.change(before, held);
+    if (held !== before) this.#environment.memory.updateUsage(before, held);
   }
 
   /**
@@ -456,7 +460,7 @@ export class ServerConnection implements RequestSource {
    */
   #onPeerClosed(): void {
     this.#isPeerClosed = true;
-    if (this.#isOpen) this.#proceed();
+    if (this.#isOpen) this.#processQueues();
     else this.#onClose();
   }
 
@@ -464,7 +468,7 @@ export class ServerConnection implements RequestSource {
     if (this.#isFullyClosed) return;
     this.#isFullyClosed = true;
     this.#refusal?.cancel();
-    this.#environment.answers.hold(this, 0);
+    this.#environment.answers.setUnreadBytes(this, 0);
     this.#stop();
     this.#environment.onClosed(this);
   }
@@ -477,9 +481,9 @@ export class ServerConnection implements RequestSource {
     this.#outgoing = [];
     this.#unmute?.cancel();
     const { memory } = this.#environment;
-    memory.forget(this.#resume);
+    memory.removeWaiter(this.#resume);
     const held = this.#heldBytes;
     this.#heldBytes = 0;
-    memory.change(held, 0);
+    memory.updateUsage(held, 0);
   }
 }

@@ -126,7 +126,7 @@ export class RpcServer {
     this.#options = options;
     this.#tls = options.tls?.context;
     this.#limits = { ...defaultServerLimits, ...options.limits };
-    this.#memory.setBound(this.#limits.queuedRequestBytesMax);
+    this.#memory.setLimit(this.#limits.queuedRequestBytesMax);
     this.router = new Router(options.routes, options.listener, options.name ?? defaultNames[options.listener]);
     this.#quotas = options.quotas ?? new ConnectionQuotas(options.clock, this.#limits);
     this.#admission = new ConnectionAdmission({
@@ -136,8 +136,8 @@ export class RpcServer {
       isProtected: options.isProtected ?? false,
       outcome: {
         admit: (connection, address) => this.#serve(connection, address),
-        refused: () => void this.counters.connectionsRefused++,
-        waiting: (count) => void (this.counters.connectionsWaiting = count),
+        onRefused: () => void this.counters.connectionsRefused++,
+        onWaitingCountChanged: (count) => void (this.counters.connectionsWaiting = count),
       },
     });
     this.#environment = {
@@ -152,7 +152,7 @@ export class RpcServer {
       tap: null,
       mutedUntilMs: options.mutedUntilMs ?? (() => 0),
       onProblem: (problem) => options.onProblem(problem),
-      onClosed: (connection) => this.#forget(connection),
+      onClosed: (connection) => this.#removeConnection(connection),
     };
   }
 
@@ -171,7 +171,7 @@ export class RpcServer {
    */
   updateLimits(limits: Partial<ServerLimits>): void {
     Object.assign(this.#limits, limits);
-    this.#memory.setBound(this.#limits.queuedRequestBytesMax);
+    this.#memory.setLimit(this.#limits.queuedRequestBytesMax);
     this.#quotas.changeLimits(this.#limits);
     this.#closeExcess();
   }
@@ -232,13 +232,13 @@ export class RpcServer {
     this.counters.connectionsOpen = this.#connections.size;
   }
 
-  #forget(connection: ServerConnection): void {
+  #removeConnection(connection: ServerConnection): void {
     this.#options.onConnectionClosed?.(connection.connectionId);
-    this.#environment.tap?.closed(connection.connectionId);
+    this.#environment.tap?.onConnectionClosed(connection.connectionId);
     const address = this.#connections.get(connection);
     this.#connections.delete(connection);
     this.counters.connectionsOpen = this.#connections.size;
-    if (address !== undefined) this.#admission.left(address);
+    if (address !== undefined) this.#admission.releaseSlot(address);
   }
 
   #scheduleIdleCheck(): void {

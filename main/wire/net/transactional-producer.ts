@@ -20,8 +20,13 @@ export type CoordinatorKey = { readonly keyType: 0 | 1; readonly key: string };
  * either by resolving to null or by throwing.
  */
 export type TransactionTransport = {
-  toCoordinator<Q, P>(to: CoordinatorKey, api: Api<Q, P>, request: Encodable<Q>, version: number): Promise<P | null>;
-  toLeader(
+  sendToCoordinator<Q, P>(
+    to: CoordinatorKey,
+    api: Api<Q, P>,
+    request: Encodable<Q>,
+    version: number,
+  ): Promise<P | null>;
+  sendToLeader(
     topic: string,
     partition: number,
     request: Encodable<ProduceRequest>,
@@ -108,7 +113,7 @@ export class TransactionalProducer {
       const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
       const request = { transactionalId, acks: -1, timeoutMs, topicData };
       const code = getProduceErrorCode(
-        await this.#transport.toLeader(topic, partition, request, version === 2 ? 12 : 9),
+        await this.#transport.sendToLeader(topic, partition, request, version === 2 ? 12 : 9),
       );
       return code === ErrorCode.DUPLICATE_SEQUENCE_NUMBER ? ErrorCode.NONE : code;
     });
@@ -127,7 +132,12 @@ export class TransactionalProducer {
     const request = { ...identity, topics: [{ name: topic, partitions }] };
     const group = { keyType: 0, key: groupId } as const;
     await this.#transport.retry('TxnOffsetCommit', async () => {
-      const response = await this.#transport.toCoordinator(group, txnOffsetCommitApi, request, version === 2 ? 5 : 3);
+      const response = await this.#transport.sendToCoordinator(
+        group,
+        txnOffsetCommitApi,
+        request,
+        version === 2 ? 5 : 3,
+      );
       return firstError(response?.topics[0]?.partitions.map((each) => each.errorCode));
     });
   }
@@ -148,7 +158,7 @@ export class TransactionalProducer {
   }
 
   #send<Q, P>(api: Api<Q, P>, request: Encodable<Q>, version: number): Promise<P | null> {
-    return this.#transport.toCoordinator({ keyType: 1, key: this.#options.transactionalId }, api, request, version);
+    return this.#transport.sendToCoordinator({ keyType: 1, key: this.#options.transactionalId }, api, request, version);
   }
 }
 

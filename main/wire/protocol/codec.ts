@@ -134,14 +134,14 @@ function rejectUnsupportedFields(values: StructValues, missing: readonly Optiona
     const field = missing[index] as OptionalField;
     if (!isPresent(field, values)) continue;
     const reason = `version ${version} does not have this field, and its value is not the default`;
-    throw new UnsupportedVersionError(reason).within(field.name);
+    throw new UnsupportedVersionError(reason).prependPath(field.name);
   }
 }
 
 function refuseUnknownTags(values: StructValues, version: number): void {
   const unknown = values['unknownTaggedFields'] as readonly UnknownTaggedField[] | undefined;
   if (unknown !== undefined && unknown.length > 0) {
-    throw new UnsupportedVersionError(`version ${version} has no tagged fields`).within('unknownTaggedFields');
+    throw new UnsupportedVersionError(`version ${version} has no tagged fields`).prependPath('unknownTaggedFields');
   }
 }
 

@@ -36,10 +36,10 @@ test('accepts data read directly into the buffer of a large frame', () => {
   const bytes = frame(body);
   const frames: Buffer[] = [];
   const splitter = new FrameSplitter({ frameBytesMax: body.length });
-  expect(splitter.room).toBe(null);
+  expect(splitter.directReadBuffer).toBe(null);
   let roomBytes = 0;
   for (let at = 0; at < bytes.length;) {
-    const room = splitter.room;
+    const room = splitter.directReadBuffer;
     const target = room?.subarray(0, 400_000) ?? Buffer.alloc(50_000);
     const count = bytes.copy(target, 0, at);
     if (room !== null) roomBytes += count;
@@ -49,7 +49,7 @@ test('accepts data read directly into the buffer of a large frame', () => {
   expect(frames.length).toBe(1);
   expect(frames[0]?.equals(body)).toBe(true);
   expect(roomBytes).toBeGreaterThan(2_500_000);
-  expect(splitter.room).toBe(null);
+  expect(splitter.directReadBuffer).toBe(null);
 });
 
 test('grows the buffer for a frame larger than the initial allocation', () => {
@@ -87,5 +87,5 @@ test('allocates the whole frame at once if it is within eagerFrameBytesMax', () 
   const prefix = Buffer.alloc(4);
   prefix.writeInt32BE(frameBytes);
   splitter.push(Buffer.concat([prefix, Buffer.alloc(10)]), () => expect.unreachable());
-  expect(splitter.room?.length).toBe(frameBytes - 10);
+  expect(splitter.directReadBuffer?.length).toBe(frameBytes - 10);
 });

@@ -49,7 +49,7 @@ export class FrameSplitter {
    * The unfilled part of the current frame's buffer. Reading directly into it avoids a copy. Null if there is no frame
    * in progress or too little space is left.
    */
-  get room(): Buffer | null {
+  get directReadBuffer(): Buffer | null {
     const frame = this.#frame;
     return frame === null || frame.length - this.#frameFilled < directReadBytesMin
       ? null
@@ -69,7 +69,7 @@ export class FrameSplitter {
         continue;
       }
       if (this.#prefixFilled === 0 && chunk.length - position >= prefixBytes) {
-        this.#frameBytes = this.#checked(int32At(chunk, position));
+        this.#frameBytes = this.#validateSize(int32At(chunk, position));
         position += prefixBytes;
       } else {
         const copied = chunk.copy(this.#prefix, this.#prefixFilled, position);
@@ -77,7 +77,7 @@ export class FrameSplitter {
         this.#prefixFilled += copied;
         if (this.#prefixFilled < prefixBytes) return;
         this.#prefixFilled = 0;
-        this.#frameBytes = this.#checked(int32At(this.#prefix, 0));
+        this.#frameBytes = this.#validateSize(int32At(this.#prefix, 0));
       }
       const end = position + this.#frameBytes;
       if (end <= chunk.length) {
@@ -90,7 +90,7 @@ export class FrameSplitter {
     }
   }
 
-  #checked(size: number): number {
+  #validateSize(size: number): number {
     if (size < 0 || size > this.frameBytesMax) throw new FrameSizeError(size, this.frameBytesMax);
     return size;
   }

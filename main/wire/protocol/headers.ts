@@ -38,7 +38,7 @@ export function readRequestHeader(reader: WireReader): RequestHeader {
   const apiKey = reader.int16();
   const apiVersion = reader.int16();
   const api = findApi(apiKey);
-  if (api === null) throw new ProtocolError(`there is no API with key ${apiKey}`).within('requestApiKey');
+  if (api === null) throw new ProtocolError(`there is no API with key ${apiKey}`).prependPath('requestApiKey');
   reader.position = start;
   const header = requestHeaderMessage.decode(reader, requestHeaderVersion(api, apiVersion));
   return { api, apiVersion, correlationId: header.correlationId, clientId: header.clientId ?? '' };

@@ -18,7 +18,7 @@ export class ProtocolError extends Error {
   }
 
   /** Prepends one path segment as the error propagates up through the codec. */
-  within(step: string): this {
+  prependPath(step: string): this {
     this.field = this.field === '' ? step : this.field.startsWith('[') ? step + this.field : `${step}.${this.field}`;
     this.message = `${this.field}: ${this.detail}`;
     return this;
@@ -46,9 +46,9 @@ export class UnsupportedVersionError extends ProtocolError {
 
 /** Adds a path segment to an error from a codec. RangeError and TypeError from Buffer writes become ProtocolError. */
 export function addFieldPathToError(error: unknown, step: string): unknown {
-  if (error instanceof ProtocolError) return error.within(step);
+  if (error instanceof ProtocolError) return error.prependPath(step);
   if (error instanceof RangeError || error instanceof TypeError) {
-    return new ProtocolError(error.message, { cause: error }).within(step);
+    return new ProtocolError(error.message, { cause: error }).prependPath(step);
   }
   return error;
 }

@@ -23,7 +23,7 @@ export type TopicRegex = {
   /** Whether the expression matches the whole text. */
   matches(text: string): boolean;
   /** Whether the expression matches any part of the text. */
-  isIn(text: string): boolean;
+  matchesSubstring(text: string): boolean;
 };
 
 /** Compiles an RE2 expression. Throws InvalidRegex if the expression is too large or has a syntax error. */
@@ -32,7 +32,7 @@ export function compileTopicRegex(source: string): TopicRegex {
   if (stepsOf(source) > stepsMax) throw new InvalidRegex('expression is too large');
   try {
     const expression = RE2JS.compile(source);
-    return { matches: (text) => expression.matches(text), isIn: (text) => expression.test(text) };
+    return { matches: (text) => expression.matches(text), matchesSubstring: (text) => expression.test(text) };
   } catch (error) {
     if (!(error instanceof RE2JSSyntaxException)) throw error;
     throw new InvalidRegex(error.getDescription());

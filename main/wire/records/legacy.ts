@@ -53,7 +53,7 @@ export class LegacyMessage {
   }
 
   /** Returns the same message with a different offset and timestamp, such as the log append time. */
-  as(offset: number, timestamp: number): LegacyMessage {
+  withOffsetAndTimestamp(offset: number, timestamp: number): LegacyMessage {
     return new LegacyMessage(this.#buffer, this.#position, offset, timestamp);
   }
 
@@ -134,7 +134,7 @@ function readInnerMessages(inner: Buffer, wrapperMagic: number, logAppendTime: n
     }
     ensureValidMessage(inner, position, size, magic);
     const message = readMessage(inner, position);
-    messages.push(logAppendTime === null ? message : message.as(message.offset, logAppendTime));
+    messages.push(logAppendTime === null ? message : message.withOffsetAndTimestamp(message.offset, logAppendTime));
     position += logOverheadBytes + size;
   }
   if (messages.length === 0)
@@ -157,7 +157,7 @@ function withAbsoluteOffsets(messages: LegacyMessage[], wrapperOffset: number): 
     );
   }
   const base = wrapperOffset - lastInner;
-  return messages.map((message) => message.as(message.offset + base, message.timestamp));
+  return messages.map((message) => message.withOffsetAndTimestamp(message.offset + base, message.timestamp));
 }
 
 function ensureValidMessage(buffer: Buffer, position: number, size: number, magic: number): void {

@@ -15,7 +15,7 @@ export class KeySkewRunTracker {
 
   /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
-    const end = this.#bridge.subscribe('labs.keys', (view) => this.#take(view));
+    const end = this.#bridge.subscribe('labs.keys', (view) => this.#applyView(view));
     void this.#bridge.request('labs.keys', {}).then(
       (view) => {
         if (view !== null) this.run = view;
@@ -25,7 +25,7 @@ export class KeySkewRunTracker {
     return end;
   }
 
-  #take(view: KeySkewLabRunView): void {
+  #applyView(view: KeySkewLabRunView): void {
     // If the elapsed time went backwards, a new run has started, so discard the old samples.
     const known = this.run !== null && this.run.elapsedMs <= view.elapsedMs ? this.run.samples : [];
     const newest = known.at(-1)?.atMs ?? -1;

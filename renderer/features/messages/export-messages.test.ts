@@ -48,7 +48,7 @@ const withKey = (own: MessageView, key: Partial<DecodedKeyOrValue>): MessageView
   return { ...own, decoded: { ...own.decoded, key: { ...plain, ...key } } };
 };
 const file = async (format: ExportFormat, messages: readonly MessageView[], isDecoded = false): Promise<string> => {
-  const { before, after, part } = createExportEncoder(format, isDecoded);
+  const { before, after, encodeChunk: part } = createExportEncoder(format, isDecoded);
   return new Blob([before, ...part(messages), after]).text();
 };
 

@@ -25,7 +25,7 @@ export type ExportEncoder = {
   readonly between: string;
   readonly after: string;
   /** Encodes one chunk of the file. The messages must be loaded in full, not truncated as in the message list. */
-  part(messages: readonly MessageView[]): readonly (string | Uint8Array<ArrayBuffer>)[];
+  encodeChunk(messages: readonly MessageView[]): readonly (string | Uint8Array<ArrayBuffer>)[];
 };
 
 /**
@@ -45,13 +45,14 @@ export function createExportEncoder(format: ExportFormat, isDecoded: boolean): E
     case 'raw':
       return {
         ...bare,
-        part: (messages) => messages.flatMap((message) => [new Uint8Array(toRawRecord(message).value ?? []), '\n']),
+        encodeChunk: (messages) =>
+          messages.flatMap((message) => [new Uint8Array(toRawRecord(message).value ?? []), '\n']),
       };
     case 'csv':
       return {
         ...bare,
         before: csvHeader(isDecoded),
-        part: (messages) =>
+        encodeChunk: (messages) =>
           messages.map((message) =>
             formatRecordAsCsv(toRawRecord(message), isDecoded ? decodedKeyAndValueText(message) : undefined),
           ),
@@ -61,10 +62,10 @@ export function createExportEncoder(format: ExportFormat, isDecoded: boolean): E
         before: '[\n',
         between: ',\n',
         after: '\n]\n',
-        part: (messages) => [messages.map(json).join(',\n')],
+        encodeChunk: (messages) => [messages.map(json).join(',\n')],
       };
     case 'ndjson':
-      return { ...bare, part: (messages) => messages.map((message) => `${json(message)}\n`) };
+      return { ...bare, encodeChunk: (messages) => messages.map((message) => `${json(message)}\n`) };
   }
 }
 

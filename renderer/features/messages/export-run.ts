@@ -109,7 +109,7 @@ async function exportAll(
   for await (const { messages, scanned, failed, failedReason, undecoded, gaps, throttledMs } of batches) {
     if (messages.length > 0) {
       if (progress.messages > 0 && form.between !== '') parts.push(form.between);
-      parts.push(...form.part(messages));
+      parts.push(...form.encodeChunk(messages));
     }
     const bytes = messages.reduce((sum, { keyBytes, valueBytes }) => sum + keyBytes + valueBytes, 0);
     partBytes += bytes;

@@ -173,7 +173,7 @@ export class MessageFeed {
     else {
       await this.more();
       for (const position of wanted) {
-        if (position !== null && number === this.#generation) await this.#moreUntil(position);
+        if (position !== null && number === this.#generation) await this.#loadMoreUntil(position);
       }
     }
   }
@@ -280,7 +280,7 @@ export class MessageFeed {
    * Reads further pages, up to about `retainedMessagesMax` messages, to reach the given offset. This restores the
    * selection and scroll position when the user returns to the list.
    */
-  async #moreUntil({ partition, offset }: PartitionOffset): Promise<void> {
+  async #loadMoreUntil({ partition, offset }: PartitionOffset): Promise<void> {
     const number = this.#generation;
     const isBefore = (): boolean => this.positions.some((one) => one.partition === partition && one.offset <= offset);
     let count = -1;

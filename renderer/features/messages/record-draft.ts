@@ -130,9 +130,9 @@ export function encodeKeyOrValue(part: KeyOrValueDraft): EncodedKeyOrValue {
   if (given?.text === null) return given;
   const isShownAsGiven = given?.encoder === encoder && given.schema === schema && given.message === message;
   if (given !== null && isShownAsGiven && normalizeLineEndings(text) === normalizeLineEndings(given.text)) {
-    return schema === null || naming === given.naming ? given : schema.named(given.payload, message, naming);
+    return schema === null || naming === given.naming ? given : schema.withSchemaId(given.payload, message, naming);
   }
-  if (schema !== null) return schema.named(schema.payloadOf(text, message), message, naming);
+  if (schema !== null) return schema.withSchemaId(schema.payloadOf(text, message), message, naming);
   if (given === null) return { bytes: encodeAs(text, encoder), header: null };
   // The editor normalizes line endings to \n, so restore CRLF if the original used it throughout.
   const usedCrlf = /\r\n/.test(given.text) && !/[^\r]\n/.test(given.text);

@@ -28,7 +28,7 @@ export class LiveDiagramBuilder {
 
   at(cluster: ClusterModel, { topic, first, ageMs, drill }: LiveDiagramOptions): ClusterDiagramState {
     const sampledMs = cluster.facts.monotonicMs;
-    this.#keep(cluster);
+    this.#addSample(cluster);
     const earlier = (age: number): ClusterModel | null => {
       const sample = this.#samples.findLast(({ facts }) => facts.monotonicMs <= sampledMs - age) ?? this.#samples[0];
       return sample !== undefined && sample.facts.monotonicMs < sampledMs ? sample : null;
@@ -56,7 +56,7 @@ export class LiveDiagramBuilder {
     });
   }
 
-  #keep(cluster: ClusterModel): void {
+  #addSample(cluster: ClusterModel): void {
     const { monotonicMs, clusterId } = cluster.facts;
     const last = this.#samples.at(-1)?.facts;
     if (last?.clusterId !== clusterId) this.#samples = [];

@@ -179,7 +179,7 @@
         meaning={protocolDescriptions[draft.protocol]}
       />
     </div>
-    {#if draft.asksForPlainText}
+    {#if draft.isDisablingTls}
       <div class="wide">
         <Switch
           label="Connect without encryption: others on the network can read what is sent"

@@ -110,7 +110,7 @@ export class ConnectionDraft {
   readonly kept = $derived.by(() =>
     this.before !== null && canReuseSavedSecrets(this.before, this.settings) ? this.saved : [],
   );
-  readonly asksForPlainText = $derived.by(() => this.before !== null && disablesTls(this.before, this.settings));
+  readonly isDisablingTls = $derived.by(() => this.before !== null && disablesTls(this.before, this.settings));
   /**
    * The secrets to update. An empty field keeps its saved value. Removing the client certificate also removes its
    * private key.
@@ -144,7 +144,7 @@ export class ConnectionDraft {
       this.#hasLogin &&
       (!usesTls(this.protocol) || this.#hasKey) &&
       this.registry.isWhole &&
-      (!this.asksForPlainText || this.withoutTls),
+      (!this.isDisablingTls || this.withoutTls),
   );
 
   /** Pass a null `workspace` to create a new connection. */
@@ -219,7 +219,7 @@ export class ConnectionDraft {
       const config = readClientConfig(source.text, profile);
       if (config === null) return false;
       this.#configSource = source;
-      await this.#take(config, source.files);
+      await this.#applyConfig(config, source.files);
     } catch (error) {
       if (!(error instanceof ClientConfigError)) throw error;
       this.#configSource = source;
@@ -242,10 +242,10 @@ export class ConnectionDraft {
     this.storePasswords = new Map();
     if (registry === null) return;
     const blank = { url: '', user: '', password: '', tokenUrl: '', scope: '', logicalCluster: '', identityPool: '' };
-    this.registry.take({ ...blank, login: 'none', certificates: null });
+    this.registry.applyConfig({ ...blank, login: 'none', certificates: null });
   }
 
-  async #take(config: ClientConfig, files: ReadonlyMap<string, Uint8Array>): Promise<void> {
+  async #applyConfig(config: ClientConfig, files: ReadonlyMap<string, Uint8Array>): Promise<void> {
     const { profile, profiles, unused } = config;
     if (config.bootstrap !== null || config.placeholders.includes('bootstrap.servers') || profile !== null) {
       if (this.#imported !== null) this.#clearImported(this.#imported);
@@ -256,14 +256,14 @@ export class ConnectionDraft {
     const what = [config.bootstrap, config.protocol, config.mechanism].filter((each) => each !== null);
     const { registry } = config;
     const isRegistryAlone = registry !== null && what.length === 0 && config.user === null;
-    if (!isRegistryAlone) await this.#takeCluster(config, files, left);
+    if (!isRegistryAlone) await this.#applyClusterConfig(config, files, left);
     if (registry !== null) {
       what.push(`schema registry ${registry.url}`);
       const draft = this.registry;
-      draft.take(registry);
+      draft.applyConfig(registry);
       const { trustStore = null, keyStore = null } = registry.certificates ?? {};
-      await this.#takeStore(trustStore, files, left, ({ trusted }) => void (draft.authority = trusted));
-      await this.#takeStore(keyStore, files, left, ({ chain, privateKey }) => {
+      await this.#importStore(trustStore, files, left, ({ trusted }) => void (draft.authority = trusted));
+      await this.#importStore(keyStore, files, left, ({ chain, privateKey }) => {
         [draft.certificate, draft.privateKey] = [chain, privateKey];
       });
     }
@@ -276,7 +276,11 @@ export class ConnectionDraft {
     this.taken = { filled, left, unused, profiles, profile };
   }
 
-  async #takeCluster(config: ClientConfig, files: ReadonlyMap<string, Uint8Array>, left: string[]): Promise<void> {
+  async #applyClusterConfig(
+    config: ClientConfig,
+    files: ReadonlyMap<string, Uint8Array>,
+    left: string[],
+  ): Promise<void> {
     if (config.bootstrap !== null) this.bootstrap = config.bootstrap;
     if (config.protocol !== null) this.protocol = config.protocol;
     if (config.mechanism !== null) this.mechanism = config.mechanism;
@@ -298,14 +302,14 @@ export class ConnectionDraft {
     this.authority = config.authority ?? this.authority;
     this.certificate = config.certificate ?? this.certificate;
     this.privateKey = config.privateKey ?? this.privateKey;
-    await this.#takeStore(config.trustStore, files, left, ({ trusted }) => void (this.authority = trusted));
-    await this.#takeStore(config.keyStore, files, left, ({ chain, privateKey }) => {
+    await this.#importStore(config.trustStore, files, left, ({ trusted }) => void (this.authority = trusted));
+    await this.#importStore(config.keyStore, files, left, ({ chain, privateKey }) => {
       this.certificate = chain;
       this.privateKey = privateKey;
     });
   }
 
-  async #takeStore(
+  async #importStore(
     store: CertificateStoreFile | null,
     files: ReadonlyMap<string, Uint8Array>,
     left: string[],

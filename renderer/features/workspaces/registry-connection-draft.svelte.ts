@@ -135,7 +135,7 @@ export class RegistryConnectionDraft {
    * Fills in the fields from an imported configuration. The caller loads any key store files that the configuration
    * refers to.
    */
-  take(config: RegistryConfig): void {
+  applyConfig(config: RegistryConfig): void {
     const { url, login, user, password, tokenUrl, scope, logicalCluster, identityPool, certificates } = config;
     const cloud = { logicalCluster, identityPool };
     this.joined = null;

@@ -19,7 +19,7 @@ class Uncounted extends ResponseMemoryLimiter {
     return Infinity;
   }
 
-  override hold(): void {}
+  override setUnreadBytes(): void {}
 }
 
 /** Returns the median CPU seconds per GB sent, with and without the limit on response memory. */

@@ -55,11 +55,11 @@ export const coldVersusWarmBenchmark: Benchmark = {
       const pass = await runPass(context);
       passes.push(pass);
       if (passes.length === 1) report(context, 'cold', passes);
-      context.say(
+      context.log(
         `pass ${passes.length}: ${warmUpKeys.map((key) => `${key} ${pass.get(key)?.toFixed(2)}`).join(', ')}`,
       );
     }
-    context.note(warmUpTime, warmUpMs() / 1000);
+    context.recordSample(warmUpTime, warmUpMs() / 1000);
     report(context, 'warm', passes.slice(-steadyPassCount));
   },
 };
@@ -68,7 +68,12 @@ async function runPass(context: BenchmarkContext): Promise<Pass> {
   const values = new Map<string, number>();
   const options = { ...context.options, latencySeconds: passLatencySeconds };
   for (const step of steps)
-    await step.run({ ...context, options, note: ({ key }, value) => values.set(key, value), say: () => undefined });
+    await step.run({
+      ...context,
+      options,
+      recordSample: ({ key }, value) => values.set(key, value),
+      log: () => undefined,
+    });
   return values;
 }
 
@@ -87,7 +92,7 @@ function overallCost(pass: Pass): number {
   return costs.reduce((product, cost) => product * cost, 1) ** (1 / costs.length);
 }
 
-function report({ note }: BenchmarkContext, phase: 'cold' | 'warm', passes: readonly Pass[]): void {
+function report({ recordSample: note }: BenchmarkContext, phase: 'cold' | 'warm', passes: readonly Pass[]): void {
   for (const figure of measured) {
     const values = passes.flatMap((pass) => pass.get(figure.key) ?? []);
     if (values.length > 0) note(inPhase(phase, figure), median(values));

@@ -38,8 +38,8 @@ export const compactionBenchmark: Benchmark = {
       const usedBefore = readCpuSeconds(pids);
       const startedMs = performance.now();
       await log.fillAndShrink();
-      input.note(shrunk, (performance.now() - startedMs) / 1000);
-      input.note(cpu, readCpuSeconds(pids) - usedBefore);
+      input.recordSample(shrunk, (performance.now() - startedMs) / 1000);
+      input.recordSample(cpu, readCpuSeconds(pids) - usedBefore);
     } finally {
       log.close();
     }

@@ -37,7 +37,10 @@ export const failoverBenchmark: Benchmark = {
   },
 };
 
-async function round({ cluster, note, say }: BenchmarkContext, victimIs: 'leader' | 'controller'): Promise<void> {
+async function round(
+  { cluster, recordSample: note, log: say }: BenchmarkContext,
+  victimIs: 'leader' | 'controller',
+): Promise<void> {
   const before = new ClusterObserver(cluster.nodes);
   const view = await before.untilInSync(topic);
   await pause(settleMs);

@@ -34,9 +34,9 @@ export type BenchmarkContext = {
   readonly observer: ClusterObserver;
   readonly options: BenchmarkOptions;
   /** Records one sample of a metric. */
-  note(figure: BenchmarkMetric, value: number): void;
+  recordSample(figure: BenchmarkMetric, value: number): void;
   /** Logs progress. */
-  say(text: string): void;
+  log(text: string): void;
 };
 
 export type Benchmark = {

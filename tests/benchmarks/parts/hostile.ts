@@ -115,7 +115,7 @@ export const hostileClientsBenchmark: Benchmark = {
   profile: 'kafka',
   figures: [fetching, asking, beside, refusing, besideDamaged, bounded, unbounded],
   run: async (input) => {
-    const { cluster, observer, note, say } = input;
+    const { cluster, observer, recordSample: note, log: say } = input;
     const topic = 'heavy';
     const { topicId, partitions: led } = await observer.createTopic(topic, 1);
     const node = cluster.nodes.find(({ id }) => id === led[0]?.leaderId);

@@ -25,7 +25,7 @@ export const idleClusterBenchmark: Benchmark = {
   profile: 'kafka',
   figures: [memory, cpu],
   needsNewCluster: true,
-  run: async ({ cluster, observer, options, note, say }) => {
+  run: async ({ cluster, observer, options, recordSample: note, log: say }) => {
     const topic = 'idle';
     await observer.createTopic(topic, 12);
     observer.close();

@@ -30,7 +30,7 @@ export const latencyBenchmark: Benchmark = {
   name: 'latency',
   profile: 'kafka',
   figures: [p50, p99, p999],
-  run: async ({ cluster, observer, options, note, say }: BenchmarkContext) => {
+  run: async ({ cluster, observer, options, recordSample: note, log: say }: BenchmarkContext) => {
     const topic = 'latency';
     const view = await observer.createTopic(topic, partitionCount);
     const count = (warmUpSeconds + options.latencySeconds) * options.ratePerSecond;

@@ -53,7 +53,7 @@ export const manyPartitionsBenchmark: Benchmark = {
     ...[create, ready, createCpu, createWait, afterCpu, idle, memory],
     ...[failover, back, failoverCpu, failoverWait, deleteWait],
   ],
-  run: async ({ cluster, observer, options, note, say }) => {
+  run: async ({ cluster, observer, options, recordSample: note, log: say }) => {
     const names = Array.from({ length: options.topics }, (_, index) => `many-${index}`);
     /** Polls the metadata until every partition of the benchmark's topics satisfies the predicate. */
     const all = async (
@@ -85,7 +85,7 @@ export const manyPartitionsBenchmark: Benchmark = {
       let slowest = 0;
       for (const name of names) {
         const requestedMs = performance.now();
-        await observer.requestTopic(name, options.partitions);
+        await observer.sendCreateTopic(name, options.partitions);
         slowest = Math.max(slowest, seconds(requestedMs));
       }
       note(create, slowest);

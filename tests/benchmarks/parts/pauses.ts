@@ -22,8 +22,8 @@ export const brokerPausesBenchmark: Benchmark = {
   profile: 'laptop',
   figures: [compacting, joining, joined],
   run: async (input) => {
-    input.note(compacting, await whileCompacting(input));
-    input.note(joining, await whileJoining(input));
+    input.recordSample(compacting, await whileCompacting(input));
+    input.recordSample(joining, await whileJoining(input));
   },
 };
 
@@ -36,7 +36,7 @@ async function whileCompacting(input: BenchmarkContext): Promise<number> {
   }
 }
 
-async function whileJoining({ cluster, observer, note }: BenchmarkContext): Promise<number> {
+async function whileJoining({ cluster, observer, recordSample: note }: BenchmarkContext): Promise<number> {
   const topic = 'joined';
   await observer.createTopic(topic, members);
   const [any] = cluster.nodes;

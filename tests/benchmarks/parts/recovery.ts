@@ -32,7 +32,7 @@ export const crashRecoveryBenchmark: Benchmark = {
   report: 'upkeep',
   profile: 'kafka',
   figures: [back, cpu],
-  run: async ({ cluster, observer, note, say }) => {
+  run: async ({ cluster, observer, recordSample: note, log: say }) => {
     const view = await observer.createTopic(topic, 1);
     const { nodes } = cluster;
     await pretouchMemoryPages(bytes * replicas);

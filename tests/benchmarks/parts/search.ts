@@ -70,7 +70,7 @@ async function writeOrders(cluster: TestCluster, engine: EngineTransport, count:
   const writers = [];
   for (const text of schemas) {
     const id = await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'avro-value', { schema: text });
-    const writer = createMessageWriter({ kind: 'AVRO', text }).writing(null);
+    const writer = createMessageWriter({ kind: 'AVRO', text }).writerFor(null);
     writers.push((json: string) => addConfluentFraming(id, null, encodeJsonText(writer, json)));
   }
   const packers = { avro: new RecordPacker(), json: new RecordPacker() };
@@ -101,7 +101,7 @@ async function writeOrders(cluster: TestCluster, engine: EngineTransport, count:
 async function searchWithEngine(
   engine: EngineTransport,
   pid: number,
-  { options, note }: BenchmarkContext,
+  { options, recordSample: note }: BenchmarkContext,
 ): Promise<void> {
   const [topic, isolation] = ['avro', 'read_uncommitted'] as const;
   const query = { topic, isolation, text: '', expression: 'value.country == "NO" and value.amount > 100' };
@@ -137,7 +137,10 @@ async function searchWithEngine(
   note(figures.secondHalf, peak.secondHalf);
 }
 
-async function searchWithKcat(bootstrap: string, { options, note, say }: BenchmarkContext): Promise<void> {
+async function searchWithKcat(
+  bootstrap: string,
+  { options, recordSample: note, log: say }: BenchmarkContext,
+): Promise<void> {
   const isInstalled = await run('sh', ['-c', 'command -v kcat && command -v jq']).then(
     () => true,
     () => false,

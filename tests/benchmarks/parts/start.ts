@@ -14,7 +14,7 @@ export const startupBenchmark: Benchmark = {
   name: 'start',
   profile: 'laptop',
   figures: [start, format],
-  run: ({ cluster, note }) => {
+  run: ({ cluster, recordSample: note }) => {
     note(start, cluster.startMs);
     note(format, cluster.formatMs);
     return Promise.resolve();

@@ -42,10 +42,10 @@ export const steadyLoadBenchmark: Benchmark = {
   run: async (input) => {
     // Report the total CPU time for a fixed number of records. CPU per second would favor a cluster that falls behind
     // and takes longer.
-    input.note(single, await measure(input, 'singles', 1, singlesPerSecond, false));
+    input.recordSample(single, await measure(input, 'singles', 1, singlesPerSecond, false));
     const perSecond = tailBytesPerSecond / (recordsPerBatch * recordValueSizeBytes);
     const all = await measure(input, 'tail', recordsPerBatch, perSecond, true);
-    input.note(tail, all / ((tailBytesPerSecond * seconds) / 1e9));
+    input.recordSample(tail, all / ((tailBytesPerSecond * seconds) / 1e9));
   },
 };
 

@@ -77,7 +77,10 @@ export const basicThroughputBenchmark: Benchmark = {
   run: (input) => measure(input, safeUncompressed, prepareBatches(batchesPrepared, 'none')),
 };
 
-async function warmUp({ cluster, observer, options, say }: BenchmarkContext, batches: PreparedBatch[]): Promise<void> {
+async function warmUp(
+  { cluster, observer, options, log: say }: BenchmarkContext,
+  batches: PreparedBatch[],
+): Promise<void> {
   say(`warming up with ${options.warmUpMegabytes} MB`);
   const topic = 'warm-up';
   const view = await observer.createTopic(topic, partitionCount);
@@ -88,7 +91,7 @@ async function warmUp({ cluster, observer, options, say }: BenchmarkContext, bat
 }
 
 async function measure(input: BenchmarkContext, what: Case, batches: readonly PreparedBatch[]): Promise<void> {
-  const { cluster, observer, options, note, say } = input;
+  const { cluster, observer, options, recordSample: note, log: say } = input;
   const { nodes } = cluster;
   const topic = `throughput-${what.acks === 1 ? '1' : 'all'}-${what.compression}`;
   const view = await observer.createTopic(topic, partitionCount);

@@ -28,7 +28,7 @@ export const kafkaToolsBenchmark: Benchmark = {
   name: 'tools',
   profile: 'kafka',
   figures: [mean, p99, throughput, cpu],
-  run: async ({ cluster, observer, options, note }) => {
+  run: async ({ cluster, observer, options, recordSample: note }) => {
     if (options.kafkaTools === null) return;
     const target = { jars: options.kafkaTools, bootstrap: cluster.bootstrap };
 

@@ -60,7 +60,7 @@ export class ResponseNormalizer {
     this.#nodes = nodes;
   }
 
-  of(api: Api, version: number, answer: unknown): unknown {
+  normalize(api: Api, version: number, answer: unknown): unknown {
     return this.struct(api.response.fields, version, answer as Values, api.name);
   }
 

@@ -26,7 +26,7 @@ export type RequestScenario = {
   /** The cluster setup to run on. Defaults to one node. */
   readonly place?: ClusterSetup;
   /**
-   * The default user for requests sent with `ScenarioClient.ask` or `askEach`. If unset, they are sent as the super
+   * The default user for requests sent with `ScenarioClient.ask` or `requestEachVersion`. If unset, they are sent as the super
    * user.
    */
   readonly asker?: 'guest';
@@ -50,7 +50,7 @@ const closes = 'closes the connection';
 const silent = 'no answer';
 
 export class ScenarioClient {
-  readonly notes: RecordedStep[] = [];
+  readonly recordedSteps: RecordedStep[] = [];
   readonly nodes: readonly NodeAddress[];
   readonly #normalizer: ResponseNormalizer;
   readonly #defaultUser: 'guest' | 'super user';
@@ -68,15 +68,15 @@ export class ScenarioClient {
       await scenario.run(side);
     } catch (error) {
       // Record the failure and skip the rest of this scenario, so that the other scenarios still run.
-      side.note('ended early', error instanceof Error ? error.message : String(error));
+      side.record('ended early', error instanceof Error ? error.message : String(error));
     } finally {
       side.close();
     }
-    return side.notes;
+    return side.recordedSteps;
   }
 
   /** Sends a request and records the response. Resolves with null if the connection closed or timed out. */
-  async ask<Q, P>(
+  async request<Q, P>(
     step: string,
     api: Api<Q, P>,
     version: number,
@@ -84,8 +84,8 @@ export class ScenarioClient {
     options: AskOptions = {},
   ): Promise<P | null> {
     const answer = await this.exchange(api, version, body, { as: this.#defaultUser, ...options });
-    const normalized = typeof answer === 'string' ? answer : this.#normalizer.of(api as Api, version, answer);
-    this.note(`${step} (${api.name} ${version})`, normalized);
+    const normalized = typeof answer === 'string' ? answer : this.#normalizer.normalize(api as Api, version, answer);
+    this.record(`${step} (${api.name} ${version})`, normalized);
     return typeof answer === 'string' ? null : answer;
   }
 
@@ -93,7 +93,7 @@ export class ScenarioClient {
    * Sends a request once in each stable API version, and records each response. `from` and `to` override the version
    * range. Resolves with the last response.
    */
-  async askEach<Q, P>(
+  async requestEachVersion<Q, P>(
     step: string,
     api: Api<Q, P>,
     body: (version: number) => Encodable<Q>,
@@ -102,7 +102,7 @@ export class ScenarioClient {
     let last: P | null = null;
     const newest = to ?? latestStableVersion(api as Api);
     for (let version = from ?? api.versions.min; version <= newest; version++) {
-      last = await this.ask(step, api, version, body(version), options);
+      last = await this.request(step, api, version, body(version), options);
     }
     return last;
   }
@@ -111,7 +111,7 @@ export class ScenarioClient {
    * Repeats a request until `isSettled` returns true for the response, and records only that response. Use it for
    * changes that take effect with a delay.
    */
-  async askUntil<Q, P>(
+  async requestUntil<Q, P>(
     step: string,
     api: Api<Q, P>,
     version: number,
@@ -119,10 +119,10 @@ export class ScenarioClient {
     isSettled: (answer: P) => boolean,
   ): Promise<P> {
     const answer = await this.until(step, async () => {
-      const found = await this.unrecorded(api, version, body);
+      const found = await this.requestUnrecorded(api, version, body);
       return isSettled(found) ? found : null;
     });
-    this.note(`${step} (${api.name} ${version})`, this.#normalizer.of(api as Api, version, answer));
+    this.record(`${step} (${api.name} ${version})`, this.#normalizer.normalize(api as Api, version, answer));
     return answer;
   }
 
@@ -130,7 +130,12 @@ export class ScenarioClient {
    * Sends a request, such as a setup request, whose response is not saved as a test result. Throws if there is no
    * response.
    */
-  async unrecorded<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>, options: AskOptions = {}): Promise<P> {
+  async requestUnrecorded<Q, P>(
+    api: Api<Q, P>,
+    version: number,
+    body: Encodable<Q>,
+    options: AskOptions = {},
+  ): Promise<P> {
     const answer = await this.exchange(api, version, body, options);
     if (typeof answer === 'string') throw new Error(`${api.name} ${version}: ${answer}`);
     return answer;
@@ -154,10 +159,10 @@ export class ScenarioClient {
     if (node === undefined) throw new Error('no node');
     const connection = await RawClient.connect(`${node.host}:${node.port}`);
     connection.write(bytes);
-    const frame = await within(connection.frame(), 3000);
+    const frame = await within(connection.readFrame(), 3000);
     connection.close();
     const answer = frame instanceof Buffer ? `${frame.length} bytes: ${frame.subarray(0, 16).toString('hex')}` : frame;
-    this.note(step, answer ?? closes);
+    this.record(step, answer ?? closes);
   }
 
   /**
@@ -169,9 +174,9 @@ export class ScenarioClient {
     return text;
   }
 
-  note(step: string, answer: unknown): void {
-    if (this.notes.some((each) => each.step === step)) throw new Error(`two steps are called ${step}`);
-    this.notes.push({ step, answer });
+  record(step: string, answer: unknown): void {
+    if (this.recordedSteps.some((each) => each.step === step)) throw new Error(`two steps are called ${step}`);
+    this.recordedSteps.push({ step, answer });
   }
 
   /** Polls `ask` until it returns a value other than null. Throws after `setupTimeoutMs`. */
@@ -194,7 +199,7 @@ export class ScenarioClient {
   ): Promise<string> {
     const settings = Object.entries(configs).map(([key, value]) => ({ name: key, value }));
     const topic = { name, numPartitions: partitions, replicationFactor, configs: settings };
-    const made = await this.unrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: setupTimeoutMs });
+    const made = await this.requestUnrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: setupTimeoutMs });
     const result = made.topics[0];
     if (result === undefined || result.errorCode !== 0) throw new Error(`${name}: ${result?.errorMessage ?? '?'}`);
     await this.untilServed(name, partitions);
@@ -204,16 +209,21 @@ export class ScenarioClient {
   async untilServed(name: string, partitions: number): Promise<void> {
     for (const { id } of this.nodes) {
       await this.until(`node ${id} to know ${name}`, async () => {
-        const known = await this.unrecorded(metadataApi, 12, { topics: [{ name }] }, { node: id });
+        const known = await this.requestUnrecorded(metadataApi, 12, { topics: [{ name }] }, { node: id });
         const rows = known.topics[0]?.partitions ?? [];
         return rows.length === partitions && rows.every((each) => each.leaderId > 0) ? true : null;
       });
     }
-    const { topics } = await this.unrecorded(metadataApi, 12, { topics: [{ name }] });
+    const { topics } = await this.requestUnrecorded(metadataApi, 12, { topics: [{ name }] });
     for (const { partitionIndex, leaderId } of topics[0]?.partitions ?? []) {
       const asked = [{ name, partitions: [{ partitionIndex, timestamp: -1 }] }];
       await this.until(`the leader of ${name}-${partitionIndex}`, async () => {
-        const ends = await this.unrecorded(listOffsetsApi, 7, { replicaId: -1, topics: asked }, { node: leaderId });
+        const ends = await this.requestUnrecorded(
+          listOffsetsApi,
+          7,
+          { replicaId: -1, topics: asked },
+          { node: leaderId },
+        );
         return ends.topics[0]?.partitions[0]?.errorCode === 0 ? true : null;
       });
     }
@@ -225,7 +235,7 @@ export class ScenarioClient {
    */
   async coordinator(key: string, keyType = 0): Promise<number> {
     return this.until(`a coordinator of ${key}`, async () => {
-      const found = await this.unrecorded(findCoordinatorApi, 6, { coordinatorKeys: [key], keyType });
+      const found = await this.requestUnrecorded(findCoordinatorApi, 6, { coordinatorKeys: [key], keyType });
       const row = found.coordinators[0];
       return row?.errorCode === 0 ? row.nodeId : null;
     });
@@ -248,7 +258,7 @@ export class ScenarioClient {
     const name = `${on}@${listener ?? ''}${as === 'guest' ? 'guest' : ''}${node.id}`;
     const port = listener === 'controller' ? node.controllerPort : node.port;
     const connection = await this.connection(name, { ...node, port }, as);
-    const answered = connection.ask(api, version, body).catch((error: unknown) => {
+    const answered = connection.request(api, version, body).catch((error: unknown) => {
       if (connection.isClosed) return closes;
       throw error;
     });
@@ -275,9 +285,9 @@ export class ScenarioClient {
 
 async function logIn(address: string): Promise<RawClient> {
   const connection = await RawClient.connect(address);
-  await connection.ask(saslHandshakeApi, 1, { mechanism: 'PLAIN' });
+  await connection.request(saslHandshakeApi, 1, { mechanism: 'PLAIN' });
   const authBytes = Buffer.from(`\0${guestCredentials.name}\0${guestCredentials.password}`);
-  const { errorCode, errorMessage } = await connection.ask(saslAuthenticateApi, 2, { authBytes });
+  const { errorCode, errorMessage } = await connection.request(saslAuthenticateApi, 2, { authBytes });
   if (errorCode !== 0) throw new Error(`the guest can't log in: ${errorMessage}`);
   return connection;
 }

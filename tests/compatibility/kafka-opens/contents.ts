@@ -54,7 +54,7 @@ export async function writeClusterTestData(wire: RetryingClient): Promise<Idempo
   await transactions(wire);
   await retry('the deletion of doomed', async () => {
     const topics = [{ name: 'doomed', topicId: 'AAAAAAAAAAAAAAAAAAAAAA' }];
-    const answer = await wire.askAny(deleteTopicsApi, 6, { topics, topicNames: [], timeoutMs: 10_000 });
+    const answer = await wire.requestAny(deleteTopicsApi, 6, { topics, topicNames: [], timeoutMs: 10_000 });
     const code = answer.responses[0]?.errorCode ?? -1;
     // UNKNOWN_TOPIC_OR_PARTITION (3) means that an earlier attempt succeeded and its response was lost.
     if (code !== 3) throwOnError('DeleteTopics', code);
@@ -77,7 +77,7 @@ export async function createTopic(
   const settings = Object.entries(configs).map(([key, value]) => ({ name: key, value }));
   const topics = [{ name, numPartitions, replicationFactor: 3, assignments: [], configs: settings }];
   await retry(`topic ${name}`, async () => {
-    const answer = await wire.askAny(createTopicsApi, 7, { topics, timeoutMs: 10_000, validateOnly: false });
+    const answer = await wire.requestAny(createTopicsApi, 7, { topics, timeoutMs: 10_000, validateOnly: false });
     const code = answer.topics[0]?.errorCode ?? -1;
     // TOPIC_ALREADY_EXISTS (36) means that an earlier attempt succeeded and its response was lost.
     if (code !== 36) throwOnError('CreateTopics', code);
@@ -86,7 +86,7 @@ export async function createTopic(
 
 export async function initIdempotentProducer(wire: RetryingClient): Promise<IdempotentProducerState> {
   const answer = await retry('a producer id', async () => {
-    const given = await wire.askAny(initProducerIdApi, 4, {
+    const given = await wire.requestAny(initProducerIdApi, 4, {
       transactionalId: null,
       transactionTimeoutMs: 60_000,
       producerId: -1,
@@ -138,7 +138,7 @@ async function send(
   };
   const first = (answer: { responses: readonly { partitionResponses: readonly PartitionProduceResult[] }[] }) =>
     answer.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
-  const answer = await wire.toLeader(topic, partition, produceApi, 9, body, (given) => {
+  const answer = await wire.sendToLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
     // `toLeader` retries whenever this callback throws. Do not throw for OUT_OF_ORDER_SEQUENCE_NUMBER, which must reach
     // the caller without a retry.
@@ -180,7 +180,7 @@ export async function checkProducerState(
 
 async function deleteBefore(wire: RetryingClient, topic: string, partition: number, offset: number): Promise<void> {
   const topics = [{ name: topic, partitions: [{ partitionIndex: partition, offset }] }];
-  await wire.toLeader(topic, partition, deleteRecordsApi, 2, { topics, timeoutMs: 8000 }, (answer) =>
+  await wire.sendToLeader(topic, partition, deleteRecordsApi, 2, { topics, timeoutMs: 8000 }, (answer) =>
     throwOnError('DeleteRecords', answer.topics[0]?.partitions[0]?.errorCode ?? -1),
   );
 }
@@ -188,7 +188,7 @@ async function deleteBefore(wire: RetryingClient, topic: string, partition: numb
 async function setClusterDefault(wire: RetryingClient, name: string, value: string): Promise<void> {
   const resource = { resourceType: 4, resourceName: '', configs: [{ name, configOperation: 0, value }] };
   await retry(`the setting ${name}`, async () => {
-    const answer = await wire.askAny(incrementalAlterConfigsApi, 1, { resources: [resource], validateOnly: false });
+    const answer = await wire.requestAny(incrementalAlterConfigsApi, 1, { resources: [resource], validateOnly: false });
     throwOnError('IncrementalAlterConfigs', answer.responses[0]?.errorCode ?? -1);
   });
 }
@@ -201,7 +201,7 @@ async function commit(wire: RetryingClient, topic: string, offsets: readonly num
     committedMetadata: `at ${committedOffset}`,
   }));
   const body = { groupId: consumerGroupId, memberId: '', topics: [{ name: topic, partitions }] };
-  await wire.toCoordinator(consumerGroupId, offsetCommitApi, 8, body, (answer) => {
+  await wire.sendToCoordinator(consumerGroupId, offsetCommitApi, 8, body, (answer) => {
     for (const each of answer.topics[0]?.partitions ?? []) throwOnError('OffsetCommit', each.errorCode);
   });
 }

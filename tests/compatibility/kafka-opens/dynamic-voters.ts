@@ -32,9 +32,13 @@ type Quorum = {
   readonly directories: ReadonlyMap<number, string>;
 };
 
-export async function runDynamicVotersStage({ jars, directory, say }: InteroperabilityTestContext): Promise<string[]> {
+export async function runDynamicVotersStage({
+  jars,
+  directory,
+  log: say,
+}: InteroperabilityTestContext): Promise<string[]> {
   const ours = await HighwaterCluster.up(`${directory}/cluster`, await findFreePortArguments());
-  const { wire } = ours;
+  const { client: wire } = ours;
   const quorum = new Voters(wire, (id) => controllerOf(ours, id));
   const running: { kafka: KafkaNode | null } = { kafka: null };
   const begin = (more: BrokerProperties): KafkaNode =>
@@ -42,7 +46,7 @@ export async function runDynamicVotersStage({ jars, directory, say }: Interopera
   try {
     const producer = await writeClusterTestData(wire);
     await untilClusterInSync(wire);
-    await quorum.raise();
+    await quorum.upgradeKraftVersion();
     const before = await readClusterState(wire, read);
     say('kraft.version is 1, by UpdateFeatures');
 
@@ -108,11 +112,11 @@ function propertiesOf(ours: HighwaterCluster, more: BrokerProperties): BrokerPro
 
 /** Describes and changes the quorum's voters through any broker. */
 class Voters {
-  readonly #wire: RetryingClient;
+  readonly #client: RetryingClient;
   readonly #controllerOf: (id: number) => { host: string; port: number };
 
   constructor(wire: RetryingClient, controllerAddress: (id: number) => { host: string; port: number }) {
-    this.#wire = wire;
+    this.#client = wire;
     this.#controllerOf = controllerAddress;
   }
 
@@ -120,17 +124,17 @@ class Voters {
    * Upgrades kraft.version to 1. It retries because the leader refuses until every voter has reported support for that
    * version.
    */
-  raise(): Promise<void> {
+  upgradeKraftVersion(): Promise<void> {
     return retry('kraft.version 1', async () => {
       const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType: 1 }];
       const body = { timeoutMs: 10_000, featureUpdates, validateOnly: false };
-      throwOnError('UpdateFeatures', (await this.#wire.askAny(updateFeaturesApi, 2, body)).errorCode);
+      throwOnError('UpdateFeatures', (await this.#client.requestAny(updateFeaturesApi, 2, body)).errorCode);
     });
   }
 
   async describe(): Promise<Quorum> {
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-    const answer = await this.#wire.askAny(describeQuorumApi, 2, { topics });
+    const answer = await this.#client.requestAny(describeQuorumApi, 2, { topics });
     throwOnError('DescribeQuorum', answer.errorCode);
     const partition = answer.topics[0]?.partitions[0];
     if (partition === undefined) throw new Error('DescribeQuorum says nothing');
@@ -158,7 +162,7 @@ class Voters {
       const listeners = [{ name: 'CONTROLLER', ...this.#controllerOf(id) }];
       const voter = { voterId: id, voterDirectoryId: directories.get(id) ?? '', listeners };
       const body = { clusterId: null, timeoutMs: 10_000, ...voter, ackWhenCommitted: true };
-      this.#accept('AddRaftVoter', await this.#wire.askAny(addRaftVoterApi, 1, body));
+      this.#requireSuccess('AddRaftVoter', await this.#client.requestAny(addRaftVoterApi, 1, body));
     });
   }
 
@@ -167,11 +171,11 @@ class Voters {
       const { voters, directories } = await this.describe();
       if (!voters.includes(id)) return;
       const body = { clusterId: null, voterId: id, voterDirectoryId: directories.get(id) ?? '' };
-      this.#accept('RemoveRaftVoter', await this.#wire.askAny(removeRaftVoterApi, 0, body));
+      this.#requireSuccess('RemoveRaftVoter', await this.#client.requestAny(removeRaftVoterApi, 0, body));
     });
   }
 
-  #accept(what: string, { errorCode, errorMessage }: { errorCode: number; errorMessage: string | null }): void {
+  #requireSuccess(what: string, { errorCode, errorMessage }: { errorCode: number; errorMessage: string | null }): void {
     if (errorCode !== 0) throw new ResponseError(`${what} (${errorMessage ?? 'without a word'})`, errorCode);
   }
 }

@@ -105,7 +105,7 @@ async function offsetAt(
   isolationLevel: number,
 ): Promise<number> {
   const topics = [{ name: topic, partitions: [{ partitionIndex: partition, timestamp }] }];
-  const answer = await wire.toLeader(
+  const answer = await wire.sendToLeader(
     topic,
     partition,
     listOffsetsApi,
@@ -118,7 +118,7 @@ async function offsetAt(
 
 async function producersOf(wire: RetryingClient, topic: string, partition: number): Promise<string[]> {
   const topics = [{ name: topic, partitionIndexes: [partition] }];
-  const answer = await wire.toLeader(topic, partition, describeProducersApi, 0, { topics }, (given) =>
+  const answer = await wire.sendToLeader(topic, partition, describeProducersApi, 0, { topics }, (given) =>
     throwOnError('DescribeProducers', given.topics[0]?.partitions[0]?.errorCode ?? -1),
   );
   const active = answer.topics[0]?.partitions[0]?.activeProducers ?? [];
@@ -138,7 +138,7 @@ async function settings(
 ): Promise<Record<string, string | null>> {
   const resources = [{ resourceType, resourceName, configurationKeys: null }];
   const answer = await retry(`the settings of ${resourceName}`, async () => {
-    const given = await wire.askAny(describeConfigsApi, 4, {
+    const given = await wire.requestAny(describeConfigsApi, 4, {
       resources,
       includeSynonyms: false,
       includeDocumentation: false,
@@ -152,7 +152,7 @@ async function settings(
 
 async function groupOffsets(wire: RetryingClient, groupId: string): Promise<string[]> {
   const body = { groups: [{ groupId, topics: null }], requireStable: true };
-  const answer = await wire.toCoordinator(groupId, offsetFetchApi, 8, body, (given) => {
+  const answer = await wire.sendToCoordinator(groupId, offsetFetchApi, 8, body, (given) => {
     throwOnError('OffsetFetch', given.groups[0]?.errorCode ?? -1);
     for (const { partitions } of given.groups[0]?.topics ?? [])
       for (const each of partitions) throwOnError('OffsetFetch', each.errorCode);

@@ -20,72 +20,72 @@ export class MixedHighwaterKafkaCluster {
   readonly #jars: string;
   /** The directory for the Kafka nodes' properties files and output. */
   readonly #directory: string;
-  readonly #ours: HighwaterCluster;
+  readonly #highwater: HighwaterCluster;
   readonly #kafka = new Map<number, KafkaNode>();
 
   private constructor(jars: string, directory: string, ours: HighwaterCluster) {
     this.#jars = jars;
     this.#directory = directory;
-    this.#ours = ours;
+    this.#highwater = ours;
   }
 
-  get wire(): RetryingClient {
-    return this.#ours.wire;
+  get client(): RetryingClient {
+    return this.#highwater.client;
   }
 
-  product(id: number): BrokerImplementation {
+  implementationOf(id: number): BrokerImplementation {
     return this.#kafka.has(id) ? 'kafka' : 'ours';
   }
 
   logDirectory(id: number): string {
-    return `${this.#ours.directory}/node-${id}`;
+    return `${this.#highwater.directory}/node-${id}`;
   }
 
   /** Waits until every node sees all nodes and every replica is in sync. */
   async untilInSync(): Promise<void> {
-    await untilClusterInSync(this.wire, [...this.#kafka.values()]);
+    await untilClusterInSync(this.client, [...this.#kafka.values()]);
   }
 
   /**
    * Switches a node to the implementation `to` (Highwater or Kafka), keeping its log directory. The old node is stopped
    * cleanly, and `meanwhile` runs before the new one starts. Resolves when all replicas are in sync again.
    */
-  async exchange(id: number, to: BrokerImplementation, meanwhile: () => Promise<void>): Promise<void> {
-    if (to === 'kafka') await this.#ours.broker('stop', id);
+  async switchImplementation(id: number, to: BrokerImplementation, meanwhile: () => Promise<void>): Promise<void> {
+    if (to === 'kafka') await this.#highwater.broker('stop', id);
     else await this.#kafka.get(id)?.stop();
     this.#kafka.delete(id);
     await meanwhile();
     if (to === 'kafka') this.#startKafka(id);
-    else await this.#ours.broker('start', id);
+    else await this.#highwater.broker('start', id);
     await this.untilInSync();
   }
 
   /** Kills a node with SIGKILL, runs `meanwhile`, restarts the node, and waits until the cluster is in sync. */
-  async killed(id: number, meanwhile: () => Promise<void>): Promise<void> {
-    const product = this.product(id);
+  async killAndRestart(id: number, meanwhile: () => Promise<void>): Promise<void> {
+    const product = this.implementationOf(id);
     if (product === 'kafka') await this.#kafka.get(id)?.kill();
-    else await this.#ours.broker('kill', id);
+    else await this.#highwater.broker('kill', id);
     this.#kafka.delete(id);
     await meanwhile();
     if (product === 'kafka') this.#startKafka(id);
-    else await this.#ours.broker('start', id);
+    else await this.#highwater.broker('start', id);
     await this.untilInSync();
   }
 
   #startKafka(id: number): void {
-    this.#kafka.set(id, KafkaNode.start(this.#jars, this.#directory, this.#ours.properties(id)));
+    this.#kafka.set(id, KafkaNode.start(this.#jars, this.#directory, this.#highwater.properties(id)));
   }
 
   /** Shuts down cleanly, stopping the Kafka nodes first, one at a time. */
   async stop(): Promise<void> {
     for (const node of this.#kafka.values()) await node.stop();
     this.#kafka.clear();
-    await this.#ours.down();
+    await this.#highwater.down();
   }
 
   /** Tears the cluster down in any state, killing the Kafka nodes. */
   async down(): Promise<void> {
     await Promise.all([...this.#kafka.values()].map((node) => node.kill()));
-    await this.#ours.down();
+    await this.#highwater.down();
   }
 }

@@ -32,11 +32,11 @@ const batchesPerKill = 5;
 export async function runMixedClusterFailoverStage({
   jars,
   directory,
-  say,
+  log: say,
 }: InteroperabilityTestContext): Promise<string[]> {
   const problems: string[] = [];
   const cluster = await MixedHighwaterKafkaCluster.up(jars, directory);
-  const { wire } = cluster;
+  const { client: wire } = cluster;
   let kills = 0;
   try {
     await writeClusterTestData(wire);
@@ -46,15 +46,15 @@ export async function runMixedClusterFailoverStage({
       partitions.map(async (each) => new Writer(wire, await initIdempotentProducer(wire), each)),
     );
     const kill = async (id: number, why: string): Promise<void> => {
-      await cluster.killed(id, async () => {
-        await Promise.all(writers.map((writer) => writer.more(batchesPerKill)));
+      await cluster.killAndRestart(id, async () => {
+        await Promise.all(writers.map((writer) => writer.waitForBatches(batchesPerKill)));
       });
       kills += 1;
-      say(`node ${id} (${cluster.product(id)}) was killed as ${why}, and is in every ISR again`);
+      say(`node ${id} (${cluster.implementationOf(id)}) was killed as ${why}, and is in every ISR again`);
     };
     for (const next of [3, 2]) {
-      await cluster.exchange(next, 'kafka', () => Promise.resolve());
-      say(`${nodeIds.map((id) => `${id}: ${cluster.product(id)}`).join(', ')}`);
+      await cluster.switchImplementation(next, 'kafka', () => Promise.resolve());
+      say(`${nodeIds.map((id) => `${id}: ${cluster.implementationOf(id)}`).join(', ')}`);
       for (const writer of writers) writer.begin();
       for (const id of nodeIds) await kill(id, `node ${id}`);
       // Kill the active controller and then its successor. This makes it likelier that both a Highwater and a Kafka
@@ -77,7 +77,7 @@ export async function runMixedClusterFailoverStage({
 
 /** Writes batches to one partition continuously, retrying each until it is acknowledged. */
 class Writer {
-  readonly #wire: RetryingClient;
+  readonly #client: RetryingClient;
   readonly #producer: IdempotentProducerState;
   readonly #partition: number;
   /** Offset of each acknowledged batch. */
@@ -86,7 +86,7 @@ class Writer {
   #isEnding = false;
 
   constructor(wire: RetryingClient, producer: IdempotentProducerState, partition: number) {
-    this.#wire = wire;
+    this.#client = wire;
     this.#producer = producer;
     this.#partition = partition;
   }
@@ -98,7 +98,7 @@ class Writer {
   begin(): void {
     this.#isEnding = false;
     this.#writing = this.#write();
-    // Avoid an unhandled rejection. A write error is not lost, because `more()` and `end()` also await this promise.
+    // Avoid an unhandled rejection. A write error is not lost, because `waitForBatches()` and `end()` also await this promise.
     this.#writing.catch(() => undefined);
   }
 
@@ -108,7 +108,7 @@ class Writer {
   }
 
   /** Waits until `batches` more batches have been acknowledged. */
-  async more(batches: number): Promise<void> {
+  async waitForBatches(batches: number): Promise<void> {
     const wanted = this.#offsets.length + batches;
     const acknowledged = retry(`${batches} batches in ${topic}-${this.#partition}`, () =>
       this.#offsets.length >= wanted ? Promise.resolve() : Promise.reject(new Error(`${this.#offsets.length}`)),
@@ -118,7 +118,7 @@ class Writer {
 
   async #write(): Promise<void> {
     while (!this.#isEnding) {
-      this.#offsets.push(await produceBatch(this.#wire, this.#producer, topic, this.#partition, 'lz4'));
+      this.#offsets.push(await produceBatch(this.#client, this.#producer, topic, this.#partition, 'lz4'));
     }
   }
 
@@ -127,7 +127,7 @@ class Writer {
     const problems: string[] = [];
     let sequence = 0;
     const end = (this.#offsets.at(-1) ?? 0) + recordsPerBatch;
-    for await (const batch of readBatches(this.#wire, topic, this.#partition, 0, end)) {
+    for await (const batch of readBatches(this.#client, topic, this.#partition, 0, end)) {
       const expected = this.#offsets[sequence / recordsPerBatch];
       if (batch.baseOffset !== expected)
         problems.push(`${topic}-${this.#partition}: batch ${sequence} at ${batch.baseOffset}, told ${expected}`);
@@ -147,7 +147,7 @@ class Writer {
 async function controllerOf(wire: RetryingClient): Promise<number> {
   return retry('the active controller', async () => {
     const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-    const answer = await wire.askAny(describeQuorumApi, 2, { topics: asked });
+    const answer = await wire.requestAny(describeQuorumApi, 2, { topics: asked });
     throwOnError('DescribeQuorum', answer.errorCode);
     const leader = answer.topics[0]?.partitions[0]?.leaderId ?? -1;
     if (leader < 0) throw new Error('the quorum has no leader');

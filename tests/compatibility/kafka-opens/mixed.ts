@@ -25,13 +25,13 @@ export function testRollingSwapOverTls(setting: InteroperabilityTestContext): Pr
 }
 
 async function runNodeSwaps(
-  { jars, directory, say }: InteroperabilityTestContext,
+  { jars, directory, log: say }: InteroperabilityTestContext,
   ids: readonly number[],
   options: readonly string[],
 ): Promise<string[]> {
   const problems: string[] = [];
   const cluster = await MixedHighwaterKafkaCluster.up(jars, directory, options);
-  const { wire } = cluster;
+  const { client: wire } = cluster;
   try {
     const producer = await writeClusterTestData(wire);
     await cluster.untilInSync();
@@ -39,7 +39,7 @@ async function runNodeSwaps(
     const written = new Map<string, number>();
     for (const isToKafka of [true, false]) {
       for (const id of ids) {
-        await cluster.exchange(id, isToKafka ? 'kafka' : 'ours', () => write(wire, producer, written));
+        await cluster.switchImplementation(id, isToKafka ? 'kafka' : 'ours', () => write(wire, producer, written));
         say(`node ${id} is ${isToKafka ? 'Kafka' : 'ours'}, in every ISR`);
         await checkLeadsAndVotes(wire, id, isToKafka ? 'Kafka' : 'ours');
         await write(wire, producer, written);
@@ -85,7 +85,11 @@ async function write(
  */
 async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: string): Promise<void> {
   await retry('the preferred leaders', async () => {
-    const answer = await wire.askAny(electLeadersApi, 2, { electionType: 0, topicPartitions: null, timeoutMs: 8000 });
+    const answer = await wire.requestAny(electLeadersApi, 2, {
+      electionType: 0,
+      topicPartitions: null,
+      timeoutMs: 8000,
+    });
     throwOnError('ElectLeaders', answer.errorCode);
   });
   await retry(`node ${id} (${product}) leads what it is preferred for`, async () => {
@@ -96,7 +100,7 @@ async function checkLeadsAndVotes(wire: RetryingClient, id: number, product: str
   });
   await retry(`node ${id} (${product}) as a voter`, async () => {
     const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-    const answer = await wire.askAny(describeQuorumApi, 2, { topics: asked });
+    const answer = await wire.requestAny(describeQuorumApi, 2, { topics: asked });
     throwOnError('DescribeQuorum', answer.errorCode);
     const partition = answer.topics[0]?.partitions[0];
     const found = partition?.currentVoters.find((each) => each.replicaId === id);

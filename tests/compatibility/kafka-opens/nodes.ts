@@ -69,7 +69,7 @@ export class HighwaterCluster {
     return new HighwaterCluster(directory, bootstrap, supervisor);
   }
 
-  get wire(): RetryingClient {
+  get client(): RetryingClient {
     return new RetryingClient(this.bootstrap);
   }
 

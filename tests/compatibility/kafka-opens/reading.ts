@@ -40,7 +40,7 @@ async function fetch(wire: RetryingClient, topic: string, partition: number, fet
     forgottenTopicsData: [],
     rackId: '',
   };
-  const answer = await wire.toLeader(topic, partition, fetchApi, 12, body, (given) => {
+  const answer = await wire.sendToLeader(topic, partition, fetchApi, 12, body, (given) => {
     throwOnError('Fetch', given.responses[0]?.partitions[0]?.errorCode ?? -1);
     if (bytesOf(given.responses[0]?.partitions[0]?.records).length === 0) throw new Error('nothing to read yet');
   });

@@ -52,8 +52,8 @@ async function main(): Promise<number> {
     const setting: InteroperabilityTestContext = {
       jars,
       directory: own,
-      say: (text) => console.log(`  ${text}`),
-      handedOver: (label, before, after) => void handovers.push(compareRecordCounts(label, before, after)),
+      log: (text) => console.log(`  ${text}`),
+      recordHandover: (label, before, after) => void handovers.push(compareRecordCounts(label, before, after)),
     };
     const problems = await stage.run(setting).catch(reason);
     outcomes.push({ name: stage.name, problems, handovers });

@@ -5,12 +5,12 @@ import type { ClusterState } from './facts.ts';
 export type InteroperabilityTestContext = {
   readonly jars: string;
   readonly directory: string;
-  say(text: string): void;
+  log(text: string): void;
   /**
    * Saves record counts for the report. `before` and `after` are the cluster's state before and after switching its
    * nodes between Highwater and Kafka.
    */
-  handedOver(label: string, before: ClusterState, after: ClusterState): void;
+  recordHandover(label: string, before: ClusterState, after: ClusterState): void;
 };
 
 export type InteroperabilityTest = {

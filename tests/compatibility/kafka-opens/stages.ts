@@ -94,11 +94,11 @@ async function runHandoverStage(
   isKilled: boolean,
   prepare: (cluster: string) => void = () => undefined,
 ): Promise<string[]> {
-  const { directory, say } = setting;
+  const { directory, log: say } = setting;
   const problems: string[] = [];
   const original = join(directory, 'ours');
   const ours = await HighwaterCluster.up(original, await findFreePortArguments());
-  const wire = ours.wire;
+  const wire = ours.client;
   const producer = await writeClusterTestData(wire);
   await untilClusterInSync(wire);
   const before = await readClusterState(wire, read);
@@ -121,7 +121,7 @@ async function runHandoverStage(
   try {
     await untilClusterInSync(wire);
     const served = await readClusterState(wire, read);
-    setting.handedOver(`Kafka ${isKilled ? 'killed' : 'stopped'}, Highwater reopens`, afterKafka, served);
+    setting.recordHandover(`Kafka ${isKilled ? 'killed' : 'stopped'}, Highwater reopens`, afterKafka, served);
     problems.push(...listDifferences(afterKafka, served).map((line) => `ours after Kafka: ${line}`));
     problems.push(
       ...(await checkProducerContinues(wire, producer, afterKafka)).map((line) => `ours after Kafka: ${line}`),
@@ -134,7 +134,7 @@ async function runHandoverStage(
 
 /** Runs Kafka's offline tools on the nodes' files. They run sequentially, since each starts a JVM. */
 async function checkWithOfflineTools(
-  { jars, directory, say }: InteroperabilityTestContext,
+  { jars, directory, log: say }: InteroperabilityTestContext,
   cluster: string,
   isKilled: boolean,
   topics: readonly string[],
@@ -167,7 +167,7 @@ function topicsOf(facts: ClusterState): string[] {
  * Returns the cluster's final state.
  */
 async function verifyOnKafka(
-  { jars, directory, say, handedOver }: InteroperabilityTestContext,
+  { jars, directory, log: say, recordHandover: handedOver }: InteroperabilityTestContext,
   run: {
     properties: readonly BrokerProperties[];
     wire: RetryingClient;
@@ -212,8 +212,8 @@ function checkProducerContinues(
 async function runKafkaCreatedStage({
   jars,
   directory,
-  say,
-  handedOver,
+  log: say,
+  recordHandover: handedOver,
 }: InteroperabilityTestContext): Promise<string[]> {
   const problems: string[] = [];
   const ports = await findFreePorts(6);
@@ -239,13 +239,13 @@ async function runKafkaCreatedStage({
     for (const id of nodeIds) cpSync(join(directory, `node-${id}`), join(copy, `node-${id}`), { recursive: true });
     const ours = await HighwaterCluster.up(copy, await findFreePortArguments());
     try {
-      await untilClusterInSync(ours.wire);
+      await untilClusterInSync(ours.client);
       const label = `ours after Kafka ${isKilled ? 'killed' : 'stopped'}`;
-      const served = await readClusterState(ours.wire, read);
+      const served = await readClusterState(ours.client, read);
       handedOver(`Kafka’s own ${isKilled ? 'killed' : 'stopped'}, Highwater opens`, facts, served);
       problems.push(...listDifferences(facts, served).map((line) => `${label}: ${line}`));
       const copied = { ...producer, nextSequence: new Map(producer.nextSequence) };
-      problems.push(...(await checkProducerContinues(ours.wire, copied, facts)).map((line) => `${label}: ${line}`));
+      problems.push(...(await checkProducerContinues(ours.client, copied, facts)).map((line) => `${label}: ${line}`));
     } finally {
       await ours.down();
     }

@@ -46,14 +46,14 @@ export class RetryingClient {
   }
 
   /** Sends one request to one broker on a new connection. */
-  async ask<Q, P>(address: string, api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
+  async request<Q, P>(address: string, api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
     const client = await RawClient.connect(address);
     let timer: NodeJS.Timeout | undefined;
     try {
       const late = new Promise<never>((_, reject) => {
         timer = setTimeout(() => reject(new Error(`${address} did not answer ${api.name}`)), responseTimeoutMs);
       });
-      return await Promise.race([client.ask(api, version, body), late]);
+      return await Promise.race([client.request(api, version, body), late]);
     } finally {
       clearTimeout(timer);
       client.close();
@@ -61,11 +61,11 @@ export class RetryingClient {
   }
 
   /** Sends a request to each broker in turn until one responds. */
-  async askAny<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
+  async requestAny<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): Promise<P> {
     let reason: unknown = null;
     for (const address of this.addresses) {
       try {
-        return await this.ask(address, api, version, body);
+        return await this.request(address, api, version, body);
       } catch (error) {
         reason = error;
       }
@@ -79,13 +79,15 @@ export class RetryingClient {
       allowAutoTopicCreation: false,
       includeTopicAuthorizedOperations: false,
     };
-    return address === undefined ? this.askAny(metadataApi, 12, body) : this.ask(address, metadataApi, 12, body);
+    return address === undefined
+      ? this.requestAny(metadataApi, 12, body)
+      : this.request(address, metadataApi, 12, body);
   }
 
   /**
    * Sends a request to the partition's leader. If it fails or `check` throws, looks up the leader again and retries.
    */
-  toLeader<Q, P>(
+  sendToLeader<Q, P>(
     topic: string,
     partition: number,
     api: Api<Q, P>,
@@ -98,14 +100,14 @@ export class RetryingClient {
       const leader = topics[0]?.partitions.find((each) => each.partitionIndex === partition)?.leaderId;
       const broker = brokers.find((each) => each.nodeId === leader);
       if (broker === undefined) throw new Error(`${topic}-${partition} has no leader`);
-      const answer = await this.ask(`${broker.host}:${broker.port}`, api, version, body);
+      const answer = await this.request(`${broker.host}:${broker.port}`, api, version, body);
       check(answer);
       return answer;
     });
   }
 
-  /** Sends a request to the group's coordinator, retrying like `toLeader`. */
-  toCoordinator<Q, P>(
+  /** Sends a request to the group's coordinator, retrying like `sendToLeader`. */
+  sendToCoordinator<Q, P>(
     group: string,
     api: Api<Q, P>,
     version: number,
@@ -113,10 +115,10 @@ export class RetryingClient {
     check: (answer: P) => void,
   ): Promise<P> {
     return retry(`${api.name} of group ${group}`, async () => {
-      const { coordinators } = await this.askAny(findCoordinatorApi, 4, { keyType: 0, coordinatorKeys: [group] });
+      const { coordinators } = await this.requestAny(findCoordinatorApi, 4, { keyType: 0, coordinatorKeys: [group] });
       const found = coordinators[0];
       throwOnError('FindCoordinator', found?.errorCode ?? -1);
-      const answer = await this.ask(`${found?.host}:${found?.port}`, api, version, body);
+      const answer = await this.request(`${found?.host}:${found?.port}`, api, version, body);
       check(answer);
       return answer;
     });

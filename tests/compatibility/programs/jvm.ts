@@ -156,7 +156,7 @@ export class JvmProcess {
   }
 
   /** Waits until the output matches `pattern`. Throws if the JVM exits first. */
-  async says(pattern: RegExp, timeoutMs = 60_000): Promise<void> {
+  async waitForOutput(pattern: RegExp, timeoutMs = 60_000): Promise<void> {
     await pollUntil(`${pattern} from ${this.#child.spawnargs.join(' ').slice(-200)}: ${this.#out}`, timeoutMs, () => {
       if (pattern.test(this.#out)) return Promise.resolve(true);
       if (this.hasEnded) throw new Error(`ended with ${this.#end} without saying ${pattern}: ${this.#out}`);
@@ -164,7 +164,7 @@ export class JvmProcess {
     });
   }
 
-  async ended(timeoutMs = 120_000): Promise<JvmExit> {
+  async waitForExit(timeoutMs = 120_000): Promise<JvmExit> {
     try {
       await pollUntil('the end', timeoutMs, () => Promise.resolve(this.hasEnded ? true : null));
     } catch (error) {
@@ -176,7 +176,7 @@ export class JvmProcess {
 
   async end(signal: 'SIGTERM' | 'SIGKILL' | 'SIGINT'): Promise<JvmExit> {
     if (!this.hasEnded) this.#child.kill(signal);
-    return this.ended();
+    return this.waitForExit();
   }
 }
 
@@ -186,5 +186,5 @@ export async function runJava(
   args: readonly string[],
   options: JavaOptions = {},
 ): Promise<JvmExit> {
-  return new JvmProcess(classPath, main, args, { stdin: '', ...options }).ended(options.timeoutMs);
+  return new JvmProcess(classPath, main, args, { stdin: '', ...options }).waitForExit(options.timeoutMs);
 }

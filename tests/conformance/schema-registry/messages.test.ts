@@ -16,7 +16,7 @@ const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 test.each(serializationCases.map((each) => [`${each.format}, ${each.about}`, each] as const))(
   'writes the same bytes as Confluent: %s',
   (_name, each) => {
-    const writer = createMessageWriter({ kind: each.format, text: textOf(each) }).writing(each.message ?? null);
+    const writer = createMessageWriter({ kind: each.format, text: textOf(each) }).writerFor(each.message ?? null);
     const payload = encodeJsonText(writer, JSON.stringify(each.value));
     const header = each.headers?.[0]?.[1];
     expect(hexOf(header === undefined ? addConfluentFraming(each.id, writer.messageIndexes, payload) : payload)).toBe(

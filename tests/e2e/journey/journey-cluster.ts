@@ -65,7 +65,7 @@ export class SharedEndToEndCluster {
   async seed(): Promise<void> {
     await this.admin.connect();
     await createTopic(this.kafka, 'customers', 3);
-    await this.cluster.untilInformed();
+    await this.cluster.untilMetadataPropagated();
     const ids: number[] = [];
     for (const schema of customerSchemas) {
       const registry = this.cluster.ready.schemaRegistryUrl ?? '';
@@ -78,7 +78,7 @@ export class SharedEndToEndCluster {
     const producer = await startRetryingProducer(this.kafka);
     await producer.send({ topic: 'customers', messages });
     await createTopic(this.kafka, 'accounts', 1);
-    await this.cluster.untilInformed();
+    await this.cluster.untilMetadataPropagated();
     const [open, closed] = ['{"state":"open"}', '{"state":"closed"}'];
     const changes = [open, open, open, closed, null].map((value, index) => ({ key: `account-${index % 3}`, value }));
     await producer.send({ topic: 'accounts', messages: changes });

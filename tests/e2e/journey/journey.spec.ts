@@ -102,7 +102,7 @@ for (const [kind, prefix] of [
     }) => {
       const topic = `fragile-${kind}`;
       await journey.admin.createTopics({ topics: [{ topic, replicaAssignment: [{ partition: 0, replicas: [2] }] }] });
-      await journey.cluster.untilInformed();
+      await journey.cluster.untilMetadataPropagated();
       await open(page, journey, 'health?finding=single-replica');
       await expect(page.getByRole('grid', { name: 'Affected' })).toContainText(topic);
       await page.getByRole('button', { name: 'Move replicas…' }).click();
@@ -166,7 +166,7 @@ for (const [kind, prefix] of [
       for (const [address, content] of Object.entries(screens)) {
         await open(page, journey, address);
         await expect(content).toBeVisible();
-        await watch.stay();
+        await watch.expectNoQueryRestarts();
         await expectLoaded(page);
       }
     });
@@ -180,12 +180,12 @@ for (const [kind, prefix] of [
       const rowCount = async () => Number(await page.getByRole('grid').getAttribute('aria-rowcount'));
       await expect.poll(rowCount).toBeGreaterThan(1);
       const before = await rowCount();
-      await watch.stay();
+      await watch.expectNoQueryRestarts();
       expect(await rowCount()).toBeGreaterThan(before);
 
       const pause = page.getByRole('button', { name: 'Pause', exact: true });
       await pause.click();
-      await watch.stay();
+      await watch.expectNoQueryRestarts();
       await expect(pause).toBeHidden();
     });
 

@@ -36,7 +36,7 @@ export class PageErrorWatcher {
    * Stays on the current screen for at least 2.5 seconds while cluster updates arrive. Fails if a subscription or a
    * message query starts in that time.
    */
-  async stay(): Promise<void> {
+  async expectNoQueryRestarts(): Promise<void> {
     const known = this.#starts.length;
     const untilMs = performance.now() + stayMs;
     await expect.poll(() => this.#lastUpdateMs, { intervals: [100] }).toBeGreaterThan(untilMs);

@@ -106,19 +106,19 @@ export class ClusterPage {
     return row.getByRole('gridcell', { name: /^In sync: / });
   }
 
-  crown(): Locator {
+  activeControllerIcon(): Locator {
     return this.page.getByRole('img', { name: /^Active controller/ });
   }
 
   /** Returns the id of the broker marked as the active controller, or -1 if there is none. */
   async controller(): Promise<number> {
-    const head = this.grid().getByRole('columnheader').filter({ has: this.crown() });
+    const head = this.grid().getByRole('columnheader').filter({ has: this.activeControllerIcon() });
     if ((await head.count()) === 0) return -1;
     return Number(/Broker (\d+)/.exec((await head.textContent()) ?? '')?.[1] ?? -1);
   }
 
   async controllerEpoch(): Promise<number> {
-    return Number(/epoch (\d+)/.exec((await this.crown().getAttribute('aria-label')) ?? '')?.[1] ?? -1);
+    return Number(/epoch (\d+)/.exec((await this.activeControllerIcon().getAttribute('aria-label')) ?? '')?.[1] ?? -1);
   }
 
   quorumNode(brokerId: number): Locator {

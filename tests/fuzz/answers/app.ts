@@ -138,8 +138,8 @@ class CorruptingCluster {
    * That lets the client connect.
    */
   isHealthy = true;
-  answers = 0;
-  lastAnswers: string[] = [];
+  responseCount = 0;
+  lastResponses: string[] = [];
 
   constructor(random: Random) {
     this.#random = random;
@@ -193,9 +193,9 @@ class CorruptingCluster {
           : mutateBytes(right, random);
     const length = Buffer.alloc(4);
     length.writeInt32BE(random.below(40) === 0 && !isRight ? pickRandom(random, [-1, 0, 0x7fffffff]) : response.length);
-    this.answers++;
-    this.lastAnswers = [
-      ...this.lastAnswers.slice(-5),
+    this.responseCount++;
+    this.lastResponses = [
+      ...this.lastResponses.slice(-5),
       `${api.name} ${version}: ${response.toString('hex').slice(0, 600)}`,
     ];
     connection.write([length, response]);
@@ -270,7 +270,7 @@ async function run(random: Random): Promise<number> {
       return null;
     } finally {
       if (troubles.length > 0) {
-        throw new FuzzFinding(`${troubles.slice(0, 2).join('\n')}\nafter ${cluster.lastAnswers.join('\n')}`);
+        throw new FuzzFinding(`${troubles.slice(0, 2).join('\n')}\nafter ${cluster.lastResponses.join('\n')}`);
       }
     }
   };
@@ -291,7 +291,7 @@ async function run(random: Random): Promise<number> {
   const made = await ask('opening the cluster', () =>
     ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
   );
-  if (!(made instanceof ExternalCluster)) return cluster.answers;
+  if (!(made instanceof ExternalCluster)) return cluster.responseCount;
   cluster.isHealthy = false;
   const { handlers, subscribe } = made.api();
   subscribe('cluster.delta', () => undefined);
@@ -303,7 +303,7 @@ async function run(random: Random): Promise<number> {
     await world.runFor(1500);
   }
   await made.stop();
-  return cluster.answers;
+  return cluster.responseCount;
 }
 
 export const externalClusterFuzzTarget: FuzzTarget = { name: 'answers:app', run };

@@ -49,14 +49,14 @@ async function run(random: Random): Promise<number> {
   });
   const { world } = cluster;
   try {
-    await watch.over(async () => {
+    await watch.monitor(async () => {
       await cluster.startAll();
       const topics = Array.from({ length: topicCount }, (_, index) => ({
         name: `topic-${index}`,
         numPartitions: 3,
         replicationFactor: 3,
       }));
-      await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+      await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
       const writer = cluster.writer('topic-0', 3);
       writer.start();
       // Run a transactional copy between two topics in the background, to generate traffic between coordinators and
@@ -71,7 +71,7 @@ async function run(random: Random): Promise<number> {
         await world.runFor(500);
       }
       await world.runFor(quietMs);
-      const made = await cluster.ask(1, createTopicsApi, {
+      const made = await cluster.sendWithRetry(1, createTopicsApi, {
         topics: [{ name: 'afterwards', numPartitions: 1, replicationFactor: 3 }],
         timeoutMs: 10_000,
       });

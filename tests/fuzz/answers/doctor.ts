@@ -44,7 +44,7 @@ async function run(random: Random): Promise<number> {
   await cluster.startAll();
   const { clock, random: dice, network } = cluster.world.runtimeFor(doctorNode);
   const settings = { bootstrap: [{ host: 'node-1', port: clientPortOf(1) }], tls: null };
-  await watch.over(async () => {
+  await watch.monitor(async () => {
     for (let count = 0; count < tests; count++) {
       const credentials = wantsLogin && random.below(10) > 0 ? pickRandom(random, logins) : null;
       corrupter.oneIn = 1 + random.below(4);

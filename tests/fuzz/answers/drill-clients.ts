@@ -35,7 +35,7 @@ async function run(random: Random): Promise<number> {
   cluster.afterEvent = () => watch.afterEvent(cluster.world.nowMs);
   await cluster.startAll();
   const topics = ['orders', 'copies'].map((name) => ({ name, numPartitions: 3, replicationFactor: 1 }));
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
 
   const { world } = cluster;
   const own = world.runtimeFor(clientNode);
@@ -91,11 +91,11 @@ async function run(random: Random): Promise<number> {
     own.clock.soon(() => {
       void work()
         .catch((error: unknown) => {
-          if (isProgrammingError(error)) watch.trouble(what, error);
+          if (isProgrammingError(error)) watch.recordError(what, error);
         })
         .finally(() => (isOver = true));
     });
-    await world.runUntil(() => isOver, timeoutMs).catch((error: unknown) => watch.trouble(what, error));
+    await world.runUntil(() => isOver, timeoutMs).catch((error: unknown) => watch.recordError(what, error));
     watch.check(corrupter);
   };
 
@@ -114,7 +114,7 @@ async function run(random: Random): Promise<number> {
   const copier = new CopierWorkload({ ...common, plan: copierPlan, identity: 'ledger', from: 'orders', to: 'copies' });
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'reader', requestTimeoutMs: 1000 });
 
-  await watch.over(async () => {
+  await watch.monitor(async () => {
     await ask('the producer starts', () => producer.start());
     own.clock.soon(() => {
       for (const group of groups) for (let count = 0; count < 2; count++) group.addMember();

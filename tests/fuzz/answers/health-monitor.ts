@@ -22,7 +22,7 @@ export class CrashAndStallMonitor {
   #secondFromMs = 0;
   #events = 0;
 
-  trouble(what: string, error: unknown): void {
+  recordError(what: string, error: unknown): void {
     this.#problems.push(`${what}: ${formatErrorWithStack(error)}`);
   }
 
@@ -46,8 +46,8 @@ export class CrashAndStallMonitor {
   }
 
   /** Runs `work` and records unhandled rejections, which would crash a Node.js process. */
-  async over<T>(work: () => Promise<T>): Promise<T> {
-    const note = (error: unknown): void => this.trouble('an unhandled rejection', error);
+  async monitor<T>(work: () => Promise<T>): Promise<T> {
+    const note = (error: unknown): void => this.recordError('an unhandled rejection', error);
     process.on('unhandledRejection', note);
     try {
       return await work();

@@ -33,7 +33,7 @@ async function relay(socket: Socket, cluster: SimulatedCluster, corrupter: Respo
   const early: Buffer[] = [];
   let connection: Connection | null = null;
   const send = (chunk: Buffer): void => {
-    interceptor.sent(chunk);
+    interceptor.onSent(chunk);
     clock.soon(() => connection?.write([chunk]));
   };
   socket.on('data', (chunk) => (connection === null ? early.push(chunk) : send(chunk)));
@@ -44,7 +44,7 @@ async function relay(socket: Socket, cluster: SimulatedCluster, corrupter: Respo
       void network.connect({ host: 'node-1', port: clientPortOf(1), timeoutMs: 1000 }).then((opened) => {
         connection = opened;
         opened.handle({
-          onData: (chunk) => interceptor.received(chunk, (bytes) => socket.write(bytes)),
+          onData: (chunk) => interceptor.onReceived(chunk, (bytes) => socket.write(bytes)),
           onClose: () => socket.destroy(),
           onDrain: () => undefined,
         });
@@ -83,7 +83,7 @@ async function run(random: Random): Promise<number> {
         record: () => undefined,
       }),
   );
-  const escaped = (error: unknown): void => watch.trouble('an error that nobody caught', error);
+  const escaped = (error: unknown): void => watch.recordError('an error that nobody caught', error);
   process.on('uncaughtException', escaped);
   /** Advances the simulated broker in step with real time. */
   const live = async (forMs: number): Promise<void> => {
@@ -98,7 +98,7 @@ async function run(random: Random): Promise<number> {
     }
   };
   try {
-    await watch.over(async () => {
+    await watch.monitor(async () => {
       let isOver = false;
       /** Keeps calling the workload's `start` until the run is over, so that a failed workload restarts. */
       const keepStarted = async (program: DemoWorkload): Promise<void> => {

@@ -95,7 +95,7 @@ export class ResponseInterceptor {
     this.#corrupter = corrupter;
   }
 
-  sent(chunk: Buffer): void {
+  onSent(chunk: Buffer): void {
     this.#requests.push(chunk, (frame) => {
       const { api, apiVersion, correlationId } = readRequestHeader(new WireReader(frame));
       this.#pendingRequests.set(correlationId, { api, version: apiVersion });
@@ -103,7 +103,7 @@ export class ResponseInterceptor {
   }
 
   /** Forwards each complete response in the chunk, possibly corrupted. */
-  received(chunk: Buffer, forward: (chunk: Buffer) => void): void {
+  onReceived(chunk: Buffer, forward: (chunk: Buffer) => void): void {
     this.#responses.push(chunk, (frame) => {
       const id = frame.readInt32BE(0);
       const asked = this.#pendingRequests.get(id);
@@ -144,11 +144,11 @@ class CorruptingConnection implements Connection {
 
   handle(receivers: Parameters<Connection['handle']>[0]): void {
     const { onData, onClose, onDrain } = receivers;
-    this.#connection.handle({ onData: (chunk) => this.#interceptor.received(chunk, onData), onClose, onDrain });
+    this.#connection.handle({ onData: (chunk) => this.#interceptor.onReceived(chunk, onData), onClose, onDrain });
   }
 
   write(chunks: readonly Uint8Array[]): boolean {
-    for (const chunk of chunks) this.#interceptor.sent(Buffer.from(chunk));
+    for (const chunk of chunks) this.#interceptor.onSent(Buffer.from(chunk));
     return this.#connection.write(chunks);
   }
 

@@ -42,7 +42,7 @@ export class TopicAdmin {
   readonly #note: (text: string) => void;
   readonly #expected = new Map<string, Expected>();
   readonly #world: TopicAdminOptions;
-  #made = 0;
+  #createdCount = 0;
 
   constructor(client: SimulatedClient, world: TopicAdminOptions, note: (text: string) => void) {
     this.#client = client;
@@ -123,7 +123,7 @@ export class TopicAdmin {
 
   async #create(): Promise<void> {
     const { random } = this.#client;
-    const name = `made-${this.#made++}`;
+    const name = `made-${this.#createdCount++}`;
     const numPartitions = 1 + random.below(3);
     const expected: Expected = { exists: null, partitionsMin: numPartitions, retentionMs: null };
     this.#expected.set(name, expected);

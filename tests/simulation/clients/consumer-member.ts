@@ -85,7 +85,7 @@ export class ConsumerProtocolMember {
   async #heartbeat(): Promise<boolean> {
     const { group, topic } = this.#options;
     this.#coordinator ??= await this.#client.findCoordinator(0, this.#options.group);
-    if (this.#coordinator === null || !(await this.#learnTopic())) return false;
+    if (this.#coordinator === null || !(await this.#resolveTopicId())) return false;
     if (this.#memberId === '') this.#memberId = `${this.#client.name}-${this.#client.random.below(1_000_000)}`;
     const owned = [{ topicId: this.#topicId, partitions: [...this.#fetcher.positions.keys()] }];
     const introduction = this.#hasSentSubscription ? {} : { rebalanceTimeoutMs, subscribedTopicNames: [topic] };
@@ -98,20 +98,20 @@ export class ConsumerProtocolMember {
       topicPartitions,
     });
     if (response === null || response.errorCode !== ErrorCode.NONE) {
-      this.#failed(response?.errorCode ?? null);
+      this.#handleError(response?.errorCode ?? null);
       return false;
     }
     this.#hasSentSubscription = true;
     const member = this.#memberId;
     for (const partition of topicPartitions[0]?.partitions ?? []) {
-      this.#history.held({ startMs, group, member, coordinator, topic, partition });
+      this.#history.recordHeld({ startMs, group, member, coordinator, topic, partition });
     }
     this.#epoch = response.memberEpoch;
     if (response.assignment !== null) {
       this.#target =
         response.assignment.topicPartitions.find((each) => each.topicId === this.#topicId)?.partitions ?? [];
       for (const partition of this.#target) {
-        this.#history.owned({ group, member, coordinator, epoch: this.#epoch, topic, partition });
+        this.#history.recordOwned({ group, member, coordinator, epoch: this.#epoch, topic, partition });
       }
     }
     return this.#reconcile();
@@ -142,14 +142,14 @@ export class ConsumerProtocolMember {
     const response = await this.#client.request(this.#coordinator, offsetFetchApi, request, offsetFetchVersion);
     const found = response?.groups[0];
     if (found?.errorCode !== ErrorCode.NONE) {
-      this.#failed(found?.errorCode ?? null);
+      this.#handleError(found?.errorCode ?? null);
       return false;
     }
     for (const row of found.topics[0]?.partitions ?? []) {
       const { partitionIndex: partition, committedOffset, committedLeaderEpoch, errorCode } = row;
       if (errorCode !== ErrorCode.NONE) return false;
       const offset = committedOffset < 0 ? null : committedOffset;
-      this.#history.committedRead({ startMs, group, topic, partition, offset });
+      this.#history.recordOffsetFetch({ startMs, group, topic, partition, offset });
       this.#fetcher.positions.set(partition, offset ?? 0);
       this.#fetcher.epochs.set(partition, committedLeaderEpoch);
       this.#committed.set(partition, offset ?? 0);
@@ -169,25 +169,25 @@ export class ConsumerProtocolMember {
     const member = { memberId: this.#memberId, generationIdOrMemberEpoch: this.#epoch };
     const request = { groupId: group, ...member, topics: [{ name: topic, partitions }] };
     const response = await this.#client.request(this.#coordinator, offsetCommitApi, request, commitVersion);
-    if (response === null) return this.#failed(null);
+    if (response === null) return this.#handleError(null);
     for (const { partitionIndex: partition, errorCode } of response.topics[0]?.partitions ?? []) {
       const offset = offsets.find(([each]) => each === partition)?.[1] ?? 0;
       // Ignore STALE_MEMBER_EPOCH, because the next heartbeat returns the new member epoch.
       if (errorCode === ErrorCode.STALE_MEMBER_EPOCH) continue;
-      if (errorCode !== ErrorCode.NONE) return this.#failed(errorCode);
+      if (errorCode !== ErrorCode.NONE) return this.#handleError(errorCode);
       this.#committed.set(partition, offset);
-      this.#history.committed({ startMs, group, topic, partition, offset });
+      this.#history.recordCommit({ startMs, group, topic, partition, offset });
     }
   }
 
-  async #learnTopic(): Promise<boolean> {
+  async #resolveTopicId(): Promise<boolean> {
     if (this.#topicId !== '') return true;
     const found = await this.#client.describe(this.#client.anyBroker(), this.#options.topic);
     if (found?.errorCode === ErrorCode.NONE) this.#topicId = found.topicId;
     return this.#topicId !== '';
   }
 
-  #failed(errorCode: number | null): void {
+  #handleError(errorCode: number | null): void {
     // After a failed request to the coordinator, the next heartbeat must include the subscription and the rebalance
     // timeout again.
     this.#hasSentSubscription = false;

@@ -102,13 +102,13 @@ export class TransactionalCopier {
     this.#fetcher = new TopicFetcher(client, reading, history);
     this.#producer = new TransactionalProducer(
       {
-        toCoordinator: (to, api, request, version) => this.#sendToCoordinator(to, api, request, version),
-        toLeader: (topic, partition, request, version) => this.#toLeader(topic, partition, request, version),
+        sendToCoordinator: (to, api, request, version) => this.#sendToCoordinator(to, api, request, version),
+        sendToLeader: (topic, partition, request, version) => this.#sendToLeader(topic, partition, request, version),
         retry: (step, attempt) => this.#retry(step, attempt),
       },
       { ...options, produceTimeoutMs: 1500 },
     );
-    history.producer({ producer: client.name, acks: 'all', isIdempotent: true });
+    history.addProducer({ producer: client.name, acks: 'all', isIdempotent: true });
   }
 
   /** Whether all input up to the last known high watermarks has been copied and committed. */
@@ -165,7 +165,7 @@ export class TransactionalCopier {
       for (const { partitionIndex: partition, committedOffset, committedLeaderEpoch } of rows) {
         this.#fetcher.epochs.set(partition, committedLeaderEpoch);
         const offset = committedOffset < 0 ? null : committedOffset;
-        this.#history.committedRead({ startMs, group, topic: input, partition, offset });
+        this.#history.recordOffsetFetch({ startMs, group, topic: input, partition, offset });
       }
       return code;
     });
@@ -174,7 +174,7 @@ export class TransactionalCopier {
 
   #recordEpoch(isInitial: boolean): void {
     const startMs = this.#attemptStartMs;
-    this.#history.epochGiven({ producer: this.#client.name, startMs, ...this.#producer.identity, isInitial });
+    this.#history.recordProducerEpoch({ producer: this.#client.name, startMs, ...this.#producer.identity, isInitial });
   }
 
   #rewind(): void {
@@ -198,13 +198,13 @@ export class TransactionalCopier {
       hasAskedForCommit = isCommit;
       await this.#producer.end(isCommit);
       if (this.#options.version === 2) this.#recordEpoch(false);
-      this.#settled(open, isCommit ? 'committed' : 'aborted');
+      this.#recordOutcome(open, isCommit ? 'committed' : 'aborted');
       if (isCommit) {
         for (const [partition, offset] of open.offsets) this.#committed.set(partition, offset);
       } else this.#rewind();
     } catch (error) {
       // If the commit was already requested, the transaction's outcome is unknown. Otherwise it can only have aborted.
-      if (error instanceof FatalStepError) this.#settled(open, hasAskedForCommit ? 'unknown' : 'aborted');
+      if (error instanceof FatalStepError) this.#recordOutcome(open, hasAskedForCommit ? 'unknown' : 'aborted');
       throw error;
     } finally {
       this.#open = null;
@@ -212,11 +212,11 @@ export class TransactionalCopier {
     return true;
   }
 
-  #settled(open: Open, outcome: 'committed' | 'aborted' | 'unknown'): void {
+  #recordOutcome(open: Open, outcome: 'committed' | 'aborted' | 'unknown'): void {
     const { group, input: topic } = this.#options;
     const offsets = [...open.offsets].map(([partition, offset]) => ({ topic, partition, offset }));
     const { startMs, records } = open;
-    this.#history.transaction({ producer: this.#client.name, startMs, group, outcome, records, offsets });
+    this.#history.recordTransaction({ producer: this.#client.name, startMs, group, outcome, records, offsets });
   }
 
   async #produceAll(open: Open, inputs: readonly Input[]): Promise<void> {
@@ -232,7 +232,7 @@ export class TransactionalCopier {
     }
     await this.#producer.addPartitions(output, [...byPartition.keys()]);
     for (const [partition, copies] of byPartition) {
-      for (const { number } of copies) this.#history.sent(this.#client.name, number, output, partition);
+      for (const { number } of copies) this.#history.recordSent(this.#client.name, number, output, partition);
       open.records.push(...copies);
       const values = copies.map((copy) => Buffer.from(formatRecordIdPrefix(copy)));
       await this.#producer.produce(output, partition, values, this.#client.clock.wallMs());
@@ -255,7 +255,7 @@ export class TransactionalCopier {
     if (random.below(4) === 0) await this.#client.sleep(random.below(200));
   }
 
-  async #toLeader(topic: string, partition: number, request: Encodable<ProduceRequest>, version: number) {
+  async #sendToLeader(topic: string, partition: number, request: Encodable<ProduceRequest>, version: number) {
     const leader = this.#client.leaderOf(topic, partition);
     const response = leader === null ? null : await this.#client.request(leader.id, produceApi, request, version);
     if (getProduceErrorCode(response) !== ErrorCode.NONE) await this.#client.refresh(topic);
@@ -297,7 +297,7 @@ export class TransactionalCopier {
   ) {
     const name = `${keyType} ${key}`;
     const cached = this.#coordinators.get(name);
-    if (api.name === endTxnApi.name && cached !== undefined) this.#history.onEnding(cached);
+    if (api.name === endTxnApi.name && cached !== undefined) this.#history.onEndTxn(cached);
     const known = cached ?? (await this.#client.findCoordinator(keyType, key, 4));
     if (known === null) return null;
     this.#coordinators.set(name, known);

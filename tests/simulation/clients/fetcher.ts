@@ -93,13 +93,14 @@ export class TopicFetcher {
     if (!isStillWanted()) return true;
     let isOk = true;
     for (const each of response.responses[0]?.partitions ?? []) {
-      if (each.errorCode === ErrorCode.NONE) this.#take(each, known.get(each.partitionIndex) ?? null, startMs);
-      else isOk = await this.#failed(each, leader);
+      if (each.errorCode === ErrorCode.NONE)
+        this.#handleResponse(each, known.get(each.partitionIndex) ?? null, startMs);
+      else isOk = await this.#handleError(each, leader);
     }
     return isOk;
   }
 
-  #take(response: PartitionResponse, leader: LeaderAndEpoch | null, startMs: number): void {
+  #handleResponse(response: PartitionResponse, leader: LeaderAndEpoch | null, startMs: number): void {
     const { topic, reader, group, isolation } = this.#options;
     const { partitionIndex: partition, highWatermark } = response;
     const position = this.positions.get(partition);
@@ -121,10 +122,10 @@ export class TopicFetcher {
     const { logStartOffset } = response;
     const marks = { highWatermark, lastStableOffset, logStartOffset };
     const source = { leader: leader?.id ?? null, leaderEpoch: leader?.epoch ?? null, ...marks };
-    this.#history.read({ startMs, topic, partition, reader, group, isolation, ...source, records });
+    this.#history.recordRead({ startMs, topic, partition, reader, group, isolation, ...source, records });
   }
 
-  async #failed({ partitionIndex: partition, errorCode }: PartitionResponse, leader: number): Promise<boolean> {
+  async #handleError({ partitionIndex: partition, errorCode }: PartitionResponse, leader: number): Promise<boolean> {
     if (errorCode !== ErrorCode.OFFSET_OUT_OF_RANGE) return false;
     const { topic, reader } = this.#options;
     const position = this.positions.get(partition) ?? 0;
@@ -135,7 +136,7 @@ export class TopicFetcher {
     // If the records at the position were deleted, skip to the log start offset. Otherwise the leader lacks records
     // that this consumer has already read: report that, and keep retrying at the same position.
     if (start.offset > position) this.positions.set(partition, start.offset);
-    else this.#history.outOfRange(reader, topic, partition, position);
+    else this.#history.recordOutOfRange(reader, topic, partition, position);
     return false;
   }
 }

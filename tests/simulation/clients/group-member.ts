@@ -149,7 +149,7 @@ export class ClassicGroupMember {
       const { partitionIndex: partition, committedOffset, committedLeaderEpoch, errorCode } = row;
       if (errorCode !== ErrorCode.NONE) return false;
       const offset = committedOffset < 0 ? null : committedOffset;
-      this.#history.committedRead({ startMs, group, topic, partition, offset });
+      this.#history.recordOffsetFetch({ startMs, group, topic, partition, offset });
       fetcher.positions.set(partition, offset ?? 0);
       fetcher.epochs.set(partition, committedLeaderEpoch);
     }
@@ -194,7 +194,7 @@ export class ClassicGroupMember {
     }
     for (const { partitionIndex: partition, errorCode } of response.topics[0]?.partitions ?? []) {
       const offset = offsets.find(([each]) => each === partition)?.[1] ?? 0;
-      if (errorCode === ErrorCode.NONE) this.#history.committed({ startMs, group, topic, partition, offset });
+      if (errorCode === ErrorCode.NONE) this.#history.recordCommit({ startMs, group, topic, partition, offset });
       else {
         this.#handleError(errorCode, null);
         return false;

@@ -96,7 +96,7 @@ export class SimulatedProducer {
     this.#client = client;
     this.#options = options;
     this.#history = history;
-    history.producer({ producer: client.name, acks: options.acks, isIdempotent: options.isIdempotent });
+    history.addProducer({ producer: client.name, acks: options.acks, isIdempotent: options.isIdempotent });
   }
 
   get sentCount(): number {
@@ -155,7 +155,7 @@ export class SimulatedProducer {
   #createBatch({ partition, queue }: PartitionQueue): void {
     const count = 1 + this.#client.random.below(recordsPerBatchMax);
     const numbers = Array.from({ length: count }, () => this.#nextNumber++);
-    for (const number of numbers) this.#history.sent(this.#client.name, number, this.#options.topic, partition);
+    for (const number of numbers) this.#history.recordSent(this.#client.name, number, this.#options.topic, partition);
     const deadlineMs = this.#client.clock.monotonicMs() + this.#options.deliveryTimeoutMs;
     queue.push({ numbers, deadlineMs, sequence: null, attempts: 0, firstSentMs: 0, isSurelyUnwritten: true });
   }
@@ -204,30 +204,40 @@ export class SimulatedProducer {
       batch.numbers.forEach((number, index) => {
         const offset = baseOffset === null ? null : baseOffset + index;
         const key = this.#keyOf(number);
-        this.#history.acknowledged(this.#client.name, number, topic, lane.partition, offset, leader, startMs, key);
+        this.#history.recordAcknowledged(
+          this.#client.name,
+          number,
+          topic,
+          lane.partition,
+          offset,
+          leader,
+          startMs,
+          key,
+        );
       });
       this.#drain(lane);
       return;
     }
     if (code !== ErrorCode.NOT_ENOUGH_REPLICAS) batch.isSurelyUnwritten = false;
-    await this.#failed(lane, batch, code, leader);
+    await this.#handleError(lane, batch, code, leader);
   }
 
-  async #failed(lane: PartitionQueue, batch: Batch, code: number, leader: number): Promise<void> {
+  async #handleError(lane: PartitionQueue, batch: Batch, code: number, leader: number): Promise<void> {
     // Requeue the batch before any await, so that no later batch can overtake it.
     if (this.#isRetriable(lane, batch, code)) {
       lane.queue.push(batch);
       lane.queue.sort((a, b) => orderOf(a) - orderOf(b));
     } else {
-      this.#giveUp(lane, batch, errorName(code));
-      this.#noteRefusal(lane, batch, code, leader);
-      if (this.#options.isIdempotent) this.#history.refusedSequence(this.#client.name, lane.partition, errorName(code));
+      this.#failBatch(lane, batch, errorName(code));
+      this.#recordSequenceError(lane, batch, code, leader);
+      if (this.#options.isIdempotent)
+        this.#history.recordSequenceError(this.#client.name, lane.partition, errorName(code));
     }
     await this.#client.sleep(retryBackoffMs);
     await this.#client.refresh(this.#options.topic);
   }
 
-  #noteRefusal(lane: PartitionQueue, batch: Batch, code: number, leader: number): void {
+  #recordSequenceError(lane: PartitionQueue, batch: Batch, code: number, leader: number): void {
     const [number] = batch.numbers;
     if (code !== ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER || number === undefined) return;
     const { firstSentMs } = batch;
@@ -249,14 +259,14 @@ export class SimulatedProducer {
     for (const batch of [...lane.queue]) {
       if (batch.deadlineMs > nowMs) continue;
       lane.queue.splice(lane.queue.indexOf(batch), 1);
-      this.#giveUp(lane, batch, 'delivery timed out');
+      this.#failBatch(lane, batch, 'delivery timed out');
     }
   }
 
-  #giveUp(lane: PartitionQueue, batch: Batch, error: string): void {
+  #failBatch(lane: PartitionQueue, batch: Batch, error: string): void {
     const { topic } = this.#options;
     for (const number of batch.numbers) {
-      this.#history.failed(this.#client.name, number, topic, lane.partition, error, batch.isSurelyUnwritten);
+      this.#history.recordFailed(this.#client.name, number, topic, lane.partition, error, batch.isSurelyUnwritten);
     }
     if (batch.sequence !== null) lane.isUnresolved = true;
   }

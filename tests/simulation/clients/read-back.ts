@@ -54,7 +54,7 @@ export async function readCommittedOffsets(
     if (found?.errorCode === ErrorCode.NONE && rows.every((row) => row.errorCode === ErrorCode.NONE)) {
       for (const { partitionIndex: partition, committedOffset } of rows) {
         const offset = committedOffset < 0 ? null : committedOffset;
-        history.committedRead({ startMs, group, topic, partition, offset });
+        history.recordOffsetFetch({ startMs, group, topic, partition, offset });
       }
       return;
     }

@@ -127,7 +127,7 @@ export class SimulatedShareGroupMember {
     if (!this.#advanceSession(session, held, response)) return false;
     const rows = response?.responses.flatMap((each) => each.partitions) ?? [];
     this.#confirm(held, (partition) => rows.find((each) => each.partitionIndex === partition)?.acknowledgeErrorCode);
-    this.#take(session, rows, { startMs, leader });
+    this.#handleAcquiredRecords(session, rows, { startMs, leader });
     return rows.every(({ errorCode }) => errorCode === ErrorCode.NONE);
   }
 
@@ -152,7 +152,7 @@ export class SimulatedShareGroupMember {
    * returns false.
    */
   #advanceSession(session: Session, held: readonly Held[], response: { readonly errorCode: number } | null): boolean {
-    if (response === null) for (const each of held) if (isFinal(each)) this.#ledger.unsure(each.record);
+    if (response === null) for (const each of held) if (isFinal(each)) this.#ledger.recordUnconfirmedAck(each.record);
     if (response?.errorCode === ErrorCode.NONE) {
       session.epoch++;
       return true;
@@ -170,14 +170,18 @@ export class SimulatedShareGroupMember {
     for (const each of held) {
       if (!isFinal(each)) continue;
       const code = codeOf(each.record.partition);
-      if (code === ErrorCode.NONE) this.#ledger.done(each.record, this.#client.nowMs);
+      if (code === ErrorCode.NONE) this.#ledger.recordConfirmedAck(each.record, this.#client.nowMs);
       // INVALID_RECORD_STATE means that this member's acquisition lock is gone, so the acknowledgement had no effect.
       // After any other error, it may have taken effect.
-      else if (code !== ErrorCode.INVALID_RECORD_STATE) this.#ledger.unsure(each.record);
+      else if (code !== ErrorCode.INVALID_RECORD_STATE) this.#ledger.recordUnconfirmedAck(each.record);
     }
   }
 
-  #take(session: Session, rows: Rows, source: { readonly startMs: number; readonly leader: number }): void {
+  #handleAcquiredRecords(
+    session: Session,
+    rows: Rows,
+    source: { readonly startMs: number; readonly leader: number },
+  ): void {
     const { random } = this.#client;
     session.held = rows.flatMap(({ partitionIndex: partition, records, acquiredRecords }) => {
       const isGiven = (offset: number): boolean =>
@@ -189,7 +193,7 @@ export class SimulatedShareGroupMember {
       if (given.length > 0) this.#options.note(`partition ${partition}: ${offsets} from broker ${source.leader}`);
       return given.map(({ producer, number, offset }): Held => {
         const record = { partition, offset, producer, number };
-        this.#ledger.given(record, source.startMs, source.leader);
+        this.#ledger.recordDelivery(record, source.startMs, source.leader);
         const outcome =
           random.below(releaseOneIn) === 0 ? 'release' : random.below(rejectOneIn) === 0 ? 'reject' : 'accept';
         return { record, outcome };

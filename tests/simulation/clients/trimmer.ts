@@ -40,6 +40,6 @@ export class RecordDeleter {
     if (found?.errorCode !== ErrorCode.NONE) return;
     this.successCount++;
     this.#history.onRecordsDeleted(leader.id);
-    this.#history.recordsDeleted({ startMs, topic: this.#topic, partition, lowWatermark: found.lowWatermark });
+    this.#history.recordDeletion({ startMs, topic: this.#topic, partition, lowWatermark: found.lowWatermark });
   }
 }

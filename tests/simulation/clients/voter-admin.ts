@@ -175,7 +175,7 @@ export class VoterAdmin {
 
   /** Returns a message for each node whose voter status contradicts a confirmed change. */
   async check(): Promise<string[]> {
-    return [...this.#violations, ...this.#differences(await this.#known())];
+    return [...this.#violations, ...this.#differences(await this.#describeWithRetry())];
   }
 
   #differences({ voters, leaderEpoch }: Quorum): string[] {
@@ -194,7 +194,7 @@ export class VoterAdmin {
     return quorum?.voters.map(({ directoryId }) => directoryId) ?? [];
   }
 
-  async #known(): Promise<Quorum> {
+  async #describeWithRetry(): Promise<Quorum> {
     for (;;) {
       const quorum = await this.#describe(this.#client.anyBroker());
       if (quorum !== null) return quorum;

@@ -56,7 +56,7 @@ export class ClassicMemberAdapter {
     const protocols = copyProtocols(request.protocols);
     const isNew = request.memberId === '';
     const memberId = isNew ? randomUuid(this.#context.random) : request.memberId;
-    membership.refuseIfFull(group, memberId);
+    membership.throwIfGroupFull(group, memberId);
     const names = protocols.map(({ name }) => name);
     if (!group.supportsClassicProtocols(request.protocolType, names)) {
       throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
@@ -79,7 +79,7 @@ export class ClassicMemberAdapter {
       isNew: instanceId === null || isNew,
       isClassic: true,
     };
-    const before = membership.memberFor(group, joining, records);
+    const before = membership.getOrCreateMember(group, joining, records);
     const after: ConsumerGroupMember = {
       ...before,
       instanceId: instanceId ?? before.instanceId,
@@ -94,12 +94,12 @@ export class ClassicMemberAdapter {
     const progress: ConsumerMemberUpdate = { group, before, after, records };
     const namesChanged = heartbeat.recordSubscription(progress);
     const hasChanged = regexes.update(progress, client.mayDescribe) !== 'none' || namesChanged;
-    const epoch = heartbeat.newEpochIfDue(progress, hasChanged);
-    const reported = this.#reported(subscription.ownedPartitions);
+    const epoch = heartbeat.maybeBumpGroupEpoch(progress, hasChanged);
+    const reported = this.#toReportedPartitions(subscription.ownedPartitions);
     if (holder !== null && this.#parts.migration.mayDowngradeOnReplace(group, holder)) {
       return this.#downgrade(progress, holder, hasChanged, reported, protocols, reply);
     }
-    const target = heartbeat.targetIfDue(progress, epoch);
+    const target = heartbeat.maybeUpdateTargetAssignment(progress, epoch);
     const member = heartbeat.reconcile(progress, target, hasChanged, reported);
     const { groupId } = group;
     return {
@@ -107,9 +107,9 @@ export class ClassicMemberAdapter {
       response: null,
       onSettled: (errorCode) => {
         if (errorCode !== ErrorCode.NONE) return;
-        membership.joined(groupId, memberId);
-        membership.touch(groupId, memberId, request.sessionTimeoutMs);
-        membership.awaitSync(groupId, memberId, request.rebalanceTimeoutMs);
+        membership.cancelJoinTimeout(groupId, memberId);
+        membership.scheduleSessionTimeout(groupId, memberId, request.sessionTimeoutMs);
+        membership.scheduleSyncTimeout(groupId, memberId, request.rebalanceTimeoutMs);
         reply(joined(memberId, member.memberEpoch, protocols));
       },
     };
@@ -139,7 +139,7 @@ export class ClassicMemberAdapter {
     };
   }
 
-  #reported(
+  #toReportedPartitions(
     owned: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
   ): MemberReportedPartitions {
     const { byName } = this.#context.image().topics;
@@ -165,7 +165,7 @@ export class ClassicMemberAdapter {
     // newer group epoch is not enough, because the group epoch can increase before the new target assignment is
     // computed.
     if (group.assignmentEpoch > member.memberEpoch && member.state !== 'unrevoked') {
-      membership.awaitJoin(groupId, member);
+      membership.scheduleJoinTimeoutIfAbsent(groupId, member);
       throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
     }
     const version = readEmbeddedProtocolVersion(first?.metadata ?? null);
@@ -175,8 +175,8 @@ export class ClassicMemberAdapter {
       response: { protocolType, protocolName, assignment: migration.writeAssignment(owned, version) },
       onSettled: (errorCode) => {
         if (errorCode !== ErrorCode.NONE) return;
-        membership.synced(groupId, memberId);
-        membership.touch(groupId, memberId, classic.sessionTimeoutMs);
+        membership.cancelSyncTimeout(groupId, memberId);
+        membership.scheduleSessionTimeout(groupId, memberId, classic.sessionTimeoutMs);
       },
     };
   }
@@ -200,7 +200,7 @@ export class ClassicMemberAdapter {
     const { groupId, memberId, generationId, groupInstanceId } = request;
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
     if (member.memberEpoch !== generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
-    membership.touch(groupId, memberId, classic.sessionTimeoutMs);
+    membership.scheduleSessionTimeout(groupId, memberId, classic.sessionTimeoutMs);
     // A classic Heartbeat never recomputes the target assignment, but a JoinGroup does. If a new target is due and all
     // members use the classic protocol, make this member rejoin to trigger the computation. Kafka does not force this
     // rejoin.
@@ -213,7 +213,7 @@ export class ClassicMemberAdapter {
       member.memberEpoch < group.assignmentEpoch ||
       member.state === 'unrevoked' ||
       (member.state === 'unreleased' && !group.isWaitingForOthers(member));
-    if (mustRejoin) membership.awaitJoin(groupId, member);
+    if (mustRejoin) membership.scheduleJoinTimeoutIfAbsent(groupId, member);
     return { records: [], response: { errorCode: mustRejoin ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE } };
   }
 

@@ -42,12 +42,12 @@ type Join = {
 export class ClassicJoinHandler {
   readonly #context: GroupContext;
   readonly #rebalance: ClassicRebalancer;
-  readonly #inConsumer: ClassicMemberAdapter;
+  readonly #classicMemberAdapter: ClassicMemberAdapter;
 
   constructor(context: GroupContext, rebalance: ClassicRebalancer, inConsumer: ClassicMemberAdapter) {
     this.#context = context;
     this.#rebalance = rebalance;
-    this.#inConsumer = inConsumer;
+    this.#classicMemberAdapter = inConsumer;
   }
 
   join(
@@ -58,7 +58,8 @@ export class ClassicJoinHandler {
     const { groups, clock, nextOffset, changed } = this.#context;
     const { groupId, memberId } = request;
     const known = groups.get(groupId);
-    if (known instanceof ConsumerGroup && !known.isEmpty) return this.#inConsumer.join(known, client, request, reply);
+    if (known instanceof ConsumerGroup && !known.isEmpty)
+      return this.#classicMemberAdapter.join(known, client, request, reply);
     if (known !== null && known.type !== 'classic' && known.type !== 'consumer') {
       reply({ memberId, errorCode: ErrorCode.INCONSISTENT_GROUP_PROTOCOL });
       return noOpResult;
@@ -124,7 +125,7 @@ export class ClassicJoinHandler {
     }
     if (client.apiVersion < requiresKnownMemberIdFrom) return this.#addMember(join, group, memberId);
     group.addPendingMember(memberId);
-    this.#rebalance.awaitPendingMember(group, memberId, request.sessionTimeoutMs);
+    this.#rebalance.schedulePendingMemberTimeout(group, memberId, request.sessionTimeoutMs);
     reply({ memberId, errorCode: ErrorCode.MEMBER_ID_REQUIRED });
     return noOpResult;
   }
@@ -147,9 +148,9 @@ export class ClassicJoinHandler {
     member.isNew = true;
     if (group.state === 'PreparingRebalance' && group.previousState === 'Empty') group.newMemberAdded = true;
     group.add(member, reply);
-    this.#context.ownership.joined(group, member);
+    this.#context.ownership.onMemberJoined(group, member);
     this.#context.changed(group.groupId);
-    this.#rebalance.touch(group, member, newMemberJoinTimeoutMs);
+    this.#rebalance.scheduleSessionTimeout(group, member, newMemberJoinTimeoutMs);
     const withInstance = `with group instance id ${request.groupInstanceId ?? 'null'}`;
     return this.#rebalance.prepareOrComplete(
       group,
@@ -214,7 +215,7 @@ export class ClassicJoinHandler {
     const { request, protocols, reply } = join;
     const { rebalanceTimeoutMs, sessionTimeoutMs } = request;
     group.update(member, { protocols, rebalanceTimeoutMs, sessionTimeoutMs }, reply);
-    this.#context.ownership.rejoined(group, member);
+    this.#context.ownership.onMemberRejoined(group, member);
     return this.#rebalance.prepareOrComplete(group, `${what}; client reason: ${reasonOf(request)}`);
   }
 
@@ -230,9 +231,9 @@ export class ClassicJoinHandler {
     const { request, protocols, reply } = join;
     const leaderBefore = group.leaderId;
     const member = group.replaceStaticMember(groupInstanceId, oldMemberId, memberId);
-    this.#context.ownership.joined(group, member, oldMemberId);
+    this.#context.ownership.onMemberJoined(group, member, oldMemberId);
     this.#rebalance.endSession(group, oldMemberId);
-    this.#rebalance.touch(group, member);
+    this.#rebalance.scheduleSessionTimeout(group, member);
     this.#context.changed(group.groupId);
     const before = {
       protocols: member.protocols,
@@ -253,7 +254,7 @@ export class ClassicJoinHandler {
           group.update(member, before, null);
           const old = group.replaceStaticMember(groupInstanceId, memberId, oldMemberId);
           this.#rebalance.endSession(group, memberId);
-          this.#rebalance.touch(group, old);
+          this.#rebalance.scheduleSessionTimeout(group, old);
         };
         return {
           records: [groupMetadataRecord(group, assignments)],

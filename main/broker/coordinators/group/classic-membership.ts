@@ -19,12 +19,12 @@ type LeaveMembers = LeaveGroupRequest['members'];
 export class ClassicMembership {
   readonly #context: GroupContext;
   readonly #rebalance: ClassicRebalancer;
-  readonly #inConsumer: ClassicMemberAdapter;
+  readonly #classicMemberAdapter: ClassicMemberAdapter;
 
   constructor(context: GroupContext, rebalance: ClassicRebalancer, inConsumer: ClassicMemberAdapter) {
     this.#context = context;
     this.#rebalance = rebalance;
-    this.#inConsumer = inConsumer;
+    this.#classicMemberAdapter = inConsumer;
   }
 
   // ── SyncGroup ──
@@ -32,7 +32,7 @@ export class ClassicMembership {
   sync(request: SyncGroupRequest, reply: SyncGroupResponseCallback): GroupCoordinatorResult<null> {
     const consumerGroup = this.#context.groups.consumer(request.groupId);
     if (consumerGroup !== null) {
-      const { response, onSettled, ...decision } = this.#inConsumer.sync(consumerGroup, request);
+      const { response, onSettled, ...decision } = this.#classicMemberAdapter.sync(consumerGroup, request);
       return {
         ...decision,
         response: null,
@@ -55,13 +55,13 @@ export class ClassicMembership {
     const { memberId } = request;
     const member = group.member(memberId);
     if (group.state === 'Stable') {
-      this.#rebalance.synced(group, memberId);
+      this.#rebalance.onMemberSynced(group, memberId);
       const { protocolType, protocolName } = group;
       reply({ errorCode, protocolType, protocolName, assignment: member.assignment });
       return noOpResult;
     }
     group.awaitSync(member, reply);
-    this.#rebalance.synced(group, memberId);
+    this.#rebalance.onMemberSynced(group, memberId);
     return group.isLeader(memberId) ? this.#storeAssignments(group, request) : noOpResult;
   }
 
@@ -80,7 +80,7 @@ export class ClassicMembership {
         // Another rebalance may have started while the assignments were being written. They are obsolete in that case.
         if (group.state !== 'CompletingRebalance' || group.generationId !== generationId) return;
         if (errorCode === ErrorCode.NONE) this.#rebalance.stabilize(group, assignments);
-        else this.#rebalance.assignmentFailed(group, toCoordinatorErrorCode(errorCode), memberId);
+        else this.#rebalance.onAssignmentFailed(group, toCoordinatorErrorCode(errorCode), memberId);
       },
     };
   }
@@ -89,13 +89,13 @@ export class ClassicMembership {
 
   heartbeat(request: HeartbeatRequest): GroupCoordinatorResult<{ readonly errorCode: number }> {
     const consumerGroup = this.#context.groups.consumer(request.groupId);
-    if (consumerGroup !== null) return this.#inConsumer.heartbeat(consumerGroup, request);
+    if (consumerGroup !== null) return this.#classicMemberAdapter.heartbeat(consumerGroup, request);
     const group = this.#context.groups.classic(request.groupId);
     if (group === null) throw new CoordinatorError(ErrorCode.UNKNOWN_MEMBER_ID);
     if (group.state === 'Dead') throw new CoordinatorError(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     group.validateMember(request.memberId, request.groupInstanceId);
     if (request.generationId !== group.generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
-    this.#rebalance.touch(group, group.member(request.memberId));
+    this.#rebalance.scheduleSessionTimeout(group, group.member(request.memberId));
     const isRebalancing = group.state === 'PreparingRebalance';
     return {
       records: [],
@@ -111,7 +111,7 @@ export class ClassicMembership {
    */
   leave(groupId: string, members: LeaveMembers): GroupCoordinatorResult<Encodable<LeaveGroupResponse>> {
     const consumerGroup = this.#context.groups.consumer(groupId);
-    if (consumerGroup !== null) return this.#inConsumer.leave(consumerGroup, members);
+    if (consumerGroup !== null) return this.#classicMemberAdapter.leave(consumerGroup, members);
     const group = this.#context.groups.classic(groupId);
     if (group === null) throw new CoordinatorError(ErrorCode.UNKNOWN_MEMBER_ID);
     if (group.state === 'Dead') throw new CoordinatorError(ErrorCode.COORDINATOR_NOT_AVAILABLE);

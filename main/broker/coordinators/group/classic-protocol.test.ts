@@ -127,7 +127,7 @@ describe('rebalancing', () => {
     expect(rejoined).toMatchObject({ errorCode: 0, leader: b });
     expect(rejoined.members).toHaveLength(1);
     expect(await harness.settle(harness.heartbeat(a, 3))).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
-    expect(harness.kinds()).toContain('group.memberRemoved');
+    expect(harness.eventKinds()).toContain('group.memberRemoved');
   });
 
   it('a leader that never syncs is removed after the rebalance timeout', async () => {
@@ -303,7 +303,7 @@ describe('group journal events', () => {
     await harness.leave(b);
     expect(
       harness
-        .kinds()
+        .eventKinds()
         .filter((kind) => kind.startsWith('group.'))
         .at(-1),
     ).toBe('group.empty');

@@ -19,7 +19,7 @@ async function beat(harness: GroupHarness, client: Client): Promise<void> {
   const isNew = client.epoch === 0;
   const first = { rebalanceTimeoutMs: 10_000, subscribedTopicNames: ['orders'], topicPartitions: [] };
   const again = { topicPartitions: owned(client.held) };
-  const response = await harness.beat({
+  const response = await harness.consumerHeartbeat({
     memberId: client.memberId,
     memberEpoch: client.epoch,
     ...(isNew ? first : again),
@@ -61,7 +61,7 @@ it('no partition is ever owned by two members, and every partition is assigned o
       if (clients.length === 0 || (roll < 0.06 && clients.length < 5)) {
         clients.push({ memberId: `m${seed}-${step}`, epoch: 0, held: [], assigned: [] });
       } else if (client !== undefined && roll < 0.08) {
-        await harness.beat({ memberId: client.memberId, memberEpoch: -1 });
+        await harness.consumerHeartbeat({ memberId: client.memberId, memberEpoch: -1 });
         clients = clients.filter((each) => each !== client);
       } else if (roll < 0.11) {
         await harness.failOver();

@@ -310,13 +310,13 @@ export class ConsumerGroup {
 
   setMember(memberId: string, member: ConsumerGroupMember | null): UndoCallback {
     const before = this.#members.get(memberId) ?? null;
-    if (before !== null) this.#forget(before);
+    if (before !== null) this.#unindexMember(before);
     if (member === null) this.#members.delete(memberId);
     else {
       this.#members.set(memberId, member);
       if (member.instanceId !== null) this.#staticMembers.set(member.instanceId, memberId);
       if (member.classic !== null) this.#classicMemberCount++;
-      this.#own(member);
+      this.#addPartitionOwnership(member);
     }
     return () => void this.setMember(memberId, before);
   }
@@ -328,7 +328,7 @@ export class ConsumerGroup {
     return () => void this.#setRegex(regex, before);
   }
 
-  #forget(member: ConsumerGroupMember): void {
+  #unindexMember(member: ConsumerGroupMember): void {
     const { memberId, instanceId } = member;
     if (instanceId !== null && this.#staticMembers.get(instanceId) === memberId) this.#staticMembers.delete(instanceId);
     if (member.classic !== null) this.#classicMemberCount--;
@@ -345,7 +345,7 @@ export class ConsumerGroup {
     }
   }
 
-  #own({ memberId, assigned, pendingRevocation }: ConsumerGroupMember): void {
+  #addPartitionOwnership({ memberId, assigned, pendingRevocation }: ConsumerGroupMember): void {
     for (const owned of [assigned, pendingRevocation]) {
       for (const [topicId, partitions] of owned) {
         let owners = this.#owners.get(topicId);

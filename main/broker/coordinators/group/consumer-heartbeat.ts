@@ -123,7 +123,7 @@ export class ConsumerHeartbeatHandler {
     records.push(...upgrade);
     // The classic group is being upgraded to a consumer group. Start its members' timers before the upgrade records are
     // written. If the write fails, the timers find no consumer group and do nothing.
-    this.#membership.loaded(group);
+    this.#membership.startMemberTimers(group);
     return group;
   }
 
@@ -132,19 +132,19 @@ export class ConsumerHeartbeatHandler {
     const records: GroupCoordinatorRecord[] = [];
     const isNew = memberEpoch === 0;
     const group = isNew ? this.#getOrCreateGroup(groupId, records) : this.#requireGroup(groupId);
-    this.#membership.refuseIfFull(group, request.memberId);
+    this.#membership.throwIfGroupFull(group, request.memberId);
     const memberId = request.memberId === '' ? randomUuid(this.#context.random) : request.memberId;
     const joining = { memberId, memberEpoch, instanceId, reported, isNew, isClassic: false };
-    const before = this.#membership.memberFor(group, joining, records);
+    const before = this.#membership.getOrCreateMember(group, joining, records);
     const after = updated(before, client, request);
     const progress: ConsumerMemberUpdate = { group, before, after, records };
     const namesChanged = this.recordSubscription(progress);
     const regexChange = this.#regexes.update(progress, client.mayDescribe);
     const hasChanged = namesChanged || regexChange !== 'none';
-    const epoch = this.newEpochIfDue(progress, namesChanged || regexChange === 'resolved');
-    const target = this.targetIfDue(progress, epoch);
+    const epoch = this.maybeBumpGroupEpoch(progress, namesChanged || regexChange === 'resolved');
+    const target = this.maybeUpdateTargetAssignment(progress, epoch);
     const member = this.reconcile(progress, target, hasChanged, reported);
-    this.#membership.touch(groupId, memberId);
+    this.#membership.scheduleSessionTimeout(groupId, memberId);
     const isFull =
       request.rebalanceTimeoutMs !== -1 &&
       (request.subscribedTopicNames !== null || request.subscribedTopicRegex !== null) &&
@@ -175,7 +175,7 @@ export class ConsumerHeartbeatHandler {
    * Adds a record that bumps the group epoch if `isDue` is set, or if a metadata refresh finds that the subscribed
    * topics have changed. Returns the resulting epoch.
    */
-  newEpochIfDue({ group, before, after, records }: ConsumerMemberUpdate, isDue: boolean): number {
+  maybeBumpGroupEpoch({ group, before, after, records }: ConsumerMemberUpdate, isDue: boolean): number {
     const { clock } = this.#context;
     if (!isDue && clock.wallMs() < group.metadataRefreshAtMs) return group.epoch;
     const subscription = computeGroupSubscription(membersAfterChanges(group, [{ before, after }]), group.regexes);
@@ -185,7 +185,7 @@ export class ConsumerHeartbeatHandler {
       const why = isDue
         ? `member ${after.memberId} joined or changed its subscription`
         : 'the subscribed topics changed';
-      records.push(this.#membership.newEpoch(group, hash, why));
+      records.push(this.#membership.bumpEpochRecord(group, hash, why));
     }
     // Schedule the next check of the subscribed topics. A new group is rebuilt from its records, which do not store
     // this deadline, so its next heartbeat repeats the check. That is harmless.
@@ -207,7 +207,7 @@ export class ConsumerHeartbeatHandler {
   }
 
   /** Returns the member's target assignment, after computing a new one for the group if it is due. */
-  targetIfDue({ group, before, after, records }: ConsumerMemberUpdate, epoch: number): Target {
+  maybeUpdateTargetAssignment({ group, before, after, records }: ConsumerMemberUpdate, epoch: number): Target {
     const last: Target = { epoch: group.assignmentEpoch, partitions: group.targetFor(after) };
     if (!this.isTargetDue(group, epoch)) return last;
     const { config, clock } = this.#context;
@@ -244,8 +244,8 @@ export class ConsumerHeartbeatHandler {
     if (isSameProgress(member, after)) return after;
     records.push(currentAssignmentRecord(groupId, member));
     if (member.classic === null) {
-      if (member.state === 'unrevoked') this.#membership.awaitRevocation(groupId, member);
-      else this.#membership.endRevocation(groupId, member.memberId);
+      if (member.state === 'unrevoked') this.#membership.scheduleRebalanceTimeout(groupId, member);
+      else this.#membership.cancelRebalanceTimeout(groupId, member.memberId);
     }
     return member;
   }

@@ -54,7 +54,7 @@ export class ConsumerMembership {
 
   // ── joining ──
 
-  refuseIfFull(group: ConsumerGroup, memberId: string): void {
+  throwIfGroupFull(group: ConsumerGroup, memberId: string): void {
     const { groupConsumerMaxSize } = this.#context.config;
     if (group.memberCount < groupConsumerMaxSize || (memberId !== '' && group.members.has(memberId))) return;
     throw new CoordinatorError(
@@ -67,7 +67,7 @@ export class ConsumerMembership {
    * Looks up or creates the member that sent a heartbeat or JoinGroup. If a static member has restarted, the records
    * that move its state to its new member id are appended to `records`.
    */
-  memberFor(
+  getOrCreateMember(
     group: ConsumerGroup,
     joining: MemberLookupRequest,
     records: GroupCoordinatorRecord[],
@@ -153,12 +153,12 @@ export class ConsumerMembership {
       }
     }
     const hash = this.#hashes.of(subscription.topicNames, this.#context.image());
-    records.push(this.newEpoch(group, hash, reason));
+    records.push(this.bumpEpochRecord(group, hash, reason));
     return records;
   }
 
   /** Returns the record that bumps the group epoch, and journals the rebalance with `reason`. */
-  newEpoch(group: ConsumerGroup, metadataHash: bigint, reason: string): GroupCoordinatorRecord {
+  bumpEpochRecord(group: ConsumerGroup, metadataHash: bigint, reason: string): GroupCoordinatorRecord {
     const { groupId } = group;
     const epoch = group.epoch + 1;
     const entry = { kind: 'group.rebalancing', groupId, generation: epoch, reason } as const;
@@ -173,9 +173,9 @@ export class ConsumerMembership {
   }
 
   /** Restarts the member's session timer. */
-  touch(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
+  scheduleSessionTimeout(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
     this.#timers.session(groupId, memberId, timeoutMs, () =>
-      this.#fenceLater(groupId, memberId, `no heartbeat within ${timeoutMs} ms`),
+      this.#scheduleFence(groupId, memberId, `no heartbeat within ${timeoutMs} ms`),
     );
   }
 
@@ -184,15 +184,15 @@ export class ConsumerMembership {
   }
 
   /** Starts a timer that fences the member unless it revokes its partitions within its rebalance timeout. */
-  awaitRevocation(groupId: string, { memberId, memberEpoch, rebalanceTimeoutMs }: ConsumerGroupMember): void {
+  scheduleRebalanceTimeout(groupId: string, { memberId, memberEpoch, rebalanceTimeoutMs }: ConsumerGroupMember): void {
     this.#timers.rebalance(groupId, memberId, rebalanceTimeoutMs, () => {
       const member = this.#context.groups.consumer(groupId)?.members.get(memberId);
       if (member?.memberEpoch !== memberEpoch) return;
-      this.#fenceLater(groupId, memberId, `did not revoke its partitions within ${rebalanceTimeoutMs} ms`);
+      this.#scheduleFence(groupId, memberId, `did not revoke its partitions within ${rebalanceTimeoutMs} ms`);
     });
   }
 
-  endRevocation(groupId: string, memberId: string): void {
+  cancelRebalanceTimeout(groupId: string, memberId: string): void {
     this.#timers.cancelRebalance(groupId, memberId);
   }
 
@@ -200,34 +200,34 @@ export class ConsumerMembership {
    * Starts a timer that fences a classic-protocol member unless it rejoins within its rebalance timeout. A timer that
    * is already running is kept.
    */
-  awaitJoin(groupId: string, { memberId, rebalanceTimeoutMs }: ConsumerGroupMember): void {
+  scheduleJoinTimeoutIfAbsent(groupId: string, { memberId, rebalanceTimeoutMs }: ConsumerGroupMember): void {
     this.#timers.joinUnlessSet(groupId, memberId, rebalanceTimeoutMs, () =>
-      this.#fenceLater(groupId, memberId, `did not rejoin within ${rebalanceTimeoutMs} ms`),
+      this.#scheduleFence(groupId, memberId, `did not rejoin within ${rebalanceTimeoutMs} ms`),
     );
   }
 
-  joined(groupId: string, memberId: string): void {
+  cancelJoinTimeout(groupId: string, memberId: string): void {
     this.#timers.cancelJoin(groupId, memberId);
   }
 
   /** Starts a timer that fences a classic-protocol member unless it sends SyncGroup within the timeout. */
-  awaitSync(groupId: string, memberId: string, timeoutMs: number): void {
+  scheduleSyncTimeout(groupId: string, memberId: string, timeoutMs: number): void {
     this.#timers.sync(groupId, memberId, timeoutMs, () =>
-      this.#fenceLater(groupId, memberId, `did not sync within ${timeoutMs} ms`),
+      this.#scheduleFence(groupId, memberId, `did not sync within ${timeoutMs} ms`),
     );
   }
 
-  synced(groupId: string, memberId: string): void {
+  cancelSyncTimeout(groupId: string, memberId: string): void {
     this.#timers.cancelSync(groupId, memberId);
   }
 
-  #fenceLater(groupId: string, memberId: string, reason: string): void {
+  #scheduleFence(groupId: string, memberId: string, reason: string): void {
     this.#context.run(() => {
       const group = this.#context.groups.consumer(groupId);
       const member = group?.members.get(memberId);
       if (group === null || member === undefined) return noOpResult;
       const removal = this.fence(group, [member], reason);
-      return withRetryOnFailedRemoval(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
+      return withRetryOnFailedRemoval(removal, (delayMs) => this.scheduleSessionTimeout(groupId, memberId, delayMs));
     });
   }
 
@@ -235,15 +235,15 @@ export class ConsumerMembership {
    * Starts the members' timers, for example after the group is loaded or upgraded. Each member gets a full session
    * timeout to contact this coordinator.
    */
-  loaded(group: ConsumerGroup): void {
+  startMemberTimers(group: ConsumerGroup): void {
     for (const member of group.members.values()) {
-      this.touch(group.groupId, member.memberId, member.classic?.sessionTimeoutMs);
-      if (member.state === 'unrevoked') this.awaitRevocation(group.groupId, member);
+      this.scheduleSessionTimeout(group.groupId, member.memberId, member.classic?.sessionTimeoutMs);
+      if (member.state === 'unrevoked') this.scheduleRebalanceTimeout(group.groupId, member);
     }
   }
 
   /** Cancels the members' timers when the group is unloaded. */
-  unloaded(group: ConsumerGroup): void {
+  cancelMemberTimers(group: ConsumerGroup): void {
     for (const memberId of group.memberIds) this.#timers.cancelAll(group.groupId, memberId);
   }
 }

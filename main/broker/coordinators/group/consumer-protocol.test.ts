@@ -33,25 +33,27 @@ async function stateOf(harness: GroupHarness): Promise<string | undefined> {
 /** Creates a group in which `a` owns all four partitions and `b` has just joined. */
 async function twoMembers(): Promise<GroupHarness> {
   const harness = await withTopic(4);
-  await harness.enter('a');
-  await harness.enter('b');
+  await harness.joinConsumerGroup('a');
+  await harness.joinConsumerGroup('b');
   return harness;
 }
 
 it('a member gets newly added partitions on its next heartbeat after a failed log append', async () => {
   const harness = await withTopic(2);
-  await harness.enter('a');
+  await harness.joinConsumerGroup('a');
   harness.createTopics({ orders: 5 });
   harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
-  expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+  expect((await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(
+    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+  );
   harness.log.appendError = null;
-  expect(assigned(await harness.beat({ memberId: 'a', memberEpoch: 2 }))).toEqual([0, 1, 2, 3, 4]);
+  expect(assigned(await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 }))).toEqual([0, 1, 2, 3, 4]);
 });
 
 describe('a joining member', () => {
   it('moves a new group to epoch 2 and immediately gets all partitions', async () => {
     const harness = await withTopic(4);
-    const first = await harness.enter('a');
+    const first = await harness.joinConsumerGroup('a');
     expect(first).toMatchObject({ memberId: 'a', memberEpoch: 2, heartbeatIntervalMs: 5000 });
     expect(assigned(first)).toEqual([0, 1, 2, 3]);
     expect(harness.log.records().map(({ name }) => name)).toEqual([
@@ -62,16 +64,16 @@ describe('a joining member', () => {
       'ConsumerGroupCurrentMemberAssignment',
     ]);
     expect(await stateOf(harness)).toBe('Stable');
-    expect(assigned(await harness.beat({ memberId: 'a', memberEpoch: 2 }))).toBeNull();
+    expect(assigned(await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 }))).toBeNull();
     expect(harness.log.records()).toHaveLength(5);
   });
 
   it('gets its partitions only after the previous owner has revoked them', async () => {
     const harness = await twoMembers();
-    const waiting = await harness.beat({ memberId: 'b', memberEpoch: 3 });
+    const waiting = await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 });
     expect(waiting.memberEpoch).toBe(3);
     expect(assigned(waiting)).toBeNull();
-    const observed = await harness.beat({ memberId: 'a', memberEpoch: 2 });
+    const observed = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     expect(observed.memberEpoch).toBe(2);
     expect(assigned(observed)).toEqual([0, 1]);
     expect(await stateOf(harness)).toBe('Reconciling');
@@ -81,19 +83,19 @@ describe('a joining member', () => {
       [0, 1, 2, 3],
       undefined,
     ]);
-    expect(assigned(await harness.beat({ memberId: 'b', memberEpoch: 3 }))).toBeNull();
-    const released = await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
+    expect(assigned(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toBeNull();
+    const released = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
     expect(released.memberEpoch).toBe(3);
-    expect(assigned(await harness.beat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
+    expect(assigned(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
     expect(await stateOf(harness)).toBe('Stable');
-    expect(harness.kinds().filter((kind) => kind === 'group.stable')).toHaveLength(2);
+    expect(harness.eventKinds().filter((kind) => kind === 'group.stable')).toHaveLength(2);
   });
 
   it('appears in the journal as a partition’s owner only after the previous owner has revoked the partition', async () => {
     const harness = await twoMembers();
-    await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
-    await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
-    await harness.beat({ memberId: 'b', memberEpoch: 3, topicPartitions: [] });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
+    await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3, topicPartitions: [] });
     const observed = harness.events.flatMap((event) => {
       if (event.kind === 'group.memberJoined') return [`${event.memberId} joined`];
       if (event.kind === 'group.memberHolds') {
@@ -114,10 +116,10 @@ describe('a joining member', () => {
 
   it('gets no assignment until the assignment interval has passed', async () => {
     const harness = await withTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
-    await harness.enter('a');
-    expect((await harness.enter('b')).memberEpoch).toBe(2);
+    await harness.joinConsumerGroup('a');
+    expect((await harness.joinConsumerGroup('b')).memberEpoch).toBe(2);
     await harness.world.runFor(1100);
-    expect((await harness.beat({ memberId: 'b', memberEpoch: 2 })).memberEpoch).toBe(3);
+    expect((await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 2 })).memberEpoch).toBe(3);
   });
 });
 
@@ -134,32 +136,32 @@ describe('heartbeat validation', () => {
     ],
   ])('rejects a member %s', async (_what, request, errorCode) => {
     const harness = await withTopic(2);
-    await harness.enter('a');
-    expect((await harness.beat(request)).errorCode).toBe(errorCode);
+    await harness.joinConsumerGroup('a');
+    expect((await harness.consumerHeartbeat(request)).errorCode).toBe(errorCode);
   });
 
   it('accepts the previous epoch if the member reports only partitions from its own assignment', async () => {
     const harness = await withTopic(2);
-    await harness.enter('a');
-    await harness.beat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
+    await harness.joinConsumerGroup('a');
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
     const late = { memberId: 'a', memberEpoch: 2 };
-    expect((await harness.beat({ ...late, topicPartitions: owned([0, 1]) })).memberEpoch).toBe(3);
-    expect((await harness.beat(late)).errorCode).toBe(ErrorCode.FENCED_MEMBER_EPOCH);
+    expect((await harness.consumerHeartbeat({ ...late, topicPartitions: owned([0, 1]) })).memberEpoch).toBe(3);
+    expect((await harness.consumerHeartbeat(late)).errorCode).toBe(ErrorCode.FENCED_MEMBER_EPOCH);
   });
 
   it('rejects a new member when the group is full', async () => {
     const harness = await withTopic(2, { 'group.consumer.max.size': '1' });
-    await harness.enter('a');
-    expect((await harness.enter('b')).errorCode).toBe(ErrorCode.GROUP_MAX_SIZE_REACHED);
+    await harness.joinConsumerGroup('a');
+    expect((await harness.joinConsumerGroup('b')).errorCode).toBe(ErrorCode.GROUP_MAX_SIZE_REACHED);
   });
 });
 
 describe('a departing member', () => {
   it('releases its partitions to the other members', async () => {
     const harness = await twoMembers();
-    const left = await harness.beat({ memberId: 'a', memberEpoch: -1 });
+    const left = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: -1 });
     expect(left).toMatchObject({ memberId: 'a', memberEpoch: -1 });
-    expect(assigned(await harness.beat({ memberId: 'b', memberEpoch: 3 }))).toEqual([0, 1, 2, 3]);
+    expect(assigned(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([0, 1, 2, 3]);
   });
 
   it('is fenced after the session timeout configured for its group', async () => {
@@ -168,27 +170,31 @@ describe('a departing member', () => {
     const values = new Map([['consumer.session.timeout.ms', '2000']]);
     const configs = new Map([[configResourceKey(resource.type, resource.name), { resource, values }]]);
     harness.image = { ...harness.image, configs };
-    await harness.enter('a');
+    await harness.joinConsumerGroup('a');
     await harness.world.runFor(1900);
-    expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).memberEpoch).toBe(2);
+    expect((await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })).memberEpoch).toBe(2);
     await harness.world.runFor(2100);
-    expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
+    expect((await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(
+      ErrorCode.UNKNOWN_MEMBER_ID,
+    );
     expect(await stateOf(harness)).toBe('Empty');
   });
 
   it('is fenced if it does not revoke its partitions within the rebalance timeout', async () => {
     const harness = await twoMembers();
-    await harness.beat({ memberId: 'a', memberEpoch: 2, rebalanceTimeoutMs: 3000 });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, rebalanceTimeoutMs: 3000 });
     for (let second = 0; second < 4; second++) {
       await harness.world.runFor(1000);
-      await harness.beat({ memberId: 'a', memberEpoch: 2 });
+      await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     }
-    expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
+    expect((await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(
+      ErrorCode.UNKNOWN_MEMBER_ID,
+    );
   });
 
   it('is removed once the log is writable again, if its session expired while appends were failing', async () => {
     const harness = await withTopic(2);
-    await harness.enter('a');
+    await harness.joinConsumerGroup('a');
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
     await harness.world.runFor(46_000);
     expect(await stateOf(harness)).toBe('Stable');
@@ -201,20 +207,22 @@ describe('a departing member', () => {
 describe('a static member', () => {
   it('keeps its assignment during a temporary leave and reclaims it with a new member id', async () => {
     const harness = await withTopic(2);
-    await harness.enter('a', { instanceId: 'one' });
-    expect((await harness.enter('b', { instanceId: 'one' })).errorCode).toBe(ErrorCode.UNRELEASED_INSTANCE_ID);
-    await harness.beat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
-    const back = await harness.enter('b', { instanceId: 'one' });
+    await harness.joinConsumerGroup('a', { instanceId: 'one' });
+    expect((await harness.joinConsumerGroup('b', { instanceId: 'one' })).errorCode).toBe(
+      ErrorCode.UNRELEASED_INSTANCE_ID,
+    );
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
+    const back = await harness.joinConsumerGroup('b', { instanceId: 'one' });
     expect(back.memberEpoch).toBe(2);
     expect(assigned(back)).toEqual([0, 1]);
-    const late = await harness.beat({ memberId: 'a', memberEpoch: 2, instanceId: 'one' });
+    const late = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, instanceId: 'one' });
     expect(late.errorCode).toBe(ErrorCode.FENCED_INSTANCE_ID);
   });
 
   it('is removed if its session expires during a temporary leave', async () => {
     const harness = await withTopic(2);
-    await harness.enter('a', { instanceId: 'one' });
-    await harness.beat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
+    await harness.joinConsumerGroup('a', { instanceId: 'one' });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
     await harness.world.runFor(46_000);
     expect(await stateOf(harness)).toBe('Empty');
   });
@@ -223,14 +231,14 @@ describe('a static member', () => {
 describe('subscribed topics', () => {
   it('added partitions and deleted topics are detected at the next heartbeat', async () => {
     const harness = await withTopic(2);
-    await harness.enter('a');
-    await harness.beat({ memberId: 'a', memberEpoch: 2 });
+    await harness.joinConsumerGroup('a');
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     harness.createTopics({ orders: 3 });
-    const next = await harness.beat({ memberId: 'a', memberEpoch: 2 });
+    const next = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     expect(next.memberEpoch).toBe(3);
     expect(assigned(next)).toEqual([0, 1, 2]);
     harness.deleteTopic('orders');
-    expect(await harness.beat({ memberId: 'a', memberEpoch: 3 })).toMatchObject({
+    expect(await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 3 })).toMatchObject({
       assignment: { topicPartitions: [] },
     });
   });
@@ -238,20 +246,22 @@ describe('subscribed topics', () => {
   it('a regex matches existing topics and topics created later', async () => {
     const harness = await GroupHarness.create(atOnce);
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1, orders: 1 });
-    const first = await harness.enter('a', { subscribedTopicRegex: 'logs-(eu|us|asia)' });
+    const first = await harness.joinConsumerGroup('a', { subscribedTopicRegex: 'logs-(eu|us|asia)' });
     expect(first.memberEpoch).toBe(1);
     await harness.world.runFor(1);
-    const second = await harness.beat({ memberId: 'a', memberEpoch: 1 });
+    const second = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 1 });
     expect(second.assignment?.topicPartitions?.map(({ topicId }) => topicId)).toEqual([
       topicIdOf('logs-eu'),
       topicIdOf('logs-us'),
     ]);
     harness.createTopics({ 'logs-asia': 1 });
     await harness.world.runFor(11_000);
-    await harness.beat({ memberId: 'a', memberEpoch: 2 });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     await harness.world.runFor(1);
-    expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).assignment?.topicPartitions).toHaveLength(3);
-    const wrong = await harness.enter('b', { subscribedTopicRegex: 'logs-(' });
+    expect(
+      (await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })).assignment?.topicPartitions,
+    ).toHaveLength(3);
+    const wrong = await harness.joinConsumerGroup('b', { subscribedTopicRegex: 'logs-(' });
     expect(wrong.errorCode).toBe(ErrorCode.INVALID_REGULAR_EXPRESSION);
     expect(wrong.errorMessage).toBe(
       'SubscribedTopicRegex `logs-(` is not a valid regular expression: missing closing ).',
@@ -267,25 +277,29 @@ describe('subscribed topics', () => {
     const monotonicMs = clock.monotonicMs.bind(clock);
     let lostMs = 0;
     const slow = vi.spyOn(clock, 'monotonicMs').mockImplementation(() => monotonicMs() + (lostMs += 15));
-    await harness.enter('a', { subscribedTopicRegex: 'logs-.*' });
+    await harness.joinConsumerGroup('a', { subscribedTopicRegex: 'logs-.*' });
     await harness.world.runFor(200);
     harness.createTopics({ 'logs-africa': 1 });
     await harness.world.runFor(2000);
     slow.mockRestore();
-    expect((await harness.beat({ memberId: 'a', memberEpoch: 1 })).assignment?.topicPartitions).toHaveLength(3);
+    expect(
+      (await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 1 })).assignment?.topicPartitions,
+    ).toHaveLength(3);
     await harness.world.runFor(11_000);
-    await harness.beat({ memberId: 'a', memberEpoch: 2 });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     await harness.world.runFor(1);
-    expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).assignment?.topicPartitions).toHaveLength(4);
+    expect(
+      (await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })).assignment?.topicPartitions,
+    ).toHaveLength(4);
   });
 
   it('a regex does not match topics that the member may not describe', async () => {
     const harness = await GroupHarness.create(atOnce);
     harness.mayDescribe = (topic) => topic !== 'logs-us';
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1 });
-    await harness.enter('a', { subscribedTopicRegex: 'logs-.*' });
+    await harness.joinConsumerGroup('a', { subscribedTopicRegex: 'logs-.*' });
     await harness.world.runFor(1);
-    const found = await harness.beat({ memberId: 'a', memberEpoch: 1 });
+    const found = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 1 });
     expect(found.assignment?.topicPartitions?.map(({ topicId }) => topicId)).toEqual([topicIdOf('logs-eu')]);
   });
 });
@@ -293,8 +307,8 @@ describe('subscribed topics', () => {
 describe('offset commits', () => {
   it('succeed with an older member epoch if the member already owned the partition in that epoch', async () => {
     const harness = await withTopic(1);
-    await harness.enter('a');
-    await harness.beat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
+    await harness.joinConsumerGroup('a');
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
     const commit = (generationIdOrMemberEpoch: number, apiVersion = 9): Promise<number> =>
       harness.settle(harness.commit(7, { memberId: 'a', generationIdOrMemberEpoch }, apiVersion));
     expect(await commit(3)).toBe(ErrorCode.NONE);
@@ -310,21 +324,21 @@ describe('offset commits', () => {
 describe('persistence', () => {
   it('a new coordinator restores members, epochs and partition ownership', async () => {
     const harness = await twoMembers();
-    await harness.beat({ memberId: 'a', memberEpoch: 2 });
+    await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 });
     const before = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
     await harness.failOver();
     expect(await harness.settle(harness.coordinator.describeConsumerGroup('group'))).toEqual(before);
-    const released = await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
+    const released = await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
     expect(released.memberEpoch).toBe(3);
-    expect(assigned(await harness.beat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
+    expect(assigned(await harness.consumerHeartbeat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
   });
 
   it('changes that could not be written are rolled back', async () => {
     const harness = await twoMembers();
     const before = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
-    expect((await harness.enter('c')).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-    expect((await harness.beat({ memberId: 'a', memberEpoch: -1 })).errorCode).toBe(
+    expect((await harness.joinConsumerGroup('c')).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    expect((await harness.consumerHeartbeat({ memberId: 'a', memberEpoch: -1 })).errorCode).toBe(
       ErrorCode.COORDINATOR_NOT_AVAILABLE,
     );
     harness.log.appendError = null;
@@ -349,7 +363,7 @@ describe('protocol migration', () => {
 
   it('upgrades a classic group when a consumer-protocol member joins', async () => {
     const { harness, a } = await classicGroup();
-    const joined = await harness.enter('new');
+    const joined = await harness.joinConsumerGroup('new');
     expect(joined.errorCode ?? 0).toBe(0);
     expect(harness.coordinator.listGroups({ statesFilter: [], typesFilter: ['consumer'] }).groups).toHaveLength(1);
     expect(await harness.settle(harness.heartbeat(a, 2))).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -364,7 +378,7 @@ describe('protocol migration', () => {
   it('upgrades a classic group whose members are still waiting for their first generation', async () => {
     const harness = await withTopic(2, { 'group.initial.rebalance.delay.ms': '3000' });
     const { memberId, joined } = await harness.joinAsNew({ protocols });
-    expect((await harness.enter('new')).errorCode ?? 0).toBe(ErrorCode.NONE);
+    expect((await harness.joinConsumerGroup('new')).errorCode ?? 0).toBe(ErrorCode.NONE);
     expect((await harness.settle(joined)).errorCode).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
     const { generationId = -1, errorCode } = await harness.settle(harness.join({ memberId, protocols }));
     expect(errorCode ?? 0).toBe(ErrorCode.NONE);
@@ -373,8 +387,8 @@ describe('protocol migration', () => {
 
   it('downgrades and rebalances the group when the last consumer-protocol member leaves', async () => {
     const { harness, a, b } = await classicGroup();
-    await harness.enter('new');
-    await harness.beat({ memberId: 'new', memberEpoch: -1 });
+    await harness.joinConsumerGroup('new');
+    await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: -1 });
     expect(await harness.state()).toBe('PreparingRebalance');
     const both = [harness.join({ memberId: a, protocols }), harness.join({ memberId: b, protocols })];
     const [first] = await harness.settle(Promise.all(both));
@@ -385,13 +399,13 @@ describe('protocol migration', () => {
 
   it('a classic member gets REBALANCE_IN_PROGRESS only after the next target assignment is computed', async () => {
     const harness = await withTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
-    await harness.enter('new');
+    await harness.joinConsumerGroup('new');
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
     const { generationId = -1 } = await harness.settle(harness.join({ memberId, protocols }));
     expect((await harness.settle(harness.sync({ memberId, generationId }))).errorCode ?? 0).toBe(ErrorCode.NONE);
     expect(await harness.settle(harness.heartbeat(memberId, generationId))).toBe(ErrorCode.NONE);
     await harness.world.runFor(1100);
-    await harness.beat({ memberId: 'new', memberEpoch: generationId });
+    await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: generationId });
     expect(await harness.settle(harness.heartbeat(memberId, generationId))).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
   });
 
@@ -403,15 +417,15 @@ describe('protocol migration', () => {
       const synced = await harness.settle(harness.sync({ memberId, generationId }));
       return { assigned: synced.assignment, beat: () => harness.settle(harness.heartbeat(memberId, generationId)) };
     };
-    await harness.enter('new');
+    await harness.joinConsumerGroup('new');
     await rejoin();
     // The consumer-protocol member revokes one partition and keeps the other.
-    await harness.beat({ memberId: 'new', memberEpoch: 2 });
-    await harness.beat({ memberId: 'new', memberEpoch: 2, topicPartitions: owned([0]) });
+    await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: 2 });
+    await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: 2, topicPartitions: owned([0]) });
     const shared = await rejoin();
     expect(shared.assigned).toEqual(assignment([1]));
     expect(await shared.beat()).toBe(ErrorCode.NONE);
-    await harness.beat({ memberId: 'new', memberEpoch: -1 });
+    await harness.consumerHeartbeat({ memberId: 'new', memberEpoch: -1 });
     expect(await shared.beat()).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
     const alone = await rejoin();
     expect(alone.assigned).toEqual(assignment([0, 1]));
@@ -420,7 +434,7 @@ describe('protocol migration', () => {
 
   it('LeaveGroup, as sent by admin tools, can remove consumer-protocol members', async () => {
     const harness = await withTopic(2);
-    await harness.enter('new');
+    await harness.joinConsumerGroup('new');
     expect(await harness.leave('new')).toBe(ErrorCode.NONE);
     expect(await harness.leave('new')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
@@ -428,10 +442,10 @@ describe('protocol migration', () => {
   it('with the migration policy `disabled`, a member cannot join a group that uses the other protocol', async () => {
     const harness = await withTopic(2, { 'group.consumer.migration.policy': 'disabled' });
     await harness.stableGroup();
-    const refused = await harness.enter('new');
+    const refused = await harness.joinConsumerGroup('new');
     expect(refused.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
     expect(refused.errorMessage).toContain('online upgrade is disabled');
-    await harness.enter('c', { groupId: 'other' });
+    await harness.joinConsumerGroup('c', { groupId: 'other' });
     const classic = await harness.settle(harness.join({ groupId: 'other' }));
     expect(classic.errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
   });
@@ -439,7 +453,7 @@ describe('protocol migration', () => {
   it('an upgrade that cannot be written leaves the classic group unchanged', async () => {
     const { harness, a } = await classicGroup();
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
-    expect((await harness.enter('new')).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    expect((await harness.joinConsumerGroup('new')).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     harness.log.appendError = null;
     expect(await harness.state()).toBe('Stable');
     expect(await harness.settle(harness.heartbeat(a, 2))).toBe(ErrorCode.NONE);

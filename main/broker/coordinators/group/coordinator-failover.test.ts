@@ -14,7 +14,7 @@ describe('coordinator failover', () => {
     const synced = await harness.settle(harness.sync({ memberId: b, generationId }));
     expect(synced.assignment).toEqual(Buffer.from('for b'));
     expect(await harness.committedOffset()).toBe(7);
-    expect(harness.kinds()).toContain('coordinator.loaded');
+    expect(harness.eventKinds()).toContain('coordinator.loaded');
   });
 
   it('removes members that do not contact the new coordinator within their session timeout', async () => {

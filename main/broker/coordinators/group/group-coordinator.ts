@@ -136,13 +136,13 @@ export class GroupCoordinator {
     const deleted = new Set([...delta.topics.deleted.values()].map(({ name }) => name));
     deleted.delete(offsetsTopic);
     this.#onTopicsChanged(delta.topics, image);
-    if (deleted.size > 0) this.#forgetOffsetsOf(deleted);
-    if (delta.topics.deleted.size > 0) this.#forgetShareState(new Set(delta.topics.deleted.keys()));
+    if (deleted.size > 0) this.#deleteTopicOffsets(deleted);
+    if (delta.topics.deleted.size > 0) this.#removeTopicsFromShareGroups(new Set(delta.topics.deleted.keys()));
   }
 
-  #forgetShareState(topicIds: ReadonlySet<string>): void {
-    this.#runtime.writeEverywhere((machine) => ({
-      records: machine.shareOffsets.withoutDeletedTopics(topicIds),
+  #removeTopicsFromShareGroups(topicIds: ReadonlySet<string>): void {
+    this.#runtime.writeToAllPartitions((machine) => ({
+      records: machine.shareOffsets.topicRemovalRecords(topicIds),
       response: null,
       isAtomic: false,
     }));
@@ -178,8 +178,8 @@ export class GroupCoordinator {
     this.#runtime.onResignation(partition, leaderEpoch);
   }
 
-  #forgetOffsetsOf(topics: ReadonlySet<string>): void {
-    this.#runtime.writeEverywhere((machine) => ({
+  #deleteTopicOffsets(topics: ReadonlySet<string>): void {
+    this.#runtime.writeToAllPartitions((machine) => ({
       records: machine.offsets.tombstonesOfTopics(topics),
       response: null,
       isAtomic: false,
@@ -211,7 +211,7 @@ export class GroupCoordinator {
   joinGroup(client: ClientIdentity, request: JoinGroupRequest): MaybePromise<Encodable<JoinGroupResponse>> {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const { groupMinSessionTimeoutMs, groupMaxSessionTimeoutMs } = this.#config;
-    const errorCode = this.#refusal(groupId);
+    const errorCode = this.#validateGroupRequest(groupId);
     if (errorCode !== ErrorCode.NONE) return { memberId, errorCode };
     if (sessionTimeoutMs < groupMinSessionTimeoutMs || sessionTimeoutMs > groupMaxSessionTimeoutMs) {
       return { memberId, errorCode: ErrorCode.INVALID_SESSION_TIMEOUT };
@@ -228,7 +228,7 @@ export class GroupCoordinator {
   }
 
   syncGroup(request: SyncGroupRequest): MaybePromise<Encodable<SyncGroupResponse>> {
-    const errorCode = this.#refusal(request.groupId);
+    const errorCode = this.#validateGroupRequest(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
     return captureFirstReply((reply: SyncGroupResponseCallback) =>
       this.#runtime.write(
@@ -242,7 +242,7 @@ export class GroupCoordinator {
   }
 
   heartbeat(request: HeartbeatRequest): MaybePromise<{ readonly errorCode: number }> {
-    const errorCode = this.#refusal(request.groupId);
+    const errorCode = this.#validateGroupRequest(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
     return this.#write(
       this.partitionFor(request.groupId),
@@ -254,7 +254,7 @@ export class GroupCoordinator {
   }
 
   leaveGroup(groupId: string, members: LeaveGroupRequest['members']): MaybePromise<Encodable<LeaveGroupResponse>> {
-    const errorCode = this.#refusal(groupId);
+    const errorCode = this.#validateGroupRequest(groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode, members: [] };
     return this.#write(
       this.partitionFor(groupId),
@@ -353,7 +353,7 @@ export class GroupCoordinator {
     const { groupId, producerId, producerEpoch } = request;
     const failed = (code: number): Encodable<TxnOffsetCommitResponse> =>
       buildTxnOffsetCommitErrorResponse(request, toCoordinatorErrorCode(code));
-    const errorCode = this.#refusal(groupId);
+    const errorCode = this.#validateGroupRequest(groupId);
     if (errorCode !== ErrorCode.NONE) return failed(errorCode);
     return captureOperationResponse<Encodable<TxnOffsetCommitResponse>>(
       (settle) =>
@@ -373,7 +373,7 @@ export class GroupCoordinator {
   }
 
   deleteOffsets(request: OffsetDeleteRequest): MaybePromise<Encodable<OffsetDeleteResponse>> {
-    const errorCode = this.#refusal(request.groupId);
+    const errorCode = this.#validateGroupRequest(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode, topics: [] };
     return this.#write(
       this.partitionFor(request.groupId),
@@ -449,7 +449,7 @@ export class GroupCoordinator {
     return this.#reports.take(() => this.#runtime.machines(), this.#options.image());
   }
 
-  #refusal(groupId: string): number {
+  #validateGroupRequest(groupId: string): number {
     if (!this.#isActive) return ErrorCode.COORDINATOR_NOT_AVAILABLE;
     return groupId === '' ? ErrorCode.INVALID_GROUP_ID : ErrorCode.NONE;
   }

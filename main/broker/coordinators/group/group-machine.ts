@@ -142,7 +142,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
       case 'ConsumerGroupRegularExpression': {
         const group = this.#groupForRecord(record, offset, ConsumerGroup);
         if (group === null) return;
-        this.groups.changed(group.groupId, offset, group.apply(record));
+        this.groups.registerUndo(group.groupId, offset, group.apply(record));
         this.#journalRecord(group, record);
         return;
       }
@@ -154,7 +154,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
       case 'ShareGroupStatePartitionMetadata': {
         const group = this.#groupForRecord(record, offset, ShareGroup);
         if (group === null) return;
-        this.groups.changed(group.groupId, offset, group.apply(record, this.#context.clock.monotonicMs()));
+        this.groups.registerUndo(group.groupId, offset, group.apply(record, this.#context.clock.monotonicMs()));
         this.#journalRecord(group, record);
         return;
       }
@@ -166,7 +166,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
       case 'StreamsGroupTopology': {
         const group = this.#groupForRecord(record, offset, StreamsGroup);
         if (group === null) return;
-        this.groups.changed(group.groupId, offset, group.apply(record));
+        this.groups.registerUndo(group.groupId, offset, group.apply(record));
         this.#journalRecord(group, record);
         return;
       }
@@ -202,7 +202,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
    */
   #journalRecord(group: ConsumerGroup | ShareGroup | StreamsGroup, record: GroupCoordinatorRecord): void {
     if (!this.groups.isTracking) return;
-    this.#context.ownership.applied(group, record);
+    this.#context.ownership.onRecordApplied(group, record);
     if (group instanceof ShareGroup) {
       // Share groups have no revocation phase, so a rebalance is complete once the target assignment is written.
       if (record.name === 'ShareGroupTargetAssignmentMetadata') this.#journalRebalanceEnd(group, group.assignmentEpoch);
@@ -309,15 +309,15 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   revertFrom(offset: number): void {
     this.store.revertFrom(offset);
     for (const group of this.groups.revertFrom(offset)) {
-      if (group instanceof ClassicGroup) this.#rebalance.dissolve(group, ErrorCode.COORDINATOR_NOT_AVAILABLE);
+      if (group instanceof ClassicGroup) this.#rebalance.transitionToDead(group, ErrorCode.COORDINATOR_NOT_AVAILABLE);
       this.#context.changed(group.groupId);
       // Rolling back a failed write may restore an earlier group with the same id, for example the classic group after
       // a failed upgrade. Restart the timers of the restored group's members.
       const restored = this.groups.get(group.groupId);
-      if (restored instanceof ClassicGroup) this.#rebalance.restored(restored);
-      else if (restored instanceof ConsumerGroup) this.#consumerMembership.loaded(restored);
-      else if (restored instanceof ShareGroup) this.#shareMembership.loaded(restored);
-      else if (restored instanceof StreamsGroup) this.#streamsMembership.loaded(restored);
+      if (restored instanceof ClassicGroup) this.#rebalance.onGroupRestored(restored);
+      else if (restored instanceof ConsumerGroup) this.#consumerMembership.startMemberTimers(restored);
+      else if (restored instanceof ShareGroup) this.#shareMembership.startMemberTimers(restored);
+      else if (restored instanceof StreamsGroup) this.#streamsMembership.startMemberTimers(restored);
     }
   }
 
@@ -325,11 +325,11 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     this.groups.isTracking = true;
     this.store.isTracking = true;
     for (const group of this.groups.values()) {
-      this.#context.ownership.loaded(group);
-      if (group instanceof ClassicGroup) this.#rebalance.loaded(group);
-      else if (group instanceof ConsumerGroup) this.#consumerMembership.loaded(group);
-      else if (group instanceof ShareGroup) this.#shareMembership.loaded(group);
-      else this.#streamsMembership.loaded(group);
+      this.#context.ownership.onGroupLoaded(group);
+      if (group instanceof ClassicGroup) this.#rebalance.onGroupLoaded(group);
+      else if (group instanceof ConsumerGroup) this.#consumerMembership.startMemberTimers(group);
+      else if (group instanceof ShareGroup) this.#shareMembership.startMemberTimers(group);
+      else this.#streamsMembership.startMemberTimers(group);
       this.#context.changed(group.groupId);
     }
     this.#scheduleExpiry();
@@ -337,10 +337,10 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
 
   onUnloaded(): void {
     for (const group of this.groups.values()) {
-      if (group instanceof ClassicGroup) this.#rebalance.dissolve(group, ErrorCode.NOT_COORDINATOR);
-      if (group instanceof ConsumerGroup) this.#consumerMembership.unloaded(group);
-      if (group instanceof ShareGroup) this.#shareMembership.unloaded(group);
-      if (group instanceof StreamsGroup) this.#streamsMembership.unloaded(group);
+      if (group instanceof ClassicGroup) this.#rebalance.transitionToDead(group, ErrorCode.NOT_COORDINATOR);
+      if (group instanceof ConsumerGroup) this.#consumerMembership.cancelMemberTimers(group);
+      if (group instanceof ShareGroup) this.#shareMembership.cancelMemberTimers(group);
+      if (group instanceof StreamsGroup) this.#streamsMembership.cancelMemberTimers(group);
       this.#context.changed(group.groupId);
     }
   }
@@ -358,7 +358,7 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
     // A share group never expires, because its progress is stored by the share coordinator rather than as committed
     // offsets.
     if (this.groups.get(group.groupId) !== group || group instanceof ShareGroup) return noOpResult;
-    const { records, isAllExpired } = this.offsets.expired(group);
+    const { records, isAllExpired } = this.offsets.expiredOffsetTombstones(group);
     if (isAllExpired && group.isEmpty) records.push(...this.#tombstonesOf(group));
     return { records, response: null, isAtomic: false };
   }

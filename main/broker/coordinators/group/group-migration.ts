@@ -221,7 +221,7 @@ export class GroupMigration {
     const assignments = new Map([...classic.members.values()].map((member) => [member.memberId, member.assignment]));
     const record = groupMetadataRecord(classic, assignments);
     groups.put(classic, nextOffset());
-    for (const member of classic.members.values()) this.#rebalance.touch(classic, member);
+    for (const member of classic.members.values()) this.#rebalance.scheduleSessionTimeout(classic, member);
     changed(group.groupId);
     // Do not replay these records: `groups.put` above has already replaced the in-memory group with the classic one. If
     // the write fails, the consumer group is restored.

@@ -87,7 +87,7 @@ export class GroupOffsetsHandler {
       validateClassicCommit(group, request);
       const member = group.members.get(memberId);
       const countsAsHeartbeat = group.state === 'Stable' || group.state === 'PreparingRebalance';
-      if (member !== undefined && countsAsHeartbeat) this.#rebalance.touch(group, member);
+      if (member !== undefined && countsAsHeartbeat) this.#rebalance.scheduleSessionTimeout(group, member);
     } else {
       group.validateOffsetCommit(memberId, request.generationIdOrMemberEpoch, apiVersion, topics);
     }
@@ -243,7 +243,10 @@ export class GroupOffsetsHandler {
    * Returns tombstones for the group's expired offsets. `isAllExpired` is true if no offsets are left afterwards and no
    * open transaction has offsets for the group.
    */
-  expired(group: Group): { readonly records: GroupCoordinatorRecord[]; readonly isAllExpired: boolean } {
+  expiredOffsetTombstones(group: Group): {
+    readonly records: GroupCoordinatorRecord[];
+    readonly isAllExpired: boolean;
+  } {
     const { groupId } = group;
     const records: GroupCoordinatorRecord[] = [];
     const retainedSince = retentionStart(group);

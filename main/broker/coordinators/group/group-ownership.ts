@@ -32,11 +32,11 @@ export class PartitionOwnershipTracker {
   }
 
   /** Registers the members of a newly loaded group, so that no `group.memberJoined` event is logged for them later. */
-  loaded(group: Group): void {
+  onGroupLoaded(group: Group): void {
     for (const memberId of group.members.keys()) this.#journaledMembersOf(group.groupId).set(memberId, '');
   }
 
-  joined(group: Group, { memberId, clientId }: Member, replaces: string | null = null): void {
+  onMemberJoined(group: Group, { memberId, clientId }: Member, replaces: string | null = null): void {
     const known = this.#journaledMembersOf(group.groupId);
     if (known.has(memberId)) return;
     known.set(memberId, replaces === null ? '' : (known.get(replaces) ?? ''));
@@ -46,7 +46,7 @@ export class PartitionOwnershipTracker {
     group.lastEvent = this.#journal.record(entry, group.lastEvent);
   }
 
-  removed(groupId: string, memberId: string): void {
+  onMemberRemoved(groupId: string, memberId: string): void {
     const known = this.#lastJournaled.get(groupId);
     known?.delete(memberId);
     if (known?.size === 0) this.#lastJournaled.delete(groupId);
@@ -58,12 +58,12 @@ export class PartitionOwnershipTracker {
    * Logs an event with the partitions that a rejoining member still owns: none with an eager assignor, and the
    * partitions that it kept with a cooperative assignor.
    */
-  rejoined(group: ClassicGroup, member: ClassicGroupMember): void {
+  onMemberRejoined(group: ClassicGroup, member: ClassicGroupMember): void {
     if (!group.hasConsumers) return;
     this.#journalOwnership(group, member, group.generationId, 'rejoined', ownedBy(member.protocols[0]?.metadata));
   }
 
-  assigned(group: ClassicGroup, member: ClassicGroupMember): void {
+  onMemberAssigned(group: ClassicGroup, member: ClassicGroupMember): void {
     if (!group.hasConsumers) return;
     this.#journalOwnership(group, member, group.generationId, 'assigned', parseAssignedPartitions(member.assignment));
   }
@@ -74,19 +74,19 @@ export class PartitionOwnershipTracker {
    * Logs an event if a `__consumer_offsets` record added a member or changed the partitions that a member owns. Call it
    * after applying the record to the group.
    */
-  applied(group: ServerAssignedGroup, record: GroupCoordinatorRecord): void {
+  onRecordApplied(group: ServerAssignedGroup, record: GroupCoordinatorRecord): void {
     if (!('memberId' in record.key)) return;
     const { memberId } = record.key;
     const member = group.members.get(memberId);
-    if (member === undefined) return this.removed(group.groupId, memberId);
+    if (member === undefined) return this.onMemberRemoved(group.groupId, memberId);
     // Ignore the tombstones of a departing member. The code that removes the member adds the journal event.
     if (record.value === null) return;
-    if (record.name.endsWith('MemberMetadata')) this.joined(group, member);
+    if (record.name.endsWith('MemberMetadata')) this.onMemberJoined(group, member);
     if (!record.name.endsWith('CurrentMemberAssignment')) return;
-    this.#journalOwnership(group, member, member.memberEpoch, 'reconciled', this.#heldIn(group, memberId));
+    this.#journalOwnership(group, member, member.memberEpoch, 'reconciled', this.#ownedPartitions(group, memberId));
   }
 
-  #heldIn(group: ServerAssignedGroup, memberId: string): readonly Partition[] {
+  #ownedPartitions(group: ServerAssignedGroup, memberId: string): readonly Partition[] {
     if (group instanceof StreamsGroup) {
       const member = group.members.get(memberId);
       if (member === undefined) return [];

@@ -24,7 +24,7 @@ export class ClassicRebalancer {
   // ── sessions ──
 
   /** Restarts the member's session timer. */
-  touch(group: ClassicGroup, member: ClassicGroupMember, timeoutMs = member.sessionTimeoutMs): void {
+  scheduleSessionTimeout(group: ClassicGroup, member: ClassicGroupMember, timeoutMs = member.sessionTimeoutMs): void {
     const { groupId } = group;
     const { memberId } = member;
     this.#schedule(sessionKey(groupId, memberId), timeoutMs, () => this.#expireSession(groupId, memberId));
@@ -33,7 +33,7 @@ export class ClassicRebalancer {
   /**
    * Starts a timer that expires a member id issued with MEMBER_ID_REQUIRED, unless the client joins with it in time.
    */
-  awaitPendingMember(group: ClassicGroup, memberId: string, sessionTimeoutMs: number): void {
+  schedulePendingMemberTimeout(group: ClassicGroup, memberId: string, sessionTimeoutMs: number): void {
     const { groupId } = group;
     this.#schedule(sessionKey(groupId, memberId), sessionTimeoutMs, () => this.#expireSession(groupId, memberId));
   }
@@ -71,7 +71,7 @@ export class ClassicRebalancer {
     const { groupId } = group;
     const entry = { kind: 'group.memberRemoved', groupId, memberId: member.memberId, reason } as const;
     group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
-    this.#context.ownership.removed(groupId, member.memberId);
+    this.#context.ownership.onMemberRemoved(groupId, member.memberId);
     this.#context.changed(groupId);
   }
 
@@ -107,7 +107,7 @@ export class ClassicRebalancer {
       return noOpResult;
     }
     if (group.hasAllMembersJoined) return this.completeJoin(group);
-    this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#joinTimedOut(groupId));
+    this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#onJoinTimeout(groupId));
     return noOpResult;
   }
 
@@ -123,7 +123,7 @@ export class ClassicRebalancer {
     });
   }
 
-  #joinTimedOut(groupId: string): GroupCoordinatorResult<null> {
+  #onJoinTimeout(groupId: string): GroupCoordinatorResult<null> {
     const group = this.#context.groups.classic(groupId);
     return group === null ? noOpResult : this.completeJoin(group);
   }
@@ -142,7 +142,7 @@ export class ClassicRebalancer {
     if (!group.electJoinedLeader() && group.memberCount > 0) {
       // No member has rejoined, and only static members remain in the group. Keep waiting until they rejoin or their
       // sessions expire.
-      this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#joinTimedOut(groupId));
+      this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#onJoinTimeout(groupId));
       return noOpResult;
     }
     group.initNextGeneration(this.#context.clock.wallMs());
@@ -164,7 +164,7 @@ export class ClassicRebalancer {
   #respondToJoins(group: ClassicGroup): void {
     for (const member of [...group.members.values()]) {
       group.respondToJoin(member, this.joinResponse(group, member.memberId));
-      this.touch(group, member);
+      this.scheduleSessionTimeout(group, member);
       member.isNew = false;
       group.addPendingSync(member.memberId);
     }
@@ -180,11 +180,11 @@ export class ClassicRebalancer {
       leader: group.leaderId ?? '',
       skipAssignment: false,
       memberId,
-      members: group.isLeader(memberId) ? this.joinMembers(group) : noMembers,
+      members: group.isLeader(memberId) ? this.joinResponseMembers(group) : noMembers,
     };
   }
 
-  joinMembers(group: ClassicGroup): JoinMembers {
+  joinResponseMembers(group: ClassicGroup): JoinMembers {
     return [...group.members.values()].map((member) => ({
       memberId: member.memberId,
       groupInstanceId: member.groupInstanceId,
@@ -207,7 +207,7 @@ export class ClassicRebalancer {
     return this.prepare(group, `Removing [${missing.join(', ')}] on pending sync request expiration`);
   }
 
-  synced(group: ClassicGroup, memberId: string): void {
+  onMemberSynced(group: ClassicGroup, memberId: string): void {
     group.removePendingSync(memberId);
     if (group.hasAllMembersSynced) this.#context.timers.cancel(syncKey(group.groupId));
   }
@@ -225,7 +225,7 @@ export class ClassicRebalancer {
     }
     this.#propagate(group, ErrorCode.NONE);
     group.transitionTo('Stable', clock.wallMs());
-    for (const member of group.members.values()) this.#context.ownership.assigned(group, member);
+    for (const member of group.members.values()) this.#context.ownership.onMemberAssigned(group, member);
     const { groupId, generationId: generation, memberCount: members } = group;
     const entry = { kind: 'group.stable', groupId, generation, members, protocol: group.protocolName ?? '' } as const;
     group.lastEvent = journal.record(entry, group.lastEvent);
@@ -233,7 +233,7 @@ export class ClassicRebalancer {
   }
 
   /** Starts another rebalance, because the leader's assignments could not be stored. */
-  assignmentFailed(group: ClassicGroup, errorCode: number, memberId: string): void {
+  onAssignmentFailed(group: ClassicGroup, errorCode: number, memberId: string): void {
     this.resetAssignments(group, errorCode);
     const reason = `Error ${errorName(errorCode)} when storing group assignment during SyncGroup (member: ${memberId})`;
     const { records } = this.prepareOrComplete(group, reason);
@@ -251,7 +251,7 @@ export class ClassicRebalancer {
       });
       // Restart the member's session timer, because the session was exempt from expiry while the member waited for its
       // SyncGroup response.
-      if (wasWaiting) this.touch(group, member);
+      if (wasWaiting) this.scheduleSessionTimeout(group, member);
     }
   }
 
@@ -261,8 +261,8 @@ export class ClassicRebalancer {
    * Starts the members' timers after the group is loaded. Each member gets a full session timeout to find this
    * coordinator.
    */
-  loaded(group: ClassicGroup): void {
-    for (const member of group.members.values()) this.touch(group, member);
+  onGroupLoaded(group: ClassicGroup): void {
+    for (const member of group.members.values()) this.scheduleSessionTimeout(group, member);
     const { groupMaxSize } = this.#context.config;
     if (group.memberCount <= groupMaxSize) return;
     const { groupId, memberCount } = group;
@@ -273,15 +273,15 @@ export class ClassicRebalancer {
    * Restarts the session timers of a classic group that a rollback has restored, for example after a failed upgrade to
    * a consumer group.
    */
-  restored(group: ClassicGroup): void {
-    for (const member of group.members.values()) this.touch(group, member);
+  onGroupRestored(group: ClassicGroup): void {
+    for (const member of group.members.values()) this.scheduleSessionTimeout(group, member);
   }
 
   /**
    * Marks the group Dead, fails its pending requests and cancels its timers. Used when the group is unloaded or a
    * rollback discards it.
    */
-  dissolve(group: ClassicGroup, errorCode: number): void {
+  transitionToDead(group: ClassicGroup, errorCode: number): void {
     group.transitionTo('Dead', this.#context.clock.wallMs());
     for (const member of [...group.members.values()]) {
       group.respondToJoin(member, { memberId: member.memberId, errorCode });

@@ -46,18 +46,18 @@ export class GroupRegistry {
   }
 
   /** Registers the undo function for a change that the record at `offset` made within a group. */
-  changed(groupId: string, offset: number, undo: () => void): void {
-    this.#remember({ offset, groupId, undo });
+  registerUndo(groupId: string, offset: number, undo: () => void): void {
+    this.#pushUndo({ offset, groupId, undo });
   }
 
   put(group: Group, offset: number): void {
-    this.#remember({ offset, groupId: group.groupId, before: this.get(group.groupId) });
+    this.#pushUndo({ offset, groupId: group.groupId, before: this.get(group.groupId) });
     this.#groups.set(group.groupId, group);
   }
 
   remove(groupId: string, offset: number): void {
     if (!this.#groups.has(groupId)) return;
-    this.#remember({ offset, groupId, before: this.get(groupId) });
+    this.#pushUndo({ offset, groupId, before: this.get(groupId) });
     this.#groups.delete(groupId);
   }
 
@@ -86,7 +86,7 @@ export class GroupRegistry {
     return [...gone.values()];
   }
 
-  #remember(undo: Undo): void {
+  #pushUndo(undo: Undo): void {
     if (!this.isTracking) return;
     const { offset, groupId } = undo;
     assert(offset >= (this.#undos.at(-1)?.offset ?? 0), `group ${groupId} changes out of order at ${offset}`);

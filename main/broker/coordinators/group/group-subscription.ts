@@ -101,7 +101,7 @@ export class TopicMetadataHasher {
     const hashes: bigint[] = [];
     for (const name of [...names].sort()) {
       const topic = image.topics.byName.get(name);
-      if (topic !== undefined) hashes.push(this.#ofTopic(topic, image));
+      if (topic !== undefined) hashes.push(this.#hashTopic(topic, image));
     }
     if (hashes.length === 0) return 0n;
     const input = Buffer.alloc(hashes.length * 8);
@@ -109,7 +109,7 @@ export class TopicMetadataHasher {
     return BigInt.asIntN(64, xxh3(input));
   }
 
-  #ofTopic(topic: TopicImage, image: MetadataImage): bigint {
+  #hashTopic(topic: TopicImage, image: MetadataImage): bigint {
     const known = this.#known.get(topic.name);
     if (known?.topic === topic && known.cluster === image.cluster) return known.hash;
     if (this.#known.size >= topicHashesMax) this.#known.clear();

@@ -167,7 +167,7 @@ export class RegexSubscriptions {
     const { topicNames } = computeGroupSubscription([...group.members.values()], resolved);
     const hash = this.#hashes.of(topicNames, image);
     if (hasChanged || hash !== group.metadataHash) {
-      records.push(this.#membership.newEpoch(group, hash, 'the topics that match a subscribed regex changed'));
+      records.push(this.#membership.bumpEpochRecord(group, hash, 'the topics that match a subscribed regex changed'));
     }
     return { records, response: null };
   }

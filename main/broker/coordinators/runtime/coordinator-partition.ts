@@ -158,7 +158,7 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
       family,
       machine,
       loadBytes,
-      isWanted: () => this.state === 'loading',
+      shouldContinue: () => this.state === 'loading',
       onLoaded: ({ endOffset, recordCount }) => {
         this.#activate(machine, endOffset);
         // Do not log an event for loading an empty partition, because most partitions are empty.
@@ -323,7 +323,7 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
       this.leaderEpoch,
       transaction,
     );
-    committed.catch((error: unknown) => this.#commitFailed(error));
+    committed.catch((error: unknown) => this.#onCommitFailed(error));
     if (firstOffset !== this.#nextOffset) {
       this.#onForeignRecords();
       throw new CoordinatorError(ErrorCode.NOT_COORDINATOR);
@@ -441,21 +441,21 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     const { host, topic } = this.#options;
     try {
       const appended = host.append(topic, this.partition, batch.builder.build(), this.leaderEpoch);
-      appended.committed.catch((error: unknown) => this.#commitFailed(error));
+      appended.committed.catch((error: unknown) => this.#onCommitFailed(error));
       // An unexpected offset means that something other than this coordinator appended to the partition, so reload the
       // partition as Kafka does. This can happen because a producer with the client id `__admin_client` may write to
       // internal topics.
       if (appended.firstOffset !== batch.firstOffset) return this.#onForeignRecords();
       this.#batch = null;
     } catch (error) {
-      this.#appendFailed(batch, appendErrorCode(error));
+      this.#onAppendFailed(batch, appendErrorCode(error));
       return;
     }
     for (const wait of batch.waits) this.#awaitCommit(wait);
     this.#commits.release(this.#highWatermark);
   }
 
-  #appendFailed(batch: OpenBatch, errorCode: number): void {
+  #onAppendFailed(batch: OpenBatch, errorCode: number): void {
     this.#machine?.revertFrom(batch.firstOffset);
     this.#nextOffset = batch.firstOffset;
     this.#failBatch(errorCode);
@@ -473,7 +473,7 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
    * Handles a replication error for an appended batch. Such an error normally means that this broker lost leadership,
    * so the partition is closed.
    */
-  #commitFailed(error: unknown): void {
+  #onCommitFailed(error: unknown): void {
     if (!(error instanceof ReplicationError)) throw error;
     // As in Kafka, do not unload the partition after NOT_ENOUGH_REPLICAS_AFTER_APPEND. Despite the error, the high
     // watermark has passed the records. The error only reports that the ISR was smaller than `min.insync.replicas`.

@@ -71,7 +71,7 @@ export class CoordinatorRuntime<R extends AnyCoordinatorRecord, M extends StateM
   }
 
   /** Runs the operation on every partition. Partitions that are loading run it once they are loaded. */
-  writeEverywhere(operation: (machine: M) => CoordinatorResult<R, null>): void {
+  writeToAllPartitions(operation: (machine: M) => CoordinatorResult<R, null>): void {
     for (const partition of [...this.#partitions.values()]) partition.writeOnceLoaded(operation);
   }
 

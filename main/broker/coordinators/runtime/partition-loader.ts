@@ -22,7 +22,7 @@ export type PartitionLoaderOptions<R extends AnyCoordinatorRecord> = {
   /** The number of bytes to read in one event-loop iteration. A batch larger than this is still read whole. */
   readonly loadBytes: number;
   /** Checked before each chunk is read. Return false to cancel the load. */
-  readonly isWanted: () => boolean;
+  readonly shouldContinue: () => boolean;
   readonly onLoaded: (result: { readonly endOffset: Offset; readonly recordCount: number }) => void;
   readonly onFailed: (error: unknown) => void;
 };
@@ -49,7 +49,7 @@ export class PartitionLoader<R extends AnyCoordinatorRecord> {
   }
 
   #guarded(step: () => void): void {
-    if (!this.#options.isWanted()) return;
+    if (!this.#options.shouldContinue()) return;
     try {
       step();
     } catch (error) {

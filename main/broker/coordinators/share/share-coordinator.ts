@@ -93,8 +93,8 @@ export class ShareCoordinator {
       writeTimeoutMs: config.writeTimeoutMs,
       ...(onLoadFailed === undefined ? {} : { onLoadFailed }),
     });
-    this.#every(config.stateTopicPruneIntervalMs, () => this.#prune());
-    this.#every(config.coldPartitionSnapshotIntervalMs, () => this.#snapshotColdPartitions());
+    this.#schedulePeriodic(config.stateTopicPruneIntervalMs, () => this.#prune());
+    this.#schedulePeriodic(config.coldPartitionSnapshotIntervalMs, () => this.#snapshotColdPartitions());
   }
 
   // ── partition ownership ──
@@ -124,7 +124,7 @@ export class ShareCoordinator {
   }
 
   #onTopicsDeleted(topicIds: ReadonlySet<string>): void {
-    this.#writeEverywhere((machine) => machine.tombstonesOf(topicIds));
+    this.#writeToAllPartitions((machine) => machine.tombstonesOf(topicIds));
   }
 
   /** Returns the `__share_group_state` partition that stores a share partition's state. */
@@ -255,7 +255,7 @@ export class ShareCoordinator {
 
   // ── housekeeping ──
 
-  #every(intervalMs: number, action: () => void): void {
+  #schedulePeriodic(intervalMs: number, action: () => void): void {
     const { clock } = this.#options;
     const index = this.#timers.length;
     const arm = (): void => {
@@ -269,11 +269,11 @@ export class ShareCoordinator {
   }
 
   #snapshotColdPartitions(): void {
-    this.#writeEverywhere((machine) => machine.coldSnapshots());
+    this.#writeToAllPartitions((machine) => machine.coldSnapshots());
   }
 
-  #writeEverywhere(recordsOf: (machine: ShareStateMachine) => ShareCoordinatorRecord[]): void {
-    this.#runtime.writeEverywhere((machine) => ({ records: recordsOf(machine), response: null, isAtomic: false }));
+  #writeToAllPartitions(recordsOf: (machine: ShareStateMachine) => ShareCoordinatorRecord[]): void {
+    this.#runtime.writeToAllPartitions((machine) => ({ records: recordsOf(machine), response: null, isAtomic: false }));
   }
 
   /**

@@ -110,8 +110,8 @@ export class TransactionCoordinator {
       writeTimeoutMs: config.requestTimeoutMs,
       ...(onLoadFailed === undefined ? {} : { onLoadFailed }),
     });
-    this.#every(config.abortTimedOutIntervalMs, () => this.#abortTimedOut());
-    this.#every(config.removeExpiredIntervalMs, () => this.#removeExpired());
+    this.#schedulePeriodic(config.abortTimedOutIntervalMs, () => this.#abortTimedOut());
+    this.#schedulePeriodic(config.removeExpiredIntervalMs, () => this.#removeExpired());
   }
 
   // ── partition ownership ──
@@ -183,7 +183,7 @@ export class TransactionCoordinator {
     clientVersion: number,
   ): Promise<number> {
     if (identity.transactionalId === '') return ErrorCode.INVALID_REQUEST;
-    if (!this.#isCertain()) return ErrorCode.COORDINATOR_NOT_AVAILABLE;
+    if (!this.#isLeadershipCertain()) return ErrorCode.COORDINATOR_NOT_AVAILABLE;
     const { errorCode } = await this.#write(this.partitionFor(identity.transactionalId), (machine) =>
       machine.addPartitions(identity, partitions, clientVersion),
     );
@@ -192,7 +192,7 @@ export class TransactionCoordinator {
 
   async verify(identity: TransactionIdentity): Promise<TransactionVerifyResult> {
     if (identity.transactionalId === '') return { errorCode: ErrorCode.INVALID_REQUEST, partitions: null };
-    if (!this.#isCertain()) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, partitions: null };
+    if (!this.#isLeadershipCertain()) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, partitions: null };
     const partition = this.partitionFor(identity.transactionalId);
     const { errorCode, value } = await this.#read(partition, (machine) => machine.verify(identity));
     return value === null ? { errorCode, partitions: null } : { errorCode: ErrorCode.NONE, partitions: value };
@@ -260,7 +260,7 @@ export class TransactionCoordinator {
    * until the loaded log is replicated, because a prepare record could be truncated until then.
    */
   #resume(partition: number): void {
-    void this.#read(partition, (machine) => machine.prepared()).then(({ errorCode, value }) => {
+    void this.#read(partition, (machine) => machine.preparedTransactions()).then(({ errorCode, value }) => {
       if (value !== null) for (const metadata of value) this.#markers.add(partition, metadata);
       else if (isRetriable(errorCode)) this.#retryLater(() => this.#resume(partition));
     });
@@ -274,7 +274,8 @@ export class TransactionCoordinator {
 
   #abortTimedOut(): void {
     for (const partition of this.#runtime.partitions) {
-      for (const seen of this.#runtime.machine(partition)?.timedOut() ?? []) void this.#abort(partition, seen);
+      for (const seen of this.#runtime.machine(partition)?.timedOutTransactions() ?? [])
+        void this.#abort(partition, seen);
     }
   }
 
@@ -298,7 +299,7 @@ export class TransactionCoordinator {
     }
   }
 
-  #every(intervalMs: number, action: () => void): void {
+  #schedulePeriodic(intervalMs: number, action: () => void): void {
     const { clock } = this.#options;
     const index = this.#timers.length;
     const arm = (): void => {
@@ -318,7 +319,7 @@ export class TransactionCoordinator {
     });
   }
 
-  #isCertain(): boolean {
+  #isLeadershipCertain(): boolean {
     return this.#options.isLeadershipCertain?.() ?? true;
   }
 

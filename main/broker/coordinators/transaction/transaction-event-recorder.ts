@@ -41,7 +41,7 @@ export class TransactionEventRecorder {
    * Sets the cause to report in the transaction's abort events: a timeout or a new producer instance. The default cause
    * is the client.
    */
-  endedBy(transactionalId: string, by: EndedBy): void {
+  setAbortCause(transactionalId: string, by: EndedBy): void {
     this.#samplingStateOf(transactionalId).by = by;
   }
 
@@ -53,23 +53,23 @@ export class TransactionEventRecorder {
     }
     switch (after.state) {
       case 'Ongoing':
-        this.#ongoing(before, after);
+        this.#recordOngoing(before, after);
         return;
       case 'PrepareCommit':
       case 'PrepareAbort':
-        this.#ending('transaction.prepared', after, after);
+        this.#recordEnding('transaction.prepared', after, after);
         return;
       case 'CompleteCommit':
       case 'CompleteAbort':
-        this.#ending('transaction.completed', before ?? after, after);
+        this.#recordEnding('transaction.completed', before ?? after, after);
         return;
       case 'Empty':
-        this.#initialized(before, after);
+        this.#recordProducerInit(before, after);
         return;
     }
   }
 
-  #ongoing(before: TransactionMetadata | null, after: TransactionMetadata): void {
+  #recordOngoing(before: TransactionMetadata | null, after: TransactionMetadata): void {
     const isBegun = before?.state !== 'Ongoing';
     const sampling = this.#samplingStateOf(after.transactionalId);
     if (isBegun) Object.assign(sampling, { isSampled: this.#shouldSample(), by: 'client' });
@@ -79,7 +79,7 @@ export class TransactionEventRecorder {
     this.#journal.record({ kind, ...identityOf(after), partitions });
   }
 
-  #ending(
+  #recordEnding(
     kind: 'transaction.prepared' | 'transaction.completed',
     decided: TransactionMetadata,
     { state, lastUpdateMs }: TransactionMetadata,
@@ -98,7 +98,7 @@ export class TransactionEventRecorder {
     if (kind === 'transaction.completed') sampling.untold = 0;
   }
 
-  #initialized(before: TransactionMetadata | null, after: TransactionMetadata): void {
+  #recordProducerInit(before: TransactionMetadata | null, after: TransactionMetadata): void {
     // A new producer instance fences the old one, and its InitProducerId request resets `lastProducerEpoch` to −1. A
     // producer that only bumps its own epoch leaves the previous epoch in that field.
     const isSuccessor = before !== null && before.producerEpoch >= 0 && after.lastProducerEpoch < 0;

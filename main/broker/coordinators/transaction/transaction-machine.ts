@@ -157,7 +157,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   /**
    * Returns the prepared transactions that have no pending state change. Their markers may still need to be written.
    */
-  prepared(): TransactionMetadata[] {
+  preparedTransactions(): TransactionMetadata[] {
     return [...this.#all()].filter((metadata) => isPrepared(metadata) && !this.#isPending(metadata.transactionalId));
   }
 
@@ -181,7 +181,10 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     return committed;
   }
 
-  #step<Response>(metadata: TransactionMetadata, response: Response): TransactionCoordinatorResult<Response> {
+  #transitionResult<Response>(
+    metadata: TransactionMetadata,
+    response: Response,
+  ): TransactionCoordinatorResult<Response> {
     return { records: [transactionRecord(metadata, this.#options.transactionVersion())], response };
   }
 
@@ -209,9 +212,9 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     }
     if (known.state === 'Ongoing') {
       // Abort the old transaction first. The producer retries after CONCURRENT_TRANSACTIONS.
-      this.#journal.endedBy(transactionalId, 'successor');
+      this.#journal.setAbortCause(transactionalId, 'successor');
       const next = decideAbortAndFenceProducer(known, this.#options.transactionVersion(), freshId, nowMs);
-      return this.#step(next, { ...noProducer, errorCode: ErrorCode.CONCURRENT_TRANSACTIONS });
+      return this.#transitionResult(next, { ...noProducer, errorCode: ErrorCode.CONCURRENT_TRANSACTIONS });
     }
     const isExhausted = isEpochExhausted(known.producerEpoch);
     if (isExhausted && (expected === null || expected.producerEpoch === known.producerEpoch)) {
@@ -225,7 +228,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
 
   #begin(metadata: TransactionMetadata): TransactionCoordinatorResult<ProducerIdAndEpoch> {
     const { producerId, producerEpoch } = metadata;
-    return this.#step(metadata, { errorCode: ErrorCode.NONE, producerId, producerEpoch });
+    return this.#transitionResult(metadata, { errorCode: ErrorCode.NONE, producerId, producerEpoch });
   }
 
   // ── AddPartitionsToTxn ──
@@ -241,7 +244,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
       return { records: [], response: ErrorCode.NONE };
     }
     const next = addTransactionPartitions(current, added, clientVersion, this.#options.clock.wallMs());
-    return this.#step<number>(next, ErrorCode.NONE);
+    return this.#transitionResult<number>(next, ErrorCode.NONE);
   }
 
   /**
@@ -280,11 +283,11 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     // The producer id and epoch that the client must use for its next transaction.
     const { producerId, producerEpoch } = next === null ? current : transitionToCompleted(next, nowMs);
     if (next === null) return { records: [], response: { producerId, producerEpoch } };
-    return this.#step(next, { producerId, producerEpoch });
+    return this.#transitionResult(next, { producerId, producerEpoch });
   }
 
   /** Returns the transactions that have been open for longer than their timeout and have no pending state change. */
-  timedOut(): TransactionMetadata[] {
+  timedOutTransactions(): TransactionMetadata[] {
     const nowMs = this.#options.clock.wallMs();
     return [...this.#all()].filter(
       ({ transactionalId, state, startMs, timeoutMs }) =>
@@ -293,15 +296,18 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   }
 
   /**
-   * Aborts a timed-out transaction. `seen` is the state that `timedOut` returned. Does nothing if the state has changed
+   * Aborts a timed-out transaction. `seen` is the state that `timedOutTransactions` returned. Does nothing if the state has changed
    * since then.
    */
   abortTimedOut(seen: TransactionMetadata, freshId: number | null): TransactionCoordinatorResult<boolean> {
     const entry = this.#entries.get(seen.transactionalId);
     if (entry?.committed !== seen || entry.pending !== null) return { records: [], response: false };
     const version = this.#options.transactionVersion();
-    this.#journal.endedBy(seen.transactionalId, 'timeout');
-    return this.#step(decideAbortAndFenceProducer(seen, version, freshId, this.#options.clock.wallMs()), true);
+    this.#journal.setAbortCause(seen.transactionalId, 'timeout');
+    return this.#transitionResult(
+      decideAbortAndFenceProducer(seen, version, freshId, this.#options.clock.wallMs()),
+      true,
+    );
   }
 
   /** Completes a prepared transaction after all its markers have been written. */
@@ -309,7 +315,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     const entry = this.#entries.get(decided.transactionalId);
     if (entry !== undefined && entry.pending !== null) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
     if (entry?.committed !== decided) return { records: [], response: null };
-    return this.#step(transitionToCompleted(decided, this.#options.clock.wallMs()), null);
+    return this.#transitionResult(transitionToCompleted(decided, this.#options.clock.wallMs()), null);
   }
 
   // ── expiry of transactional ids ──

@@ -12,7 +12,7 @@ export class Follower {
   fetchDeadlineMs: number;
   hasLeaderResigned = false;
   /** Set when an observer's fetch timeout expires. The observer then queries other nodes for the current leader. */
-  isLeaderSilent = false;
+  hasFetchTimedOut = false;
   readonly #fetchTimeoutMs: () => number;
   /**
    * Set when the leader responds to this follower, and cleared when the leader resigns. While it is set, the follower
@@ -46,14 +46,14 @@ export class Follower {
     return this.fetchDeadlineMs;
   }
 
-  heardFromLeader(nowMs: number): void {
+  onSuccessfulFetch(nowMs: number): void {
     this.hasFetchedFromLeader = true;
-    this.isLeaderSilent = false;
+    this.hasFetchTimedOut = false;
     this.fetchDeadlineMs = nowMs + this.#fetchTimeoutMs();
   }
 
   restartFetchTimeout(nowMs: number): void {
-    this.isLeaderSilent = false;
+    this.hasFetchTimedOut = false;
     this.fetchDeadlineMs = nowMs + this.#fetchTimeoutMs();
   }
 
@@ -65,8 +65,8 @@ export class Follower {
     this.fetchDeadlineMs += forMs;
   }
 
-  markLeaderSilent(): void {
-    this.isLeaderSilent = true;
+  markFetchTimedOut(): void {
+    this.hasFetchTimedOut = true;
     this.fetchDeadlineMs = Infinity;
   }
 
@@ -74,7 +74,7 @@ export class Follower {
    * Handles the leader's EndQuorumEpoch: brings the fetch deadline forward to `deadlineMs`, and lets this follower
    * grant pre-votes immediately.
    */
-  leaderResigned(deadlineMs: number): void {
+  onLeaderResigned(deadlineMs: number): void {
     this.hasLeaderResigned = true;
     this.hasFetchedFromLeader = false;
     this.fetchDeadlineMs = Math.min(this.fetchDeadlineMs, deadlineMs);

@@ -224,7 +224,7 @@ export class Leader {
    * Extends the check-quorum deadline while the leader is syncing its log. The followers are probably syncing the same
    * records, and cannot fetch until their own syncs finish.
    */
-  allowForSync(nowMs: number): void {
+  extendCheckQuorumForSync(nowMs: number): void {
     this.checkQuorumDeadlineMs = nowMs + this.#timeouts.fetchTimeoutMs / 2;
   }
 
@@ -233,7 +233,7 @@ export class Leader {
     if (progress !== undefined) progress.beginEpochAtMs = nowMs + this.#timeouts.fetchTimeoutMs / 2;
   }
 
-  noteOwnEnd(endOffset: number): void {
+  updateLocalEndOffset(endOffset: number): void {
     this.#ownEndOffset = Math.max(this.#ownEndOffset, endOffset);
   }
 

@@ -41,7 +41,7 @@ export type BrokerFleetOptions = {
   readonly supervisor: Supervisor;
   readonly cordons: SavedCordonSettingsStore;
   /** Called when a broker process was started or removed. */
-  readonly onProcess: () => void;
+  readonly onProcessChange: () => void;
   readonly onChange: (change: BrokerChangeProgress | null) => void;
 };
 
@@ -50,10 +50,10 @@ export class BrokerFleet {
   readonly #supervisor: Supervisor;
   readonly #client: ClusterClient;
   readonly #cordon: BrokerCordonManager;
-  readonly #handover: BrokerReplicaMover;
+  readonly #replicaMover: BrokerReplicaMover;
   #move: Move | null = null;
   /** Resolves when the latest replica move has finished, successfully or not. */
-  #settled: Promise<void> = Promise.resolve();
+  #lastMoveSettled: Promise<void> = Promise.resolve();
   #isJoining = false;
 
   constructor(options: BrokerFleetOptions) {
@@ -67,7 +67,7 @@ export class BrokerFleet {
       clientId: 'highwater-ui-fleet',
     });
     this.#cordon = new BrokerCordonManager(this.#client, runtime.clock, options.cordons);
-    this.#handover = new BrokerReplicaMover(this.#client, runtime.clock);
+    this.#replicaMover = new BrokerReplicaMover(this.#client, runtime.clock);
   }
 
   /**
@@ -76,7 +76,7 @@ export class BrokerFleet {
    */
   async close(): Promise<void> {
     this.cancel();
-    await this.#settled;
+    await this.#lastMoveSettled;
     this.#client.close();
   }
 
@@ -85,7 +85,7 @@ export class BrokerFleet {
       // By default, respond before the replicas have moved, because moving may take minutes. Progress and errors appear
       // in the cluster view.
       'broker.add': async ({ rack = null, takesShare = true, waitsForMoves = false }) => {
-        const brokerId = await this.#join(rack);
+        const brokerId = await this.#addBroker(rack);
         if (takesShare && waitsForMoves) await this.#rebalanceOnto(brokerId);
         else if (takesShare) this.#rebalanceOnto(brokerId).catch(() => undefined);
         return { brokerId };
@@ -106,12 +106,12 @@ export class BrokerFleet {
   }
 
   /** Starts a new broker, and removes it again if it fails to start. */
-  async #join(rack: string | null): Promise<number> {
+  async #addBroker(rack: string | null): Promise<number> {
     this.#requireIdle();
     this.#isJoining = true;
     try {
       const { brokerId, serving } = await this.#supervisor.addBroker(rack);
-      this.#options.onProcess();
+      this.#options.onProcessChange();
       const ready = serving.then(() => this.#cordon.clearInherited(brokerId));
       await ready.catch(async (error: unknown) => {
         // Report the original error rather than a cleanup failure.
@@ -126,7 +126,7 @@ export class BrokerFleet {
 
   async #drop(brokerId: number): Promise<void> {
     await this.#supervisor.dropBroker(brokerId);
-    this.#options.onProcess();
+    this.#options.onProcessChange();
     await this.#unregister(brokerId);
   }
 
@@ -138,7 +138,7 @@ export class BrokerFleet {
   async #rebalanceOnto(brokerId: number): Promise<void> {
     await this.#runExclusively({ brokerId, isLeaving: false, isCancelled: false }, async (move) => {
       const [joining, others] = this.#splitBrokers(brokerId);
-      await this.#handover.fill(joining, others, this.#handoverCallbacks(move));
+      await this.#replicaMover.rebalanceOnto(joining, others, this.#replicaMoveCallbacks(move));
     });
   }
 
@@ -152,17 +152,17 @@ export class BrokerFleet {
       await this.#requireNonVoter(brokerId);
       try {
         // Cordon the broker so that new topics are not placed on it.
-        if (this.#isRunning(brokerId)) await this.#cordon.set(brokerId);
-        await this.#leave(brokerId, move);
+        if (this.#isRunning(brokerId)) await this.#cordon.cordon(brokerId);
+        await this.#decommission(brokerId, move);
       } catch (error) {
         // Ignore a failure to lift the cordon, so that the original error is reported. A broker that is down has its
         // cordon lifted after it restarts.
-        await this.liftCordons(null).catch(() => undefined);
+        await this.uncordonBrokers(null).catch(() => undefined);
         throw error;
       }
       await this.#supervisor.dropBroker(brokerId);
-      this.#options.onProcess();
-      this.#cordon.forget(brokerId);
+      this.#options.onProcessChange();
+      this.#cordon.discardSavedSetting(brokerId);
       // Until the removed broker was unregistered, a client could still name it in an explicit replica assignment. Wait
       // until the unregistration is visible, then reassign any such replicas. The broker was already stopped, so they
       // hold no data.
@@ -171,7 +171,7 @@ export class BrokerFleet {
     });
   }
 
-  async #leave(brokerId: number, move: Move): Promise<void> {
+  async #decommission(brokerId: number, move: Move): Promise<void> {
     for (let round = 0; round < brokerDrainAttemptsMax; round++) {
       await this.#drain(brokerId, move);
       if (await this.#stopAndUnregister(brokerId)) return;
@@ -191,23 +191,23 @@ export class BrokerFleet {
     let isGone = false;
     try {
       await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: false });
-      if (await this.#handover.hasReplicas(brokerId)) return false;
+      if (await this.#replicaMover.hasReplicas(brokerId)) return false;
       await this.#unregister(brokerId);
       isGone = true;
       return true;
     } finally {
       if (!isGone && wasAlive) {
         const serving = this.#supervisor.start(brokerId);
-        this.#options.onProcess();
+        this.#options.onProcessChange();
         await serving;
       }
     }
   }
 
   /** Restores `cordoned.log.dirs` on each running broker whose removal was cancelled or failed. */
-  async liftCordons(leaving = this.#move): Promise<void> {
+  async uncordonBrokers(leaving = this.#move): Promise<void> {
     for (const brokerId of this.#cordon.brokerIds) {
-      if (leaving?.brokerId !== brokerId && this.#isRunning(brokerId)) await this.#cordon.lift(brokerId);
+      if (leaving?.brokerId !== brokerId && this.#isRunning(brokerId)) await this.#cordon.uncordon(brokerId);
     }
   }
 
@@ -256,10 +256,10 @@ export class BrokerFleet {
 
   #drain(brokerId: number, move: Move): Promise<void> {
     const [, others] = this.#splitBrokers(brokerId);
-    return this.#handover.empty(brokerId, others, this.#handoverCallbacks(move));
+    return this.#replicaMover.drain(brokerId, others, this.#replicaMoveCallbacks(move));
   }
 
-  #handoverCallbacks(move: Move): ReplicaMoveCallbacks {
+  #replicaMoveCallbacks(move: Move): ReplicaMoveCallbacks {
     return { isCancelled: () => move.isCancelled, onProgress: (progress) => this.#reportProgress(move, progress) };
   }
 
@@ -282,7 +282,7 @@ export class BrokerFleet {
     this.#requireIdle();
     this.#move = move;
     const work = this.#runWithProgress(move, action);
-    this.#settled = work.catch(() => undefined);
+    this.#lastMoveSettled = work.catch(() => undefined);
     return work;
   }
 

@@ -18,7 +18,7 @@ async function started(...placed: number[][]) {
   await cluster.startAll();
   const assignments = placed.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
   const topics = [{ name: 'orders', numPartitions: -1, replicationFactor: -1, assignments }];
-  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
   await cluster.stop(5);
   await cluster.world.runFor(5000);
   const runtime = cluster.world.runtimeFor(200);
@@ -47,21 +47,21 @@ async function started(...placed: number[][]) {
 test('emptying the destination broker of an ongoing reassignment keeps the original replication factor', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 5]);
-  await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
+  await settle(handover.drain(5, brokers(1, 2, 3, 4), watch));
   expect(await replicas()).toEqual([[1, 2]]);
 });
 
 test('a replica that is being added to a broker goes to another broker when the first is emptied', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 2, 5]);
-  await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
+  await settle(handover.drain(5, brokers(1, 2, 3, 4), watch));
   expect(await replicas()).toEqual([[1, 2, 3]]);
 });
 
 test('emptying a broker waits for a user’s reassignment that already moves a replica off it', async () => {
   const { cluster, handover, watch, settle, move, replicas } = await started([1, 4]);
   await move([1, 5]);
-  const emptied = handover.empty(4, brokers(1, 2, 3, 5), watch);
+  const emptied = handover.drain(4, brokers(1, 2, 3, 5), watch);
   expect(await replicas()).toEqual([[1, 4, 5]]);
   await cluster.start(5);
   await settle(emptied);
@@ -71,7 +71,7 @@ test('emptying a broker waits for a user’s reassignment that already moves a r
 test('cancelling a broker removal reverts the removal’s reassignments, but not those started by the user', async () => {
   const { handover, watch, user, settle, move, replicas } = await started([1, 4], [1, 4]);
   await move([1, 5]);
-  const emptied = handover.empty(4, brokers(1, 5), watch);
+  const emptied = handover.drain(4, brokers(1, 5), watch);
   expect(await replicas()).toEqual([
     [1, 4, 5],
     [1, 4, 5],
@@ -86,7 +86,7 @@ test('cancelling a broker removal reverts the removal’s reassignments, but not
 
 test('emptying a broker waits until the metadata reflects a finished reassignment', async () => {
   const { cluster, client, handover, watch, settle, replicas } = await started([1, 4]);
-  const emptied = handover.empty(4, brokers(1, 5), watch);
+  const emptied = handover.drain(4, brokers(1, 5), watch);
   await cluster.world.runFor(1000);
   const old = await settle(client.metadata(5000));
   vi.spyOn(client, 'metadata').mockResolvedValueOnce(old).mockResolvedValueOnce(old);
@@ -100,14 +100,14 @@ test('a plan based on stale metadata does not change the replication factor', as
   const old = await settle(client.metadata(5000));
   await move([1, 4]);
   vi.spyOn(client, 'metadata').mockResolvedValueOnce(old);
-  await settle(handover.empty(4, brokers(1, 2, 3), watch));
+  await settle(handover.drain(4, brokers(1, 2, 3), watch));
   expect(await replicas()).toEqual([[1, 2]]);
 });
 
 test('a joining broker receives no replicas of partitions that are being reassigned', async () => {
   const { cluster, handover, watch, settle, move, replicas } = await started([1, 2], [1, 2], [1, 2], [1, 2]);
   for (const partition of [0, 1, 2, 3]) await move([1, 5], partition);
-  const filled = handover.fill({ id: 4, rack: null }, brokers(1, 2, 5), watch);
+  const filled = handover.rebalanceOnto({ id: 4, rack: null }, brokers(1, 2, 5), watch);
   await cluster.start(5);
   await settle(filled);
   expect(await replicas()).toEqual(Array.from({ length: 4 }, () => [1, 5]));

@@ -59,13 +59,13 @@ export class BrokerReplicaMover {
   /**
    * Moves a share of the replicas to a new broker, skipping partitions that are being reassigned. Throws ClusterError.
    */
-  async fill(
+  async rebalanceOnto(
     joining: BrokerWithRack,
     others: readonly BrokerWithRack[],
     callbacks: ReplicaMoveCallbacks,
   ): Promise<void> {
-    const moving = await this.#moving();
-    const plan = planBrokerAddition(await this.#targets(moving), joining, others);
+    const moving = await this.#listActiveReassignments();
+    const plan = planBrokerAddition(await this.#fetchTargetPlacements(moving), joining, others);
     await this.#executeMoves(
       plan.filter((each) => !moving.has(nameOf(each))),
       callbacks,
@@ -76,10 +76,10 @@ export class BrokerReplicaMover {
    * Moves every replica off a broker. It waits for existing reassignments that remove a replica from the broker, and
    * redirects those that add one. Throws ClusterError.
    */
-  async empty(brokerId: number, others: readonly BrokerWithRack[], callbacks: ReplicaMoveCallbacks): Promise<void> {
+  async drain(brokerId: number, others: readonly BrokerWithRack[], callbacks: ReplicaMoveCallbacks): Promise<void> {
     for (let round = 0; round < brokerDrainAttemptsMax; round++) {
-      const moving = await this.#moving();
-      const { moves, stuck } = planBrokerRemoval(await this.#targets(moving), brokerId, others);
+      const moving = await this.#listActiveReassignments();
+      const { moves, stuck } = planBrokerRemoval(await this.#fetchTargetPlacements(moving), brokerId, others);
       const [first] = stuck;
       if (first !== undefined) {
         throw new ClusterError(
@@ -91,7 +91,7 @@ export class BrokerReplicaMover {
       }
       const leaving = [...moving.values()].filter(({ removing }) => removing.includes(brokerId));
       if (moves.length === 0 && leaving.length === 0) return;
-      const redirected = await this.#redirect(moves.filter((each) => moving.has(nameOf(each))));
+      const redirected = await this.#replaceReassignments(moves.filter((each) => moving.has(nameOf(each))));
       await this.#executeMoves(
         moves.filter((each) => !moving.has(nameOf(each))),
         callbacks,
@@ -103,7 +103,7 @@ export class BrokerReplicaMover {
   }
 
   async hasReplicas(brokerId: number): Promise<boolean> {
-    return (await this.#partitions()).some(({ replicas }) => replicas.includes(brokerId));
+    return (await this.#fetchPlacements()).some(({ replicas }) => replicas.includes(brokerId));
   }
 
   async #executeMoves(moves: readonly PartitionPlacement[], callbacks: ReplicaMoveCallbacks): Promise<void> {
@@ -124,7 +124,7 @@ export class BrokerReplicaMover {
    *
    * The replacement may change the replication factor, because the cancelled reassignment may have been doing so.
    */
-  async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
+  async #replaceReassignments(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(toCancellation));
     return this.#reassign(moves, { allowReplicationFactorChange: true });
   }
@@ -153,7 +153,7 @@ export class BrokerReplicaMover {
     progressOf: (done: number) => Pick<BrokerChangeProgress, 'done' | 'of'>,
   ): Promise<void> {
     for (;;) {
-      const moving = await this.#moving();
+      const moving = await this.#listActiveReassignments();
       const done = moves.filter((each) => !moving.has(nameOf(each))).length;
       callbacks.onProgress(progressOf(done));
       if (callbacks.isCancelled())
@@ -166,11 +166,11 @@ export class BrokerReplicaMover {
     const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
     const hasTargetReplicas = (each: PartitionPlacement): boolean =>
       !wanted.has(nameOf(each)) || wanted.get(nameOf(each)) === each.replicas.join();
-    await pollUntil(this.#clock, async () => (await this.#partitions()).every(hasTargetReplicas));
+    await pollUntil(this.#clock, async () => (await this.#fetchPlacements()).every(hasTargetReplicas));
   }
 
   /** Returns the reassignments in progress, keyed by `topic-partition`. */
-  async #moving(): Promise<ReadonlyMap<string, MovingPartition>> {
+  async #listActiveReassignments(): Promise<ReadonlyMap<string, MovingPartition>> {
     const partitions = (await listReassignments(this.#client, null)).flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition, replicas, removingReplicas: removing }) => {
         return { topic, partition, replicas: replicas.filter((id) => !removing.includes(id)), removing };
@@ -180,11 +180,11 @@ export class BrokerReplicaMover {
   }
 
   /** Returns every partition with the replicas that it will have after its reassignment. */
-  async #targets(moving: ReadonlyMap<string, MovingPartition>): Promise<PartitionPlacement[]> {
-    return (await this.#partitions()).map((each) => moving.get(nameOf(each)) ?? each);
+  async #fetchTargetPlacements(moving: ReadonlyMap<string, MovingPartition>): Promise<PartitionPlacement[]> {
+    return (await this.#fetchPlacements()).map((each) => moving.get(nameOf(each)) ?? each);
   }
 
-  async #partitions(): Promise<PartitionPlacement[]> {
+  async #fetchPlacements(): Promise<PartitionPlacement[]> {
     const { topics } = await this.#client.metadata(timeoutMs);
     return topics.flatMap(({ name, partitions }) =>
       name === null

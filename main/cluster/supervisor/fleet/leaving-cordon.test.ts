@@ -43,27 +43,27 @@ async function started() {
 test('lifting a cordon restores the user’s cordoned.log.dirs value, even after an app crash', async () => {
   const { begin, settle, give, given } = await started();
   await give('/data-b');
-  await settle(begin().set(id));
+  await settle(begin().cordon(id));
   expect(await given()).toBe('*');
   const next = begin();
   expect(next.brokerIds).toEqual([id]);
   // Cordon the broker again without lifting the first cordon. This must not overwrite the saved copy of the user's
   // `cordoned.log.dirs`.
-  await settle(next.set(id));
-  await settle(next.lift(id));
+  await settle(next.cordon(id));
+  await settle(next.uncordon(id));
   expect([await given(), next.brokerIds]).toEqual(['/data-b', []]);
   await give(null);
-  await settle(next.set(id));
-  await settle(next.lift(id));
+  await settle(next.cordon(id));
+  await settle(next.uncordon(id));
   expect(await given()).toBe('');
 });
 
 test('lifting a cordon does not overwrite a cordoned.log.dirs value that the user set in the meantime', async () => {
   const { begin, settle, give, given } = await started();
   const cordon = begin();
-  await settle(cordon.set(id));
+  await settle(cordon.cordon(id));
   await give('/data');
-  await settle(cordon.lift(id));
+  await settle(cordon.uncordon(id));
   expect([await given(), cordon.brokerIds]).toEqual(['/data', []]);
   await settle(cordon.clearInherited(id));
   expect(await given()).toBe('');

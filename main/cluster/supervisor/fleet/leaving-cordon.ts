@@ -39,30 +39,30 @@ export class BrokerCordonManager {
   }
 
   /** Saves the broker's `cordoned.log.dirs` value, and then cordons all of its log directories. Throws ClusterError. */
-  async set(brokerId: number): Promise<void> {
+  async cordon(brokerId: number): Promise<void> {
     const record = this.#store.read();
     if (record[brokerId] === undefined) {
-      const before = (await this.#ownSettings(brokerId)).get(setting) ?? null;
+      const before = (await this.#fetchDynamicBrokerConfigs(brokerId)).get(setting) ?? null;
       this.#store.write({ ...record, [brokerId]: before });
     }
     await alterBrokerConfig(this.#client, brokerId, { name: setting, value: all });
-    await pollUntil(this.#clock, async () => (await this.#ownSettings(brokerId)).get(setting) === all);
+    await pollUntil(this.#clock, async () => (await this.#fetchDynamicBrokerConfigs(brokerId)).get(setting) === all);
   }
 
   /**
    * Restores the broker's original `cordoned.log.dirs`, unless the user has changed that config since the cordon was
    * set. Throws ClusterError.
    */
-  async lift(brokerId: number): Promise<void> {
+  async uncordon(brokerId: number): Promise<void> {
     const before = this.#store.read()[brokerId];
     if (before === undefined) return;
-    const isOurs = (await this.#ownSettings(brokerId)).get(setting) === all;
+    const isOurs = (await this.#fetchDynamicBrokerConfigs(brokerId)).get(setting) === all;
     if (isOurs && before !== all) await alterBrokerConfig(this.#client, brokerId, { name: setting, value: before });
-    this.forget(brokerId);
+    this.discardSavedSetting(brokerId);
   }
 
   /** Discards the broker's saved `cordoned.log.dirs` value. */
-  forget(brokerId: number): void {
+  discardSavedSetting(brokerId: number): void {
     const { [brokerId]: _, ...others } = this.#store.read();
     this.#store.write(others);
   }
@@ -71,7 +71,7 @@ export class BrokerCordonManager {
    * Deletes dynamic configs that a new broker inherited from a removed broker with the same id. Throws ClusterError.
    */
   async clearInherited(brokerId: number): Promise<void> {
-    const names = [...(await this.#ownSettings(brokerId)).keys()];
+    const names = [...(await this.#fetchDynamicBrokerConfigs(brokerId)).keys()];
     if (names.length === 0) return;
     const configs = names.map((name) => buildConfigChange(name, null));
     const resources = [{ resourceType: configResourceType.broker, resourceName: String(brokerId), configs }];
@@ -80,7 +80,7 @@ export class BrokerCordonManager {
   }
 
   /** Returns the dynamic configs set specifically for this broker. */
-  async #ownSettings(brokerId: number): Promise<ReadonlyMap<string, string | null>> {
+  async #fetchDynamicBrokerConfigs(brokerId: number): Promise<ReadonlyMap<string, string | null>> {
     await requireKnownBroker(this.#client, brokerId);
     const resources = [
       { resourceType: configResourceType.broker, resourceName: String(brokerId), configurationKeys: null },

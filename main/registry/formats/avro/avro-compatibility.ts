@@ -55,7 +55,7 @@ class Comparison {
       return fits ? [] : [missingBranch(writer, path)];
     }
     if (reader.kind === 'record' && writer.kind === 'record') {
-      return [...differentName(reader, writer, path), ...this.#fields(reader, writer, path)];
+      return [...differentName(reader, writer, path), ...this.#compareFields(reader, writer, path)];
     }
     if (reader.kind === 'enum' && writer.kind === 'enum') {
       return [...differentName(reader, writer, path), ...missingSymbols(reader, writer, path)];
@@ -84,7 +84,7 @@ class Comparison {
     });
   }
 
-  #fields(reader: AvroRecordType, writer: AvroRecordType, path: Path): readonly Incompatibility[] {
+  #compareFields(reader: AvroRecordType, writer: AvroRecordType, path: Path): readonly Incompatibility[] {
     return reader.fields.flatMap((field, index) => {
       const [written, another] = matchingWriterFields(writer, field);
       if (another !== undefined) return [severalFields(field, [...path, 'fields', index])];

@@ -62,14 +62,14 @@ class CompatibilityMemo {
   /** The (old, new) subschema pairs for which no incompatibility has been found so far. */
   #assumedCompatible: (readonly [was: Subschema, is: Subschema])[] = [];
 
-  fits(was: Subschema, is: Subschema): boolean {
+  isCompatible(was: Subschema, is: Subschema): boolean {
     const [old, next] = [was.node(), is.node()];
     if (addPair(this.#known, old, next)) this.#assumedCompatible.push([was, is]);
     return this.#incompatiblePairs.get(old)?.has(next) !== true;
   }
 
   /**
-   * `fits` assumes that a new pair of subschemas is compatible. This method verifies those assumptions until no result
+   * `isCompatible` assumes that a new pair of subschemas is compatible. This method verifies those assumptions until no result
    * changes. Returns true if anything changed, in which case the caller must repeat its comparison.
    */
   settle(): boolean {
@@ -114,21 +114,23 @@ class Comparison {
   /** Returns the incompatibilities between the writer's schema (`was`) and the reader's schema (`is`). */
   compare(was: Subschema, is: Subschema, path: SchemaPath): Incompatibilities {
     if (this.#task === 'decide' && this.#compared.size > 0) {
-      return this.#fits(was, is) ? [] : [createIncompatibility('DOES_NOT_FIT', path, 'a subschema is incompatible')];
+      return this.#isCompatible(was, is)
+        ? []
+        : [createIncompatibility('DOES_NOT_FIT', path, 'a subschema is incompatible')];
     }
     const [old, next] = [was.node(), is.node()];
     if (!addPair(this.#compared, old, next)) return [];
-    return this.#nodes(old, next, path, was.isConnectBytes && is.isConnectBytes);
+    return this.#compareNodes(old, next, path, was.isConnectBytes && is.isConnectBytes);
   }
 
-  #fits(was: Subschema, is: Subschema): boolean {
-    return this.#memo.fits(was, is);
+  #isCompatible(was: Subschema, is: Subschema): boolean {
+    return this.#memo.isCompatible(was, is);
   }
 
-  #nodes(old: SchemaNode, next: SchemaNode, path: SchemaPath, areBytes: boolean): Incompatibilities {
-    if (old.kind === 'combined' && next.kind === 'combined') return this.#combined(old, next, path);
-    if (next.kind === 'combined' && this.#becameCombined(old, next)) return [];
-    if (old.kind === 'combined' && this.#wasCombined(old, next)) return [];
+  #compareNodes(old: SchemaNode, next: SchemaNode, path: SchemaPath, areBytes: boolean): Incompatibilities {
+    if (old.kind === 'combined' && next.kind === 'combined') return this.#compareCombinators(old, next, path);
+    if (next.kind === 'combined' && this.#matchesPartOfNew(old, next)) return [];
+    if (old.kind === 'combined' && this.#matchesPartOfOld(old, next)) return [];
     if (old.kind === 'never' || next.kind === 'any' || (old.kind !== next.kind && areBytes)) return [];
     if (old.kind === 'string' && next.kind === 'string') {
       return [
@@ -137,8 +139,8 @@ class Comparison {
       ];
     }
     if (old.kind === 'number' && next.kind === 'number') return findIncompatibleNumberChanges(old, next, path);
-    if (old.kind === 'object' && next.kind === 'object') return this.#objects(old, next, path);
-    if (old.kind === 'array' && next.kind === 'array') return this.#arrays(old, next, path);
+    if (old.kind === 'object' && next.kind === 'object') return this.#compareObjects(old, next, path);
+    if (old.kind === 'array' && next.kind === 'array') return this.#compareArrays(old, next, path);
     if (old.kind === 'enum' && next.kind === 'enum') return findRemovedEnumValues(old.values, next.values, path);
     if (old.kind === 'const' && next.kind === 'const') {
       return old.value === next.value
@@ -147,7 +149,7 @@ class Comparison {
     }
     if (old.kind === 'not' && next.kind === 'not') {
       // A looser `not` subschema makes the whole schema stricter, so compare the subschemas with old and new swapped.
-      if (this.#fits(next.schema, old.schema)) return [];
+      if (this.#isCompatible(next.schema, old.schema)) return [];
       return [createIncompatibility('NOT_TYPE_EXTENDED', [...path, 'not'], '"not" forbids more values than before')];
     }
     return old.kind === next.kind
@@ -159,26 +161,26 @@ class Comparison {
    * Whether one alternative of the new `anyOf` or `oneOf` is compatible with the old schema. An `allOf` with a single
    * subschema is treated the same way.
    */
-  #becameCombined(old: SchemaNode, next: SchemaCombinatorNode): boolean {
+  #matchesPartOfNew(old: SchemaNode, next: SchemaCombinatorNode): boolean {
     const isChoice = next.criterion !== 'allOf' || next.parts.length === 1;
-    return isChoice && next.parts.some((part) => this.#fits(wrapped(old), part));
+    return isChoice && next.parts.some((part) => this.#isCompatible(wrapped(old), part));
   }
 
   /**
    * Whether the new schema is compatible with at least one subschema of the old `allOf`. An `anyOf` or `oneOf` with a
    * single subschema is treated the same way.
    */
-  #wasCombined(old: SchemaCombinatorNode, next: SchemaNode): boolean {
+  #matchesPartOfOld(old: SchemaCombinatorNode, next: SchemaNode): boolean {
     const wasConjunction = old.criterion === 'allOf' || old.parts.length === 1;
-    return wasConjunction && old.parts.some((part) => this.#fits(part, wrapped(next)));
+    return wasConjunction && old.parts.some((part) => this.#isCompatible(part, wrapped(next)));
   }
 
-  #combined(old: SchemaCombinatorNode, next: SchemaCombinatorNode, path: SchemaPath): Incompatibilities {
+  #compareCombinators(old: SchemaCombinatorNode, next: SchemaCombinatorNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [distinct(old.parts), distinct(next.parts)];
     if (!isLooserCriterion(old, next)) {
       return [createIncompatibility('COMBINED_TYPE_CHANGED', path, `${old.criterion} became ${next.criterion}`)];
     }
-    const matched = maximumBipartiteMatchingSize(was, is, (one, other) => this.#fits(one, other));
+    const matched = maximumBipartiteMatchingSize(was, is, (one, other) => this.#isCompatible(one, other));
     return [
       ...(was.length < is.length && next.criterion === 'allOf'
         ? [createIncompatibility('PRODUCT_TYPE_EXTENDED', path, 'allOf requires more than before')]
@@ -198,29 +200,29 @@ class Comparison {
     ];
   }
 
-  #objects(old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
+  #compareObjects(old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const names = new Set([...old.properties.keys(), ...next.properties.keys()]);
     return [
       ...[...names].flatMap((name) => newlyRequired(name, old, next, path)),
-      ...[...names].flatMap((name) => this.#property(name, old, next, [...path, 'properties', name])),
-      ...this.#dependencies(old, next, [...path, 'dependencies']),
+      ...[...names].flatMap((name) => this.#compareProperty(name, old, next, [...path, 'properties', name])),
+      ...this.#compareDependencies(old, next, [...path, 'dependencies']),
       ...this.#compareAdditional(old.rest, next.rest, [...path, 'additionalProperties'], 'ADDITIONAL_PROPERTIES'),
       ...findTightenedLimits(old.limits, next.limits, path),
     ];
   }
 
-  #property(name: string, old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
+  #compareProperty(name: string, old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [old.properties.get(name), next.properties.get(name)];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);
-    if (was !== undefined) return this.#removed(name, was, next, path);
-    return is === undefined ? [] : this.#added(name, old, is, next.required.has(name), path);
+    if (was !== undefined) return this.#checkRemovedProperty(name, was, next, path);
+    return is === undefined ? [] : this.#checkAddedProperty(name, old, is, next.required.has(name), path);
   }
 
   /**
    * Checks a property that the new schema removed. Old data may still contain it, so the new schema must accept it as
    * an additional property.
    */
-  #removed(name: string, was: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
+  #checkRemovedProperty(name: string, was: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const others = undeclaredPropertyConstraint(next, name);
     if (others === 'anything') return [];
     if (others === 'nothing') {
@@ -240,7 +242,13 @@ class Comparison {
   /**
    * Checks a property that the new schema added. Old data may already contain that property as an additional property.
    */
-  #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: SchemaPath): Incompatibilities {
+  #checkAddedProperty(
+    name: string,
+    old: ObjectNode,
+    is: Subschema,
+    isRequired: boolean,
+    path: SchemaPath,
+  ): Incompatibilities {
     const others = undeclaredPropertyConstraint(old, name);
     const missing = isRequired && !is.hasDefault;
     if (others === 'anything') {
@@ -275,7 +283,7 @@ class Comparison {
     ];
   }
 
-  #dependencies(old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
+  #compareDependencies(old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
     return [...next.dependencies].flatMap(([name, is]) => {
       const [was, at] = [old.dependencies.get(name), [...path, name]];
       const added = (kind: string) => [createIncompatibility(kind, at, `a dependency for "${name}" was added`)];
@@ -311,14 +319,14 @@ class Comparison {
     return this.compare(was, is, path);
   }
 
-  #arrays(old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
+  #compareArrays(old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
     const count = Math.max(old.tuple.length, next.tuple.length);
     const itemIncompatibilities = Array.from({ length: count }, (_, index) =>
-      this.#item(index, old, next, [...path, 'items', index]),
+      this.#compareTupleItem(index, old, next, [...path, 'items', index]),
     );
     const isUniqueNow = next.isUnique && !old.isUnique;
     return [
-      ...this.#items(old.items, next.items, [...path, 'items']),
+      ...this.#compareItems(old.items, next.items, [...path, 'items']),
       ...itemIncompatibilities.flat(),
       ...this.#compareAdditional(old.rest, next.rest, [...path, 'additionalItems'], 'ADDITIONAL_ITEMS'),
       ...findTightenedLimits(old.limits, next.limits, path),
@@ -328,7 +336,7 @@ class Comparison {
     ];
   }
 
-  #items(was: Subschema | null, is: Subschema | null, path: SchemaPath): Incompatibilities {
+  #compareItems(was: Subschema | null, is: Subschema | null, path: SchemaPath): Incompatibilities {
     if (is === null) return [];
     return was === null
       ? [createIncompatibility('SCHEMA_ADDED', path, 'items were unconstrained and are now restricted')]
@@ -336,7 +344,7 @@ class Comparison {
   }
 
   /** Returns the incompatibilities between the old and the new schema for the tuple item at `index`. */
-  #item(index: number, old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
+  #compareTupleItem(index: number, old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [old.tuple[index], next.tuple[index]];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);
     if (was !== undefined) {

@@ -75,7 +75,7 @@ export class JsonSchemaLoader {
     this.#documents = new JsonSchemaRefResolver(document, references);
   }
 
-  get #isModern(): boolean {
+  get #isDraft2020(): boolean {
     return this.#draft === 2020;
   }
 
@@ -135,7 +135,9 @@ export class JsonSchemaLoader {
     this.#validatedOnly.push(...validatedOnly.map((each) => this.#subschema({ ...location, json: each })));
     const reference = json.get('$ref');
     if (typeof reference === 'string') {
-      const siblings = this.#isModern ? new Map([...json].filter(([key]) => key !== '$ref')) : new Map<string, Json>();
+      const siblings = this.#isDraft2020
+        ? new Map([...json].filter(([key]) => key !== '$ref'))
+        : new Map<string, Json>();
       const parts = this.#parts({ ...location, json: siblings });
       const target = this.#documents.find(reference, location);
       if (parts.length === 0) return this.#node(target);
@@ -149,7 +151,7 @@ export class JsonSchemaLoader {
 
   /** Builds the nodes for a schema's constraints: for example, one for `type` and one for `enum`. */
   #parts(given: JsonSchemaLocation & { readonly json: JsonObject }): SchemaNode[] {
-    const json = this.#isModern ? normalizeModernKeywords(given.json) : withoutKeys(given.json, modernKeywords);
+    const json = this.#isDraft2020 ? normalizeModernKeywords(given.json) : withoutKeys(given.json, modernKeywords);
     const location = { ...given, json };
     const parts: SchemaNode[] = [];
     const values = json.get('enum');
@@ -171,23 +173,23 @@ export class JsonSchemaLoader {
     if (not !== undefined) parts.push({ kind: 'not', schema: this.#subschema({ ...location, json: not }) });
     const constant = json.get('const');
     if (constant !== undefined) parts.push({ kind: 'const', value: sortedText(constant) });
-    return [...parts, ...this.#typed(location)];
+    return [...parts, ...this.#buildTypeNodes(location)];
   }
 
-  #typed(location: JsonSchemaLocation & { readonly json: JsonObject }): readonly SchemaNode[] {
+  #buildTypeNodes(location: JsonSchemaLocation & { readonly json: JsonObject }): readonly SchemaNode[] {
     const type = location.json.get('type');
     if (type === undefined) {
       const implied = keywordsOf.filter(([, keywords]) => keywords.some((keyword) => location.json.has(keyword)));
-      return implied.map(([each]) => this.#ofType(each, location));
+      return implied.map(([each]) => this.#buildNodeOfType(each, location));
     }
-    if (!isArray(type)) return [this.#ofType(type, location)];
-    const nodes = type.map((each) => this.#ofType(each, location));
+    if (!isArray(type)) return [this.#buildNodeOfType(type, location)];
+    const nodes = type.map((each) => this.#buildNodeOfType(each, location));
     const [only] = nodes;
     if (nodes.length === 1 && only !== undefined) return [only];
     return [{ kind: 'combined', criterion: 'anyOf', parts: nodes.map(asSubschema) }];
   }
 
-  #ofType(given: Json, location: JsonSchemaLocation & { readonly json: JsonObject }): SchemaNode {
+  #buildNodeOfType(given: Json, location: JsonSchemaLocation & { readonly json: JsonObject }): SchemaNode {
     const type = types.find((each) => each === given);
     const { json } = location;
     switch (type) {

@@ -231,7 +231,7 @@ function read(shape: DescriptorMessageName, bytes: Uint8Array, depth: number): V
   const values = Object.fromEntries(
     fields.map(({ name, many, fallback }): [string, unknown] => [name, many ? [] : fallback]),
   );
-  while (reader.left > 0) {
+  while (reader.remaining > 0) {
     const tag = reader.varint('a field');
     const value = readValue(reader, Number(tag & 7n));
     const field = fields.find(({ number }) => BigInt(number) === tag >> 3n);
@@ -268,7 +268,7 @@ function decodeFieldValues({ type, many }: Field, value: bigint | Uint8Array, de
 function unpacked(bytes: Uint8Array): readonly number[] {
   const reader = new ByteReader(bytes);
   const numbers: number[] = [];
-  while (reader.left > 0) numbers.push(Number(BigInt.asIntN(32, reader.varint('a number'))));
+  while (reader.remaining > 0) numbers.push(Number(BigInt.asIntN(32, reader.varint('a number'))));
   return numbers;
 }
 

@@ -37,7 +37,10 @@ export function findProtoIncompatibilities(
   const [was, is] = [writer.names.packageName, reader.names.packageName];
   const moved = was === is ? [] : [problem('PACKAGE_CHANGED', null, `the package changed from "${was}" to "${is}"`)];
   const comparison = new Comparison(reader.names, writer.names);
-  return [...moved, ...comparison.types(reader.file.types, writer.file.types, { path: '#', reader: is, writer: was })];
+  return [
+    ...moved,
+    ...comparison.compareTypes(reader.file.types, writer.file.types, { path: '#', reader: is, writer: was }),
+  ];
 }
 
 class Comparison {
@@ -51,7 +54,7 @@ class Comparison {
     this.#writer = writer;
   }
 
-  types(
+  compareTypes(
     reader: readonly ProtoType[],
     writer: readonly ProtoType[],
     outerLocation: SchemaLocation,
@@ -60,12 +63,12 @@ class Comparison {
       if (was.kind === 'enum' || isMapEntry(was)) return [];
       const location = within(outerLocation, was.name);
       const is = reader.find((type) => type.kind === 'message' && type.name === was.name);
-      if (is?.kind === 'message') return this.#message(is, was, location);
+      if (is?.kind === 'message') return this.#compareMessage(is, was, location);
       return [problem('MESSAGE_REMOVED', location.path, `message ${was.name} was removed`)];
     });
   }
 
-  #message(
+  #compareMessage(
     reader: MessageDeclaration,
     writer: MessageDeclaration,
     location: SchemaLocation,
@@ -74,12 +77,12 @@ class Comparison {
     const numbers = [...new Set([...was.keys(), ...is.keys()])].sort((a, b) => a - b);
     return [
       ...newlyExclusive(reader, was, location),
-      ...numbers.flatMap((number) => this.#field(number, is, was, location)),
-      ...this.types(reader.types, writer.types, location),
+      ...numbers.flatMap((number) => this.#compareField(number, is, was, location)),
+      ...this.compareTypes(reader.types, writer.types, location),
     ];
   }
 
-  #field(
+  #compareField(
     number: number,
     reader: FieldsByNumber,
     writer: FieldsByNumber,
@@ -87,7 +90,8 @@ class Comparison {
   ): readonly Incompatibility[] {
     const [is, was] = [reader.get(number), writer.get(number)];
     const at = (field: FieldWithOneof) => `${location.path}/${field.oneof === null ? '' : `${field.oneof}/`}${number}`;
-    if (is !== undefined && was !== undefined) return this.#types(is.field, was.field, { ...location, path: at(is) });
+    if (is !== undefined && was !== undefined)
+      return this.#compareFieldTypes(is.field, was.field, { ...location, path: at(is) });
     if (is !== undefined) {
       if (is.field.label !== 'required') return [];
       return [problem('REQUIRED_FIELD_ADDED', at(is), `older data lacks the required field "${is.field.name}"`)];
@@ -104,19 +108,23 @@ class Comparison {
     return [problem('ONEOF_FIELD_REMOVED', at(was), `"${was.field.name}" was removed from the oneof "${was.oneof}"`)];
   }
 
-  #types(reader: FieldDeclaration, writer: FieldDeclaration, location: SchemaLocation): readonly Incompatibility[] {
+  #compareFieldTypes(
+    reader: FieldDeclaration,
+    writer: FieldDeclaration,
+    location: SchemaLocation,
+  ): readonly Incompatibility[] {
     const [isMap, wasMap] = [
       this.#reader.mapType(reader.type, location.reader),
       this.#writer.mapType(writer.type, location.writer),
     ];
     if (isMap !== null && wasMap !== null) {
       return [
-        ...this.#values(isMap.key, wasMap.key, reader.name, location),
-        ...this.#values(isMap.value, wasMap.value, reader.name, location),
+        ...this.#compareValueTypes(isMap.key, wasMap.key, reader.name, location),
+        ...this.#compareValueTypes(isMap.value, wasMap.value, reader.name, location),
       ];
     }
     if (isMap !== null || wasMap !== null) return [kindChanged(reader.name, location)];
-    const found = this.#values(reader.type, writer.type, reader.name, location);
+    const found = this.#compareValueTypes(reader.type, writer.type, reader.name, location);
     if (found.length > 0 || reader.label === null || writer.label === null || reader.label === writer.label)
       return found;
     const group = groupOf(reader.type, this.#reader.find(reader.type, location.reader));
@@ -125,7 +133,12 @@ class Comparison {
     return [problem('FIELD_NUMERIC_LABEL_CHANGED', location.path, message)];
   }
 
-  #values(reader: string, writer: string, field: string, location: SchemaLocation): readonly Incompatibility[] {
+  #compareValueTypes(
+    reader: string,
+    writer: string,
+    field: string,
+    location: SchemaLocation,
+  ): readonly Incompatibility[] {
     const is = scalarTypes.has(reader) ? null : this.#reader.find(reader, location.reader);
     const was = scalarTypes.has(writer) ? null : this.#writer.find(writer, location.writer);
     const [isGroup, wasGroup] = [groupOf(reader, is), groupOf(writer, was)];
@@ -155,7 +168,7 @@ class Comparison {
     this.#seen.add(pair);
     if (reader.type?.kind !== 'message' || writer.type?.kind !== 'message') return [];
     const path = `#/${reader.localName.replaceAll('.', '/')}`;
-    return this.#message(reader.type, writer.type, { path, reader: reader.fullName, writer: writer.fullName });
+    return this.#compareMessage(reader.type, writer.type, { path, reader: reader.fullName, writer: writer.fullName });
   }
 }
 

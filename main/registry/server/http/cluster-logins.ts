@@ -36,7 +36,7 @@ export class BrokerBackedAuthenticator {
   }
 
   /** Verifies the credentials in an HTTP Authorization header. Throws RegistryError if authentication fails. */
-  async require(header: string | undefined): Promise<void> {
+  async authenticate(header: string | undefined): Promise<void> {
     const [, encoded = ''] = /^basic\s+(\S+)\s*$/i.exec(header ?? '') ?? [];
     const [, user = '', password = ''] = /^([^:]*):(.*)$/s.exec(Buffer.from(encoded, 'base64').toString('utf8')) ?? [];
     if (user !== '' && (await this.#accepts(user, password))) return;

@@ -58,7 +58,7 @@ type Producer = { readonly producerId: number; readonly producerEpoch: number; s
 export class SchemaLog {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #replay: SchemaLogStateMachine;
+  readonly #stateMachine: SchemaLogStateMachine;
   /** All records before this offset have been applied. */
   #endOffset = 0;
   #producer: Producer | null = null;
@@ -67,7 +67,7 @@ export class SchemaLog {
   constructor(client: ClusterClient, clock: Clock, replay: SchemaLogStateMachine) {
     this.#client = client;
     this.#clock = clock;
-    this.#replay = replay;
+    this.#stateMachine = replay;
   }
 
   /**
@@ -96,7 +96,7 @@ export class SchemaLog {
     }));
     const baseOffset = await this.#produce(records);
     if (baseOffset === this.#endOffset) {
-      this.#replay.apply(texts.map((text) => ({ ...text, timestamp })));
+      this.#stateMachine.apply(texts.map((text) => ({ ...text, timestamp })));
       this.#endOffset += records.length;
     } else {
       // The broker returned an unexpected base offset, so rebuild the state from the log. For example, another writer
@@ -175,8 +175,8 @@ export class SchemaLog {
       offset = fetched.nextOffset;
       if (offset >= fetched.endOffset) break;
     }
-    this.#replay.reset();
-    this.#replay.apply(records);
+    this.#stateMachine.reset();
+    this.#stateMachine.apply(records);
     this.#endOffset = offset;
   }
 

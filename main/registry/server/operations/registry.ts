@@ -85,7 +85,7 @@ export class Registry {
   }
 
   /** Parses a stored version or a submitted schema. Throws RegistryError. */
-  parsed(schema: SchemaVersion | SchemaTextWithReferences): ParsedSchema {
+  parse(schema: SchemaVersion | SchemaTextWithReferences): ParsedSchema {
     return 'guid' in schema ? this.#reader.parseVersion(schema) : this.#reader.parse(schema, false);
   }
 

@@ -62,7 +62,9 @@ export class SchemaReader {
   /** Replaces version −1 in references with the latest version number. */
   resolveLatestVersions(subject: string, references: readonly SchemaReference[]): readonly SchemaReference[] {
     return references.map((reference) =>
-      reference.version === -1 ? { ...reference, version: this.#referred(subject, reference).version } : reference,
+      reference.version === -1
+        ? { ...reference, version: this.#resolveReference(subject, reference).version }
+        : reference,
     );
   }
 
@@ -78,7 +80,7 @@ export class SchemaReader {
   ): void {
     for (const reference of references) {
       if (found.has(reference.name)) continue;
-      const referred = this.#referred(subject, reference);
+      const referred = this.#resolveReference(subject, reference);
       if (ancestors.includes(referred)) {
         const message = `the references of version ${referred.version} of "${referred.subject}" form a cycle`;
         throw new RegistryError('invalidSchema', message);
@@ -88,7 +90,7 @@ export class SchemaReader {
     }
   }
 
-  #referred(parent: string, { name, subject, version }: SchemaReference): SchemaVersion {
+  #resolveReference(parent: string, { name, subject, version }: SchemaReference): SchemaVersion {
     const full = resolveReferencedSubject(parent, subject);
     const found = version === -1 ? this.#state.latest(full) : this.#state.version(full, version);
     if (found !== null) return found;

@@ -56,7 +56,7 @@ export class AssignmentState {
     this.#polled = new Map(this.#positions);
   }
 
-  moveTo(partition: number, position: number): void {
+  setPosition(partition: number, position: number): void {
     this.#positions.set(partition, position);
   }
 

@@ -175,7 +175,7 @@ export class ConsumerPollLoop {
       // Check for a poison record before advancing the position. This simulates a deserialization error, which a real
       // consumer throws from poll().
       if (!(await this.#handlePoisonRecord(partition, offsets, records)) || !isStillAssigned()) return;
-      assignment.moveTo(partition, nextOffset);
+      assignment.setPosition(partition, nextOffset);
       history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: names });
       this.#background = this.#background.then(() =>
         this.#processInBackground(partition, offsets, nextOffset, highWatermark),
@@ -187,10 +187,10 @@ export class ConsumerPollLoop {
       const isLast = start + sliceRecords >= names.length;
       const offsets = slice.map((each) => each.offset);
       if (!(await this.#handlePoisonRecord(partition, offsets, records))) return;
-      await this.#work(slice.length);
+      await this.#simulateProcessing(slice.length);
       if (!isStillAssigned()) return;
       position = isLast ? nextOffset : (slice.at(-1)?.offset ?? position) + 1;
-      assignment.moveTo(partition, position);
+      assignment.setPosition(partition, position);
       history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: slice });
       read(partition, offsets, position, highWatermark);
     }
@@ -208,14 +208,14 @@ export class ConsumerPollLoop {
   ): Promise<void> {
     for (let start = 0; start < offsets.length || start === 0; start += sliceRecords) {
       const slice = offsets.slice(start, start + sliceRecords);
-      await this.#work(slice.length);
+      await this.#simulateProcessing(slice.length);
       if (this.#state === 'gone') return;
       const isLast = start + sliceRecords >= offsets.length;
       this.#options.read(partition, slice, isLast ? nextOffset : (slice.at(-1) ?? 0) + 1, highWatermark);
     }
   }
 
-  async #work(recordCount: number): Promise<void> {
+  async #simulateProcessing(recordCount: number): Promise<void> {
     const workMs = recordCount * this.#options.workPerRecordMs();
     if (workMs > 0) await pause(this.#options.runtime.clock, workMs);
   }

@@ -1,5 +1,5 @@
 // Creates timeline events that show a producer looking for a partition's new leader. After a failed send, there is a
-// `refreshed` event for each metadata refresh, and a `recovered` event for the next acknowledgement.
+// `onMetadataRefreshed` event for each metadata refresh, and a `recovered` event for the next acknowledgement.
 
 export type LeaderDiscoveryEvent =
   /** A metadata response arrived. `leader` is −1 if the partition has no leader. */
@@ -21,16 +21,16 @@ export class LeaderDiscoveryTracker {
    * Notes a failed produce attempt, so that metadata refreshes are reported for this partition until a send succeeds.
    * `leader` is the broker that the client believed to be the leader.
    */
-  failed(topic: string, partition: number, leader: number): void {
+  onSendFailed(topic: string, partition: number, leader: number): void {
     const key = `${topic}-${partition}`;
     if (!this.#searches.has(key)) this.#searches.set(key, { topic, partition, leader });
   }
 
   /**
-   * Call after a metadata refresh. Returns a `refreshed` event for each partition that has had no acknowledgement since
+   * Call after a metadata refresh. Returns a `onMetadataRefreshed` event for each partition that has had no acknowledgement since
    * a failed send.
    */
-  refreshed(leaderOf: (topic: string, partition: number) => number): LeaderDiscoveryEvent[] {
+  onMetadataRefreshed(leaderOf: (topic: string, partition: number) => number): LeaderDiscoveryEvent[] {
     return [...this.#searches.values()].map((search) => {
       const { topic, partition } = search;
       const leader = leaderOf(topic, partition);
@@ -40,7 +40,7 @@ export class LeaderDiscoveryTracker {
     });
   }
 
-  acknowledged(topic: string, partition: number): LeaderDiscoveryEvent[] {
+  onAcknowledged(topic: string, partition: number): LeaderDiscoveryEvent[] {
     return this.#searches.delete(`${topic}-${partition}`) ? [{ type: 'recovered', topic, partition }] : [];
   }
 }

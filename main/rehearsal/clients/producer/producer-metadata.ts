@@ -59,18 +59,18 @@ export class ProducerMetadata {
   }
 
   /** Increments the producer epoch locally, without InitProducerId, as idempotent producers do (KIP-360). */
-  raiseEpoch(): void {
+  bumpEpoch(): void {
     // When the epoch reaches its maximum, Kafka's producer requests a new producer id. This producer is too short-lived
     // to need that.
     this.#producerEpoch = Math.min(this.#producerEpoch + 1, producerEpochMax);
   }
 
   /** Marks the metadata as stale, for example after NOT_LEADER_OR_FOLLOWER, so that `run` refreshes it. */
-  noteStale(): void {
+  markStale(): void {
     this.#isStale = true;
   }
 
-  noteFresh(): void {
+  markFresh(): void {
     this.#isStale = false;
     this.#refreshedMs = this.#options.clock.monotonicMs();
   }
@@ -118,7 +118,7 @@ export class ProducerMetadata {
       const hasChanged = await client.refresh(topics());
       // The backoff keeps growing only while refreshes of stale metadata return no change.
       if (hasChanged || !this.#isStale) this.#unchangedRefreshes = 0;
-      this.noteFresh();
+      this.markFresh();
       isDone = true;
       onRefreshed();
     } catch {

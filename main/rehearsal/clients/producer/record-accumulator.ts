@@ -99,7 +99,7 @@ export class RecordAccumulator {
    * Updates the estimated compression ratio as Kafka's producer does: the estimate falls in small steps and rises
    * quickly.
    */
-  noteRatio(observed: number): void {
+  updateCompressionRatio(observed: number): void {
     if (observed < this.#ratio) this.#ratio = Math.max(this.#ratio - compressionRatioImproveStep, observed);
     else this.#ratio = Math.min(1, Math.max(this.#ratio + compressionRatioWorsenStep, observed));
   }
@@ -111,7 +111,7 @@ export class RecordAccumulator {
   }
 
   /** Resolves when there may be room again. */
-  room(): Promise<void> {
+  waitForBufferSpace(): Promise<void> {
     if (this.#isClosed || this.hasRoom) return Promise.resolve();
     return new Promise((resolve) => this.#roomWaiters.push(resolve));
   }

@@ -76,7 +76,8 @@ export class Sender {
       client,
       settings,
       topics: () => accumulator.topics,
-      onRefreshed: () => this.#emitAll(this.#search.refreshed((topic, partition) => client.leaderOf(topic, partition))),
+      onRefreshed: () =>
+        this.#emitAll(this.#search.onMetadataRefreshed((topic, partition) => client.leaderOf(topic, partition))),
       wakeAt: (atMs) => this.wakeAt(atMs),
     });
     this.#nodes = new NodeReadinessTracker({
@@ -93,7 +94,7 @@ export class Sender {
 
   /** Starts the send loop. The client must already have the metadata of the accumulator's topics. */
   start(): void {
-    this.#metadata.noteFresh();
+    this.#metadata.markFresh();
     this.wakeAt(this.#nowMs);
   }
 
@@ -119,7 +120,7 @@ export class Sender {
       // A batch that holds a sequence number but is not queued is in flight, so the broker may have appended it.
       for (const batch of queue.unacknowledged) if (!queue.waiting.includes(batch)) batch.mayBeWritten = true;
       for (const batch of new Set([...queue.waiting, ...queue.unacknowledged])) {
-        this.#giveUp(queue, batch, ErrorCode.REQUEST_TIMED_OUT, 'the producer was closed');
+        this.#failBatch(queue, batch, ErrorCode.REQUEST_TIMED_OUT, 'the producer was closed');
       }
     }
     this.#accumulator.close();
@@ -142,7 +143,7 @@ export class Sender {
     let sentSome = true;
     while (sentSome) {
       sentSome = false;
-      for (const [node, entries] of this.#ready(nowMs)) {
+      for (const [node, entries] of this.#collectReadyBatches(nowMs)) {
         sentSome = true;
         this.#send(node, entries);
       }
@@ -157,17 +158,17 @@ export class Sender {
       for (const batch of [...queue.waiting]) {
         if (nowMs < batch.createdMs + deliveryTimeoutMs) continue;
         const message = `not acknowledged within delivery.timeout.ms (${deliveryTimeoutMs} ms)`;
-        this.#giveUp(queue, batch, ErrorCode.REQUEST_TIMED_OUT, message);
+        this.#failBatch(queue, batch, ErrorCode.REQUEST_TIMED_OUT, message);
         hasExpired = true;
       }
       if (queue.waiting.length > 0 && this.#client.leaderOf(queue.topic, queue.partition) < 0)
-        this.#metadata.noteStale();
+        this.#metadata.markStale();
     }
     if (hasExpired) this.#accumulator.wake();
   }
 
   /** Selects at most one due batch per partition, grouped by leader. */
-  #ready(nowMs: number): Map<number, Entry[]> {
+  #collectReadyBatches(nowMs: number): Map<number, Entry[]> {
     const { maxInFlightRequestsPerConnection: inFlightMax } = this.#options.settings;
     const byNode = new Map<number, Entry[]>();
     const bytesByNode = new Map<number, number>();
@@ -235,7 +236,7 @@ export class Sender {
     this.#inFlightByNode.set(node, (this.#inFlightByNode.get(node) ?? 0) + 1);
     const request =
       acks === 0
-        ? this.#client.post(node, produceApi, body).then((isSent) => this.#onPosted(node, entries, isSent))
+        ? this.#client.post(node, produceApi, body).then((isSent) => this.#onSentWithoutAcks(node, entries, isSent))
         : this.#client.send(node, produceApi, body).then((response) => this.#onResponse(node, entries, response));
     void request.catch((error: unknown) => this.#onNetworkError(node, entries, error));
   }
@@ -246,20 +247,20 @@ export class Sender {
       this.counters.batches += 1;
       this.counters.uncompressedBytes += batch.sizeInBytes;
       this.counters.compressedBytes += bytes;
-      this.#accumulator.noteRatio(bytes / batch.sizeInBytes);
+      this.#accumulator.updateCompressionRatio(bytes / batch.sizeInBytes);
     }
     batch.attempts += 1;
     batch.leaderEpoch = this.#client.leaderEpochOf(batch.topic, batch.partition);
     if (!this.#isIdempotent) return;
     const { needsNewEpoch, topic, partition } = queue;
-    if (needsNewEpoch) this.#metadata.raiseEpoch();
+    if (needsNewEpoch) this.#metadata.bumpEpoch();
     const { producerId, producerEpoch } = this.#metadata;
     if (needsNewEpoch || queue.producerId < 0) queue.startEpoch(producerId, producerEpoch);
     if (needsNewEpoch) this.#options.onEvent({ type: 'new-epoch', topic, partition, producerEpoch });
     queue.assignSequence(batch);
   }
 
-  #onPosted(node: number, entries: readonly Entry[], isSent: boolean): void {
+  #onSentWithoutAcks(node: number, entries: readonly Entry[], isSent: boolean): void {
     if (!isSent) throw new NetworkError('closed', `node ${node} closed the connection`);
     this.#endRequest(node, entries);
     for (const { queue, batch } of entries) this.#acknowledge(queue, batch, -1);
@@ -279,7 +280,7 @@ export class Sender {
       }
       if (part !== undefined && part.currentLeader.leaderId >= 0) {
         const { leaderId, leaderEpoch } = part.currentLeader;
-        this.#client.noteLeader(queue.topic, queue.partition, { leader: leaderId, leaderEpoch });
+        this.#client.updateLeader(queue.topic, queue.partition, { leader: leaderId, leaderEpoch });
       }
       if (mayHaveAppended(errorCode, part?.baseOffset ?? -1)) batch.mayBeWritten = true;
       this.#onError(queue, batch, errorCode, part?.errorMessage ?? null);
@@ -300,10 +301,10 @@ export class Sender {
 
   #onUnreachable(node: number): void {
     if (this.#isClosed) return;
-    this.#metadata.noteStale();
+    this.#metadata.markStale();
     for (const { topic, partition, waiting } of this.#accumulator.queues()) {
       if (waiting.length === 0 || this.#client.leaderOf(topic, partition) !== node) continue;
-      this.#search.failed(topic, partition, node);
+      this.#search.onSendFailed(topic, partition, node);
       this.#options.onEvent({ type: 'unreachable', topic, partition, leader: node });
     }
     this.wakeAt(this.#nowMs);
@@ -319,13 +320,13 @@ export class Sender {
     if (batch.isSettled) return;
     this.#accumulator.remove(queue, batch);
     this.counters.acknowledged += batch.recordCount;
-    this.#emitAll(this.#search.acknowledged(batch.topic, batch.partition));
+    this.#emitAll(this.#search.onAcknowledged(batch.topic, batch.partition));
     batch.acknowledge(baseOffset);
   }
 
   #onError(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string | null): void {
     if (batch.isSettled) return;
-    if (invalidatesMetadata(errorCode)) this.#metadata.noteStale();
+    if (invalidatesMetadata(errorCode)) this.#metadata.markStale();
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;
     const isSequenceError = this.#isIdempotent && producerSequenceErrorCodes.has(errorCode);
@@ -338,7 +339,7 @@ export class Sender {
       batch.attempts <= settings.retries &&
       nowMs < batch.createdMs + settings.deliveryTimeoutMs;
     if (!canRetry) {
-      this.#giveUp(queue, batch, errorCode, message ?? errorName(errorCode));
+      this.#failBatch(queue, batch, errorCode, message ?? errorName(errorCode));
       return;
     }
     this.counters.retries += 1;
@@ -348,7 +349,7 @@ export class Sender {
     this.#emit('retry', batch, errorCode);
   }
 
-  #giveUp(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string): void {
+  #failBatch(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string): void {
     if (batch.isSettled) return;
     // A failed batch leaves a possible gap in the partition's sequence numbers, so later batches need a new producer
     // epoch.
@@ -361,7 +362,7 @@ export class Sender {
 
   #emit(type: 'retry' | 'failed', batch: ProducerBatch, errorCode: number): void {
     const { topic, partition, recordCount, attempts } = batch;
-    this.#search.failed(topic, partition, this.#client.leaderOf(topic, partition));
+    this.#search.onSendFailed(topic, partition, this.#client.leaderOf(topic, partition));
     this.#options.onEvent({ type, topic, partition, error: errorName(errorCode), records: recordCount, attempts });
   }
 

@@ -30,33 +30,33 @@ export class DrillReferenceValidator {
    * Records a name that a drill step gave to a broker with `as: NAME`, so that later steps can refer to the broker by
    * that name.
    */
-  remember(name: string): void {
+  addAlias(name: string): void {
     this.#aliases.add(name);
   }
 
   /** Reports a problem if the drill file declares no such client. Returns `name` either way. */
-  client(kind: ClientKind, name: string, path: DrillFileValuePath): string {
+  checkClient(kind: ClientKind, name: string, path: DrillFileValuePath): string {
     const known = Object.keys(this.#file[`${kind}s`]);
-    if (!known.includes(name)) this.#missing(kind, name, known, path);
+    if (!known.includes(name)) this.#reportMissing(kind, name, known, path);
     return name;
   }
 
-  anyClient(name: string, path: DrillFileValuePath): string {
+  checkAnyClient(name: string, path: DrillFileValuePath): string {
     const known = this.#clientNames;
-    if (!known.includes(name)) this.#missing('client', name, known, path);
+    if (!known.includes(name)) this.#reportMissing('client', name, known, path);
     return name;
   }
 
-  topic(name: string, path: DrillFileValuePath): void {
+  checkTopic(name: string, path: DrillFileValuePath): void {
     const known = Object.keys(this.#file.topics);
-    if (!known.includes(name) && !this.#isSchemas(name)) this.#missing('topic', name, known, path);
+    if (!known.includes(name) && !this.#isSchemas(name)) this.#reportMissing('topic', name, known, path);
   }
 
   /**
    * Parses a reference to a broker, such as "leader of orders-0" or an alias defined by an earlier step. Reports a
    * problem and returns null if the text is malformed or the alias is unknown.
    */
-  role(text: string, path: DrillFileValuePath): BrokerRole | null {
+  parseRole(text: string, path: DrillFileValuePath): BrokerRole | null {
     const role = parseBrokerRole(text);
     if (typeof role === 'string') {
       this.#problem(path, role);
@@ -72,11 +72,11 @@ export class DrillReferenceValidator {
     const { brokers } = this.#file.cluster;
     if (role.kind === 'id' && (role.id < 1 || role.id > brokers))
       this.#problem(path, `there is no broker ${role.id}: this drill's cluster has brokers 1 to ${brokers}`);
-    if (role.kind === 'coordinator') this.client('group', role.group, path);
+    if (role.kind === 'coordinator') this.checkClient('group', role.group, path);
     return role;
   }
 
-  partition(text: string, path: DrillFileValuePath): DrillTopicPartition {
+  parsePartition(text: string, path: DrillFileValuePath): DrillTopicPartition {
     const dash = text.lastIndexOf('-');
     const name = { topic: text.slice(0, dash), partition: Number(text.slice(dash + 1)) };
     this.#requirePartition(name, path);
@@ -84,14 +84,14 @@ export class DrillReferenceValidator {
   }
 
   #requirePartition({ topic, partition }: DrillTopicPartition, path: DrillFileValuePath): void {
-    this.topic(topic, path);
+    this.checkTopic(topic, path);
     const count = this.#file.topics[topic]?.partitions ?? (this.#isSchemas(topic) ? 1 : undefined);
     if (count !== undefined && partition >= count) {
       this.#problem(path, `${topic} has ${count} partition${count === 1 ? '' : 's'}, numbered from 0`);
     }
   }
 
-  measure(measure: string, path: DrillFileValuePath): void {
+  checkMetric(measure: string, path: DrillFileValuePath): void {
     const clients = this.#clientNames;
     if (isValidDrillMetricName(measure, clients)) return;
     const near = findClosestName(measure, drillMetricNames);
@@ -102,7 +102,7 @@ export class DrillReferenceValidator {
     );
   }
 
-  #missing(what: string, name: string, known: readonly string[], path: DrillFileValuePath): void {
+  #reportMissing(what: string, name: string, known: readonly string[], path: DrillFileValuePath): void {
     const hint = known.length === 0 ? `this drill has no ${what}s` : `known: ${known.join(', ')}`;
     this.#problem(path, `there is no ${what} "${name}" (${hint})`);
   }

@@ -31,8 +31,8 @@ export function planTopics({ file, names, problem }: DrillPlanningContext): Topi
         `replication factor ${replicationFactor} exceeds the number of brokers available to this topic (${room})`,
       );
     }
-    const leadBy = topic.leadBy === undefined ? null : names.role(topic.leadBy, [...path, 'leadBy']);
-    const without = topic.without === undefined ? null : names.role(topic.without, [...path, 'without']);
+    const leadBy = topic.leadBy === undefined ? null : names.parseRole(topic.leadBy, [...path, 'leadBy']);
+    const without = topic.without === undefined ? null : names.parseRole(topic.without, [...path, 'without']);
     return {
       name,
       partitions,
@@ -47,7 +47,7 @@ export function planTopics({ file, names, problem }: DrillPlanningContext): Topi
 
 export function planProducers({ file, names, problem }: DrillPlanningContext): ProducerPlan[] {
   return Object.entries(file.producers).map(([name, producer]) => {
-    names.topic(producer.topic, ['producers', name, 'topic']);
+    names.checkTopic(producer.topic, ['producers', name, 'topic']);
     const preset = findProducerPreset(producer.preset);
     if (preset === null) {
       const known = presets.map((each) => each.name).join(', ');
@@ -78,8 +78,8 @@ export function planProducers({ file, names, problem }: DrillPlanningContext): P
 
 export function planConsumerGroups({ file, names }: DrillPlanningContext): ConsumerGroupPlan[] {
   return Object.entries(file.groups).map(([name, group]) => {
-    names.topic(group.topic, ['groups', name, 'topic']);
-    if (group.deadLetters !== undefined) names.topic(group.deadLetters, ['groups', name, 'deadLetters']);
+    names.checkTopic(group.topic, ['groups', name, 'topic']);
+    if (group.deadLetters !== undefined) names.checkTopic(group.deadLetters, ['groups', name, 'deadLetters']);
     return {
       name,
       topic: group.topic,
@@ -99,8 +99,8 @@ export function planConsumerGroups({ file, names }: DrillPlanningContext): Consu
 
 export function buildCopierPlans({ file, names, problem }: DrillPlanningContext): CopierPlan[] {
   return Object.entries(file.copiers).map(([name, copier]) => {
-    names.topic(copier.from, ['copiers', name, 'from']);
-    names.topic(copier.to, ['copiers', name, 'to']);
+    names.checkTopic(copier.from, ['copiers', name, 'from']);
+    names.checkTopic(copier.to, ['copiers', name, 'to']);
     if (copier.from === copier.to) problem(['copiers', name, 'to'], 'a topic can’t be copied into itself');
     return { ...copier, name, transactionTimeoutMs: parseDurationMs(copier.transactionTimeout) };
   });
@@ -110,8 +110,8 @@ export function buildProgramPlans({ file, names, problem }: DrillPlanningContext
   return Object.entries(file.programs).map(([name, program]) => {
     const path = ['programs', name];
     const plan = createProgramPlan(name, { ...program, port: file.cluster.port });
-    for (const topic of plan.inputs) names.topic(topic, [...path, 'from']);
-    for (const topic of plan.outputs) names.topic(topic, [...path, 'to']);
+    for (const topic of plan.inputs) names.checkTopic(topic, [...path, 'from']);
+    for (const topic of plan.outputs) names.checkTopic(topic, [...path, 'to']);
     for (const { setting, message } of findPlanProblems(plan, String)) {
       problem(setting in program ? [...path, setting] : path, message);
     }

@@ -38,7 +38,7 @@ function planStep(step: DrillFileStep, path: DrillFileValuePath, planning: Drill
   }
   const action = planAction(step, [...path, first], planning);
   if (action === null) return null;
-  if (step.as !== undefined) names.remember(step.as);
+  if (step.as !== undefined) names.addAlias(step.as);
   return { action, as: step.as ?? null, text: step.note ?? describeStep(action) };
 }
 
@@ -46,7 +46,7 @@ function planAction(step: DrillFileStep, path: DrillFileValuePath, planning: Dri
   for (const verb of brokerVerbs) {
     const who = step[verb];
     if (who === undefined) continue;
-    const role = planning.names.role(who, path);
+    const role = planning.names.parseRole(who, path);
     return role === null ? null : { kind: 'broker', verb, who: role };
   }
   return (
@@ -72,7 +72,7 @@ function faultAction(
   const producer = on === 'message' ? peers.find((each) => each in file.producers) : undefined;
   const from =
     producer === undefined ? peers.map((each) => planPeer(each, [...path, 'from'], planning)) : ['clients' as const];
-  const of = names.role(broker, [...path, on === 'message' ? 'to' : 'of']);
+  const of = names.parseRole(broker, [...path, on === 'message' ? 'to' : 'of']);
   if (of === null || from.some((each) => each === null)) return null;
   const action = {
     kind: 'fault',
@@ -90,7 +90,7 @@ function faultAction(
 }
 
 function planPeer(name: string, path: DrillFileValuePath, planning: DrillPlanningContext): NetworkFaultPeer | null {
-  return name === 'clients' || name === 'brokers' ? name : planning.names.role(name, path);
+  return name === 'clients' || name === 'brokers' ? name : planning.names.parseRole(name, path);
 }
 
 function waitOrClusterAction(
@@ -113,7 +113,7 @@ function waitOrClusterAction(
   }
   if ('heal' in step) {
     if (step.heal === null || step.heal === undefined) return { kind: 'heal', who: null };
-    const who = planning.names.role(step.heal, path);
+    const who = planning.names.parseRole(step.heal, path);
     return who === null ? null : { kind: 'heal', who };
   }
   return null;
@@ -123,7 +123,7 @@ function loadAction(step: DrillFileStep, path: DrillFileValuePath, planning: Dri
   const { file, names, problem } = planning;
   for (const kind of ['startProducer', 'stopProducer'] as const) {
     const producer = step[kind];
-    if (producer !== undefined) return { kind, producer: names.client('producer', producer, path) };
+    if (producer !== undefined) return { kind, producer: names.checkClient('producer', producer, path) };
   }
   const sender = step.sendDeadLetters;
   if (sender !== undefined && file.groups[sender]?.deadLetters === undefined) {
@@ -131,41 +131,45 @@ function loadAction(step: DrillFileStep, path: DrillFileValuePath, planning: Dri
   }
   for (const kind of groupActions) {
     const group = step[kind];
-    if (group !== undefined) return { kind, group: names.client('group', group, path) };
+    if (group !== undefined) return { kind, group: names.checkClient('group', group, path) };
   }
   for (const kind of ['startCopier', 'crashCopier', 'freezeCopier', 'thawCopier'] as const) {
     const copier = step[kind];
-    if (copier !== undefined) return { kind, copier: names.client('copier', copier, path) };
+    if (copier !== undefined) return { kind, copier: names.checkClient('copier', copier, path) };
   }
   for (const kind of ['restartClient', 'rollBackClient'] as const) {
     const client = step[kind];
-    if (client !== undefined) return { kind, client: names.anyClient(client, path) };
+    if (client !== undefined) return { kind, client: names.checkAnyClient(client, path) };
   }
   if (step.disturb !== undefined) {
     const { program, by: disturbance, when, request: api, atStart: isAtStart, tries, until = null } = step.disturb;
     const moment = { disturbance, when, api };
-    return { kind: 'disturb', program: names.client('program', program, path), moment, isAtStart, tries, until };
+    return { kind: 'disturb', program: names.checkClient('program', program, path), moment, isAtStart, tries, until };
   }
   for (const kind of ['killProgram', 'programWorks'] as const) {
     const program = step[kind];
-    if (program !== undefined) return { kind, program: names.client('program', program, path) };
+    if (program !== undefined) return { kind, program: names.checkClient('program', program, path) };
   }
   if (step.work !== undefined) {
     const { of, perRecord } = step.work;
-    return { kind: 'work', group: names.client('group', of, path), perRecordMs: parseDurationMs(perRecord) };
+    return { kind: 'work', group: names.checkClient('group', of, path), perRecordMs: parseDurationMs(perRecord) };
   }
   if (step.quota !== undefined) {
     const { of, bytesPerSecond } = step.quota;
-    return { kind: 'quota', producer: names.client('producer', of, path), bytesPerSecond };
+    return { kind: 'quota', producer: names.checkClient('producer', of, path), bytesPerSecond };
   }
   if (step.rate !== undefined) {
-    return { kind: 'rate', producer: names.client('producer', step.rate.of, path), perSecond: step.rate.perSecond };
+    return {
+      kind: 'rate',
+      producer: names.checkClient('producer', step.rate.of, path),
+      perSecond: step.rate.perSecond,
+    };
   }
   if (step.keys !== undefined) {
-    return { kind: 'keys', producer: names.client('producer', step.keys.of, path), keys: step.keys.keys };
+    return { kind: 'keys', producer: names.checkClient('producer', step.keys.of, path), keys: step.keys.keys };
   }
   if (step.config !== undefined) {
-    names.topic(step.config.topic, [...path, 'topic']);
+    names.checkTopic(step.config.topic, [...path, 'topic']);
     return { kind: 'config', topic: step.config.topic, set: stringifyConfigValues(step.config.set) };
   }
   for (const [name, isUnclean] of [
@@ -173,7 +177,7 @@ function loadAction(step: DrillFileStep, path: DrillFileValuePath, planning: Dri
     ['electUnclean', true],
   ] as const) {
     const partition = step[name];
-    if (partition !== undefined) return { kind: 'elect', of: names.partition(partition, path), isUnclean };
+    if (partition !== undefined) return { kind: 'elect', of: names.parsePartition(partition, path), isUnclean };
   }
   return null;
 }

@@ -32,43 +32,47 @@ function countWait(
   const { names, problem } = planning;
   for (const kind of ['acknowledged', 'failed'] as const) {
     const value = wait[kind];
-    if (value !== undefined) return { kind, by: names.client('producer', value.by, path), more: value.more };
+    if (value !== undefined) return { kind, by: names.checkClient('producer', value.by, path), more: value.more };
   }
   if (wait.consumed !== undefined) {
-    return { kind: 'consumed', by: names.client('group', wait.consumed.by, path), more: wait.consumed.more };
+    return { kind: 'consumed', by: names.checkClient('group', wait.consumed.by, path), more: wait.consumed.more };
   }
   if (wait.copied !== undefined) {
-    return { kind: 'copied', by: names.client('copier', wait.copied.by, path), more: wait.copied.more };
+    return { kind: 'copied', by: names.checkClient('copier', wait.copied.by, path), more: wait.copied.more };
   }
   if (wait.registered !== undefined) {
-    return { kind: 'registered', by: names.client('registrar', wait.registered.by, path), more: wait.registered.more };
+    return {
+      kind: 'registered',
+      by: names.checkClient('registrar', wait.registered.by, path),
+      more: wait.registered.more,
+    };
   }
   if (wait.copierFenced !== undefined) {
-    return { kind: 'copierFenced', by: names.client('copier', wait.copierFenced, path) };
+    return { kind: 'copierFenced', by: names.checkClient('copier', wait.copierFenced, path) };
   }
   if (wait.refused !== undefined) {
     const { by, error, more } = wait.refused;
-    return { kind: 'refused', by: names.client('producer', by, path), error: error ?? null, more };
+    return { kind: 'refused', by: names.checkClient('producer', by, path), error: error ?? null, more };
   }
   if (wait.answered !== undefined) {
     const { by, within } = wait.answered;
-    return { kind: 'answered', by: names.client('producer', by, path), withinMs: parseDurationMs(within) };
+    return { kind: 'answered', by: names.checkClient('producer', by, path), withinMs: parseDurationMs(within) };
   }
   if (wait.writesResume !== undefined) {
-    return { kind: 'writesResume', by: names.client('producer', wait.writesResume, path) };
+    return { kind: 'writesResume', by: names.checkClient('producer', wait.writesResume, path) };
   }
   if (wait.writesStall !== undefined) {
     const { by, for: forTime } = wait.writesStall;
-    return { kind: 'writesStall', by: names.client('producer', by, path), forMs: parseDurationMs(forTime) };
+    return { kind: 'writesStall', by: names.checkClient('producer', by, path), forMs: parseDurationMs(forTime) };
   }
   if (wait.lag !== undefined) {
     const { of, atLeast = null, atMost = null } = wait.lag;
     if (atLeast === null && atMost === null) problem(path, 'lag needs atLeast or atMost');
-    return { kind: 'lag', of: names.client('group', of, path), atLeast, atMost };
+    return { kind: 'lag', of: names.checkClient('group', of, path), atLeast, atMost };
   }
   if (wait.groupStable !== undefined) {
     const { of, members } = wait.groupStable;
-    return { kind: 'groupStable', of: names.client('group', of, path), members };
+    return { kind: 'groupStable', of: names.checkClient('group', of, path), members };
   }
   return null;
 }
@@ -81,23 +85,23 @@ function stateWait(
   const { file, names } = planning;
   for (const kind of ['newLeader', 'offline'] as const) {
     const value = wait[kind];
-    if (value !== undefined) return { kind, of: names.partition(value, path) };
+    if (value !== undefined) return { kind, of: names.parsePartition(value, path) };
   }
   if (wait.leader !== undefined) {
-    const is = names.role(wait.leader.is, path);
-    return is === null ? null : { kind: 'leader', of: names.partition(wait.leader.of, path), is };
+    const is = names.parseRole(wait.leader.is, path);
+    return is === null ? null : { kind: 'leader', of: names.parsePartition(wait.leader.of, path), is };
   }
   if (wait.newController !== undefined) return { kind: 'newController' };
   if (wait.inSync !== undefined) {
     const { of, size } = wait.inSync;
     if (of in file.topics) return { kind: 'inSync', topic: of, partition: null, size };
-    const { topic, partition } = names.partition(of, path);
+    const { topic, partition } = names.parsePartition(of, path);
     return { kind: 'inSync', topic, partition, size };
   }
   for (const kind of ['fenced', 'unfenced', 'ended'] as const) {
     const value = wait[kind];
     if (value === undefined) continue;
-    const who = names.role(value, path);
+    const who = names.parseRole(value, path);
     return who === null ? null : { kind, who };
   }
   return wait.event === undefined ? null : { kind: 'event', fields: wait.event };

@@ -91,7 +91,7 @@ export function computeGroupVerdicts(
       groupId: prefix + name,
       assignor: group.plan.assignor,
       consumed: group.consumed,
-      deliveredAgain: group.deliveredAgain,
+      deliveredAgain: group.redeliveredCount,
       maxLag,
       maxLagAtMs,
       drainMs: drained === undefined || maxLagAtMs === null ? null : drained.atMs - maxLagAtMs,

@@ -79,10 +79,10 @@ export function computeClientMetrics(
     add(name, {
       registered: registrar.acknowledged.length,
       schemasLost: registrar.lost?.length ?? null,
-      registryUnavailableMs: Math.round(registrar.unansweredMs(originMs + brokenMs)),
+      registryUnavailableMs: Math.round(registrar.longestWaitMs(originMs + brokenMs)),
     });
   }
-  for (const [name, { count, workedAgain, fenced }] of clients.copiers) {
+  for (const [name, { count, reprocessedCount: workedAgain, fenced }] of clients.copiers) {
     const { copies = null, lost: copiesLost = null, duplicated: copiesDuplicated = null } = count ?? {};
     add(name, { copies, copiesLost, copiesDuplicated, workedAgain, fenced });
   }
@@ -92,7 +92,7 @@ export function computeClientMetrics(
 function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefined): DrillMetrics {
   const { sent, acknowledged, failed, failedButWritten, lost, duplicated, reordered } = verdict;
   let refusedAttempts = 0;
-  for (const count of producer?.refusals.values() ?? []) refusedAttempts += count;
+  for (const count of producer?.sendErrorCounts.values() ?? []) refusedAttempts += count;
   return {
     sent,
     acknowledged,

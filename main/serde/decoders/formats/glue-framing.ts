@@ -42,7 +42,7 @@ function inflate(compressed: Uint8Array): Uint8Array {
   } catch (error) {
     throw new SchemaDecodeError(`the AWS Glue payload can’t be decompressed: ${errorMessage(error)}`, { cause: error });
   }
-  return out.written();
+  return out.toBytes();
 }
 
 /**
@@ -52,7 +52,7 @@ function inflate(compressed: Uint8Array): Uint8Array {
 export function listAwsGlueMessageNames(types: ProtoMessageTypes): readonly string[] {
   const pascalCase = (name: string): string => name.replace(/(?:^|_+)(.)/g, (_, first: string) => first.toUpperCase());
   const entriesOf = (name: string): readonly string[] =>
-    [...(types.known(name)?.fields.values() ?? [])]
+    [...(types.findByFullName(name)?.fields.values() ?? [])]
       .filter(({ mapKey }) => mapKey !== null)
       .map((field) => `${name}.${pascalCase(field.name)}Entry`);
   return types.mainFileNames.flatMap((name) => [name, ...entriesOf(name)]).toSorted();

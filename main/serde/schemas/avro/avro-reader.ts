@@ -59,7 +59,8 @@ function readEntireValue(read: Read): ReadBytes {
   return (bytes, from) => {
     const reader = new ByteReader(bytes, from);
     const value = read(reader);
-    if (reader.left > 0) reader.fail(`${reader.left} bytes are left over: they were written with another schema`);
+    if (reader.remaining > 0)
+      reader.fail(`${reader.remaining} bytes are left over: they were written with another schema`);
     return value;
   };
 }

@@ -40,7 +40,7 @@ export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<Ar
   return (value) => {
     const writer = new AvroWriter();
     withSchemaStackOverflowGuard(() => writer.write(type, value));
-    return writer.out.written();
+    return writer.out.toBytes();
   };
 }
 
@@ -146,9 +146,9 @@ class AvroWriter {
       // ambiguous. A field's default value just takes the first match.
       const hasNextRecordCandidate = !this.#isDefault && isRecord(branches[candidates[position + 1] ?? -1]);
       if (problem === null && written.size === 0 && !hasNextRecordCandidate) return;
-      if (problem === null) written.set(index, this.out.writtenFrom(start));
+      if (problem === null) written.set(index, this.out.sliceFrom(start));
       else problems.push(problem);
-      this.out.cutTo(start);
+      this.out.truncate(start);
     }
     const best = findBestMatchingBranches(branches, [...written.keys()], value);
     if (best.length > 1) {

@@ -8,7 +8,7 @@ export function addLengthPrefix(raw: Uint8Array): Uint8Array<ArrayBuffer> {
   const out = new ByteWriter();
   out.zigzag(raw.length);
   out.bytes(raw);
-  return out.written();
+  return out.toBytes();
 }
 
 export function stripLengthPrefix(encoded: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {

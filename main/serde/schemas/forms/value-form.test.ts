@@ -159,7 +159,7 @@ test("the Avro encoder accepts a form's initial value once the required fields a
     ['address', parseJson('{"city":""}')],
   ];
   for (const [name, next] of typed) value = withFieldValue(value, fieldsOf(form), field(form, name), next);
-  const bytes = createMessageWriter(avro).writing(null).write(value);
+  const bytes = createMessageWriter(avro).writerFor(null).write(value);
   expect(Buffer.from(bytes).toString('hex')).toBe('828080808080802000' + '020a' + '00' + '020e' + '00' + '00');
 });
 

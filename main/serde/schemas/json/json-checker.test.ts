@@ -34,7 +34,7 @@ test.each([
 });
 
 test('writes a valid value unchanged except for whitespace', () => {
-  const writer = createMessageWriter({ kind: 'JSON', text: JSON.stringify(schema) }).writing(null);
+  const writer = createMessageWriter({ kind: 'JSON', text: JSON.stringify(schema) }).writerFor(null);
   const bytes = encodeJsonText(writer, '{ "kind": "a",\n "id": 9007199254740993 }');
   expect(Buffer.from(bytes).toString()).toBe('{"kind":"a","id":9007199254740993}');
 });

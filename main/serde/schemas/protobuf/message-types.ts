@@ -116,7 +116,7 @@ export class ProtoMessageTypes {
   }
 
   /** Returns the message type with this full name, or null if it is neither in the schema nor a well-known type. */
-  known(fullName: string): MessageType | null {
+  findByFullName(fullName: string): MessageType | null {
     return this.#names.find(`.${fullName}`, '')?.kind === 'message' ? this.#message(fullName) : null;
   }
 

@@ -22,7 +22,7 @@ export function decodeProtobufWithoutSchema(bytes: Uint8Array, from: number): un
  */
 function readFields(reader: ByteReader, depth: number, group: number | null = null): DecodedObject {
   const result: DecodedObject = new Map();
-  while (group !== null || reader.left > 0) {
+  while (group !== null || reader.remaining > 0) {
     const [number, wire] = readTag(reader);
     if (wire === proto2GroupWireTypes.end && number === group) break;
     const value = readUnknownField(reader, [number, wire], depth);

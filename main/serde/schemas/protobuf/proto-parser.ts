@@ -89,8 +89,8 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'import': {
-          const isWeak = tokens.takes('weak') || tokens.takes('option');
-          const into = tokens.takes('public') ? publicImports : imports;
+          const isWeak = tokens.tryConsume('weak') || tokens.tryConsume('option');
+          const into = tokens.tryConsume('public') ? publicImports : imports;
           const path = tokens.text();
           if (!isWeak) into.push(path);
           tokens.expect(';');
@@ -269,7 +269,7 @@ class ProtoParser {
     const name = tokens.name('the name of a method');
     const side = (): { type: string; isStream: boolean } => {
       tokens.expect('(');
-      const isStream = tokens.takes('stream');
+      const isStream = tokens.tryConsume('stream');
       const type = tokens.name('the name of a message');
       tokens.expect(')');
       return { type, isStream };
@@ -321,9 +321,9 @@ class ProtoParser {
         continue;
       }
       const from = tokens.integer('a number or a name in quotes');
-      if (!tokens.takes('to')) numbers.push(from);
-      else numbers.push([from, tokens.takes('max') ? fieldNumberMax : tokens.integer('the end of a range')]);
-    } while (tokens.takes(','));
+      if (!tokens.tryConsume('to')) numbers.push(from);
+      else numbers.push([from, tokens.tryConsume('max') ? fieldNumberMax : tokens.integer('the end of a range')]);
+    } while (tokens.tryConsume(','));
     return numbers;
   }
 
@@ -335,9 +335,9 @@ class ProtoParser {
 
   #optionList(): readonly ProtoOption[] {
     const options: ProtoOption[] = [];
-    if (!this.#tokens.takes('[')) return options;
+    if (!this.#tokens.tryConsume('[')) return options;
     do options.push(this.#option());
-    while (this.#tokens.takes(','));
+    while (this.#tokens.tryConsume(','));
     this.#tokens.expect(']');
     return options;
   }
@@ -346,10 +346,10 @@ class ProtoParser {
     const tokens = this.#tokens;
     let name = '';
     while (tokens.peek() !== '=') {
-      if (tokens.takes('(')) {
+      if (tokens.tryConsume('(')) {
         name += `(${tokens.name('the name of an option')})`;
         tokens.expect(')');
-      } else if (tokens.takes('.')) name += '.';
+      } else if (tokens.tryConsume('.')) name += '.';
       else name += tokens.name('the name of an option');
     }
     if (name === '') tokens.fail('the name of an option is missing');
@@ -360,21 +360,21 @@ class ProtoParser {
   #value(): OptionValue {
     const tokens = this.#tokens;
     if (isQuoted(tokens.peek())) return { kind: 'text', text: tokens.text() };
-    if (tokens.takes('{')) return this.#fields('}');
-    if (tokens.takes('<')) return this.#fields('>');
-    if (!tokens.takes('[')) return { kind: 'word', word: this.#word() };
+    if (tokens.tryConsume('{')) return this.#fields('}');
+    if (tokens.tryConsume('<')) return this.#fields('>');
+    if (!tokens.tryConsume('[')) return { kind: 'word', word: this.#word() };
     if (++this.#depth > depthMax) tokens.fail(`options are nested more than ${depthMax} deep`);
     const items: OptionValue[] = [];
-    while (!tokens.takes(']')) {
+    while (!tokens.tryConsume(']')) {
       items.push(this.#value());
-      tokens.takes(',');
+      tokens.tryConsume(',');
     }
     this.#depth--;
     return { kind: 'list', items };
   }
 
   #word(): string {
-    const sign = this.#tokens.takes('-') ? '-' : '';
+    const sign = this.#tokens.tryConsume('-') ? '-' : '';
     const word = this.#tokens.next();
     if (!/^[-+]?[\w.][\w.+-]*$/.test(word)) this.#tokens.fail(`a value is expected instead of "${word}"`);
     return sign + word;
@@ -384,19 +384,19 @@ class ProtoParser {
     const tokens = this.#tokens;
     if (++this.#depth > depthMax) tokens.fail(`options are nested more than ${depthMax} deep`);
     const fields = new Map<string, OptionValue>();
-    while (!tokens.takes(end)) {
+    while (!tokens.tryConsume(end)) {
       let key = tokens.next();
       if (key === '[') {
         key = `[${tokens.next()}`;
-        while (!tokens.takes(']')) key += tokens.next();
+        while (!tokens.tryConsume(']')) key += tokens.next();
         key += ']';
       }
-      tokens.takes(':');
+      tokens.tryConsume(':');
       const value = this.#value();
       const before = fields.get(key);
       // If a key occurs several times, collect its values in a list.
       fields.set(key, before === undefined ? value : { kind: 'list', items: [...itemsOf(before), ...itemsOf(value)] });
-      if (!tokens.takes(',')) tokens.takes(';');
+      if (!tokens.tryConsume(',')) tokens.tryConsume(';');
     }
     this.#depth--;
     return { kind: 'fields', fields: [...fields] };
@@ -405,11 +405,11 @@ class ProtoParser {
   #block(read: (word: string) => void): void {
     const tokens = this.#tokens;
     tokens.expect('{');
-    while (!tokens.takes('}')) {
-      if (tokens.takes(';')) continue;
+    while (!tokens.tryConsume('}')) {
+      if (tokens.tryConsume(';')) continue;
       read(tokens.next());
     }
-    tokens.takes(';');
+    tokens.tryConsume(';');
   }
 }
 

@@ -64,7 +64,7 @@ export class ProtoReader {
     if (reader.path.length > depthMax) reader.fail('the message is nested too deeply');
     const isMerged = earlier instanceof DecodedProtoMessage && !hasSpecialJsonForm(type);
     const result = isMerged ? earlier : new DecodedProtoMessage(this.#defaultsOf(type));
-    while (group !== null || reader.left > 0) {
+    while (group !== null || reader.remaining > 0) {
       const [number, wire] = readTag(reader);
       if (wire === proto2GroupWireTypes.end && number === group) break;
       const field = type.fields.get(number);
@@ -89,7 +89,7 @@ export class ProtoReader {
     if (isRepeated && wire === 2 && wireTypeOf(type) !== 2) {
       // A packed field holds consecutive values without tags.
       const inner = new ByteReader(readLengthDelimited(reader));
-      while (inner.left > 0) append(result, name, this.#value(inner, type));
+      while (inner.remaining > 0) append(result, name, this.#value(inner, type));
       return;
     }
     if (isRepeated) append(result, name, this.#single(reader, field, wire));
@@ -115,7 +115,7 @@ export class ProtoReader {
     // A map entry may omit its key or its value, which then has the default of its type.
     let key = this.#defaultOf(keyType);
     let value = this.#defaultOf(type);
-    while (entry.left > 0) {
+    while (entry.remaining > 0) {
       const [number, inner] = readTag(entry);
       if (number > 2) {
         readUnknownField(entry, [number, inner]);
@@ -209,7 +209,7 @@ export class ProtoReader {
    */
   #any(fields: DecodedObject): unknown {
     const url = String(fields.get('type_url') ?? '');
-    const type = this.#types.known(url.slice(url.lastIndexOf('/') + 1));
+    const type = this.#types.findByFullName(url.slice(url.lastIndexOf('/') + 1));
     const bytes = parseProtobufBytes(String(fields.get('value') ?? '0x'));
     if (type === null || bytes === null) return fields;
     try {

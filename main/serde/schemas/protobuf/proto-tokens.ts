@@ -9,33 +9,33 @@ const tokenPattern =
 
 export class ProtoTokens {
   readonly #tokens: readonly Token[];
-  #at = 0;
+  #position = 0;
 
   constructor(text: string) {
     this.#tokens = tokensOf(text);
   }
 
   get isAtEnd(): boolean {
-    return this.#at >= this.#tokens.length;
+    return this.#position >= this.#tokens.length;
   }
 
   peek(): string {
-    return this.#tokens[this.#at]?.text ?? '';
+    return this.#tokens[this.#position]?.text ?? '';
   }
 
   next(): string {
-    const token = this.#tokens[this.#at++];
+    const token = this.#tokens[this.#position++];
     return token === undefined ? this.fail('the text ends too early') : token.text;
   }
 
-  takes(text: string): boolean {
+  tryConsume(text: string): boolean {
     if (this.peek() !== text) return false;
-    this.#at++;
+    this.#position++;
     return true;
   }
 
   expect(text: string): void {
-    if (!this.takes(text)) this.fail(`"${text}" is expected${this.isAtEnd ? '' : ` instead of "${this.peek()}"`}`);
+    if (!this.tryConsume(text)) this.fail(`"${text}" is expected${this.isAtEnd ? '' : ` instead of "${this.peek()}"`}`);
   }
 
   /** Reads an identifier, which may be qualified with dots. */
@@ -59,7 +59,7 @@ export class ProtoTokens {
   integer(what: string): number {
     const text = this.peek();
     if (!/^[-+]?(0x[\da-f]+|\d+)$/i.test(text)) this.fail(`${what} is expected instead of "${text}"`);
-    this.#at++;
+    this.#position++;
     const size = text.replace(/^[-+]/, '');
     const value = /^0\d/.test(size) ? parseInt(size, 8) : Number(size);
     return text.startsWith('-') ? -value : value;
@@ -74,7 +74,7 @@ export class ProtoTokens {
   }
 
   fail(message: string): never {
-    const line = (this.#tokens[this.#at] ?? this.#tokens.at(-1))?.line ?? 1;
+    const line = (this.#tokens[this.#position] ?? this.#tokens.at(-1))?.line ?? 1;
     throw new InvalidSchema(`line ${line}: ${message}`);
   }
 }

@@ -72,7 +72,7 @@ class ProtoWriter {
       if (wellKnown === null) this.#tracker.within(one?.name ?? field.name, write);
       else write();
     }
-    return out.written();
+    return out.toBytes();
   }
 
   #fail(wanted: string, value: Json): never {
@@ -115,7 +115,7 @@ class ProtoWriter {
           const entry = new ByteWriter();
           this.#tagged(entry, 1, { kind: 'scalar', name: mapKey }, keyOf(mapKey, key));
           this.#tagged(entry, 2, type, each);
-          writeBytes(out, number, entry.written());
+          writeBytes(out, number, entry.toBytes());
         });
       }
       return;
@@ -123,7 +123,7 @@ class ProtoWriter {
     if (!field.isRepeated) {
       const start = out.length;
       this.#single(out, field, value);
-      if (!field.hasPresence && this.#isDefault(type, value)) out.cutTo(start);
+      if (!field.hasPresence && this.#isDefault(type, value)) out.truncate(start);
       return;
     }
     if (!isArray(value)) return this.#fail('a list', value);
@@ -134,7 +134,7 @@ class ProtoWriter {
         else this.#single(out, field, item);
       });
     }
-    if (packed.length > 0) writeBytes(out, number, packed.written());
+    if (packed.length > 0) writeBytes(out, number, packed.toBytes());
   }
 
   #single(out: ByteWriter, { number, type, isGroup }: MessageField, value: Json): void {
@@ -261,7 +261,7 @@ class ProtoWriter {
   #any(value: JsonObject): JsonObject {
     const url = value.get('@type');
     const name = typeof url === 'string' ? url.slice(url.lastIndexOf('/') + 1) : '';
-    const type = this.#types.known(name) ?? this.#tracker.fail(`the schema has no message "${name}"`);
+    const type = this.#types.findByFullName(name) ?? this.#tracker.fail(`the schema has no message "${name}"`);
     const inner = hasSpecialJsonForm(type)
       ? (value.get('value') ?? null)
       : new Map([...value].filter(([key]) => key !== '@type'));

@@ -71,7 +71,7 @@ class Client {
 
   send<Q, P>(api: Api<Q, P>, version: number, body: Encodable<Q>): { step: AuthenticatorDecision; response: P | null } {
     const frame = encodeRequest(api, version, { correlationId: 7, clientId: 'c' }, body).chunks;
-    const step = this.authenticator.take(Buffer.concat(frame).subarray(4), this.source);
+    const step = this.authenticator.handleFrame(Buffer.concat(frame).subarray(4), this.source);
     const answer = step.kind === 'serve' ? null : step.answer;
     if (answer === null) return { step, response: null };
     const reader = new WireReader(Buffer.concat(answer.chunks).subarray(4));
@@ -93,7 +93,7 @@ class Client {
 
   /** Sends a raw token, as clients do after SaslHandshake version 0. */
   bare(text: string): AuthenticatorDecision {
-    return this.authenticator.take(Buffer.from(text), this.source);
+    return this.authenticator.handleFrame(Buffer.from(text), this.source);
   }
 }
 
@@ -119,7 +119,7 @@ describe('SaslAuthenticator states', () => {
     const client = new Client();
     const future = Buffer.concat(encodeRequest(apiVersionsApi, 4, { correlationId: 7, clientId: 'c' }, {}).chunks);
     future.writeInt16BE(99, 6);
-    expect(client.authenticator.take(future.subarray(4), client.source)).toEqual({ kind: 'serve' });
+    expect(client.authenticator.handleFrame(future.subarray(4), client.source)).toEqual({ kind: 'serve' });
     expect(client.send(apiVersionsApi, 3, {}).step).toEqual({ kind: 'serve' });
     expect(client.send(apiVersionsApi, 3, {}).step).toEqual(refused(false));
   });

@@ -68,7 +68,7 @@ export class SaslAuthenticator implements Authenticator {
     return this.#isAuthenticated;
   }
 
-  take(frame: Buffer, source: RequestSource): AuthenticatorDecision {
+  handleFrame(frame: Buffer, source: RequestSource): AuthenticatorDecision {
     const state = this.#state;
     try {
       switch (state.kind) {
@@ -76,7 +76,9 @@ export class SaslAuthenticator implements Authenticator {
         case 'versions-sent':
           return this.#begin(frame, state.kind === 'first');
         case 'exchanging':
-          return state.isFramed ? this.#framed(frame, source, state) : this.#handleRawToken(frame, source, state);
+          return state.isFramed
+            ? this.#handleAuthenticateRequest(frame, source, state)
+            : this.#handleRawToken(frame, source, state);
         case 'mechanism-changed':
           return refuse(state.message, { isDelayed: true });
         case 'done':
@@ -124,7 +126,11 @@ export class SaslAuthenticator implements Authenticator {
     return { kind: 'answer', answer: respond(ErrorCode.NONE) };
   }
 
-  #framed(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticatorDecision {
+  #handleAuthenticateRequest(
+    frame: Buffer,
+    source: RequestSource,
+    state: State & { kind: 'exchanging' },
+  ): AuthenticatorDecision {
     const { header, reader } = open(frame);
     if (header.api.key !== ApiKey.SaslAuthenticate) {
       return refuse(`Unexpected Kafka request of type ${header.api.name} during SASL authentication.`, {

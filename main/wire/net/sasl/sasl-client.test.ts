@@ -29,7 +29,7 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
   test('authenticates both sides when the user name contains separator characters', () => {
     const login = new ScramLogin(mechanism, 'a,b=c', 'secret', 'client-part');
     const exchange = server('a,b=c', 'secret');
-    const challenge = exchange.evaluate(Buffer.from(login.first)).token.toString();
+    const challenge = exchange.evaluate(Buffer.from(login.clientFirstMessage)).token.toString();
     const { token, user } = exchange.evaluate(Buffer.from(login.respondTo(challenge)));
     expect(user).toBe('a,b=c');
     expect(() => login.verify(token.toString())).not.toThrow();
@@ -38,7 +38,7 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
   test('the server rejects a wrong password', () => {
     const login = new ScramLogin(mechanism, 'alice', 'wrong', 'client-part');
     const exchange = server('alice', 'secret');
-    const challenge = exchange.evaluate(Buffer.from(login.first)).token.toString();
+    const challenge = exchange.evaluate(Buffer.from(login.clientFirstMessage)).token.toString();
     expect(() => exchange.evaluate(Buffer.from(login.respondTo(challenge)))).toThrow('Invalid client credentials');
   });
 

@@ -114,7 +114,7 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
     return sessionMs;
   }
   const login = new ScramLogin(scram, user, password, Buffer.from(random.bytes(nonceBytes)).toString('base64'));
-  const challenge = await exchange(login.first);
+  const challenge = await exchange(login.clientFirstMessage);
   const final = login.respondTo(challenge);
   login.verify(await exchange(final));
   return sessionMs;
@@ -137,18 +137,18 @@ export class ScramLogin {
   readonly #mechanism: ScramMechanism;
   readonly #password: string;
   readonly #nonce: string;
-  readonly #bare: string;
+  readonly #clientFirstBare: string;
   #expected: Buffer | null = null;
 
   constructor(mechanism: ScramMechanism, user: string, password: string, nonce: string) {
     this.#mechanism = mechanism;
     this.#password = password;
     this.#nonce = nonce.replaceAll(',', '');
-    this.#bare = `n=${user.replaceAll('=', '=3D').replaceAll(',', '=2C')},r=${this.#nonce}`;
+    this.#clientFirstBare = `n=${user.replaceAll('=', '=3D').replaceAll(',', '=2C')},r=${this.#nonce}`;
   }
 
-  get first(): string {
-    return `n,,${this.#bare}`;
+  get clientFirstMessage(): string {
+    return `n,,${this.#clientFirstBare}`;
   }
 
   respondTo(challenge: string): string {
@@ -168,7 +168,7 @@ export class ScramLogin {
       iterations,
     );
     const unproved = `c=biws,r=${nonce}`;
-    const authMessage = `${this.#bare},${challenge},${unproved}`;
+    const authMessage = `${this.#clientFirstBare},${challenge},${unproved}`;
     this.#expected = hmac(this.#mechanism, deriveServerKey(this.#mechanism, salted), authMessage);
     return `${unproved},p=${computeClientProof(this.#mechanism, salted, authMessage).toString('base64')}`;
   }

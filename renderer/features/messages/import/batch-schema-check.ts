@@ -25,8 +25,8 @@ export function createSchemaIdChecker(
         const decoded = framed.get(at);
         if (decoded === undefined) continue;
         const problem =
-          (await check.problemOf(record, 'key', decoded.key)) ??
-          (await check.problemOf(record, 'value', decoded.value));
+          (await check.findProblem(record, 'key', decoded.key)) ??
+          (await check.findProblem(record, 'value', decoded.value));
         if (problem !== null) return `Line ${formatCount(lines[at] ?? 0)}: ${problem}.`;
       }
       return null;

@@ -95,15 +95,15 @@ export class SchemaCodec {
 
   /** Encodes the JSON without a schema id prefix. Throws if the JSON does not match the schema. */
   payloadOf(json: string, message: string | null): Uint8Array<ArrayBuffer> {
-    return this.#modules.writing.encodeJsonText(this.#writer.writing(message), json);
+    return this.#modules.writing.encodeJsonText(this.#writer.writerFor(message), json);
   }
 
   /**
    * Adds the schema id as a header or a payload prefix, as Confluent's serializers do. A header requires the schema's
    * GUID, so a schema without a GUID uses the prefix. A schema without an id leaves the payload unchanged.
    */
-  named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedKeyOrValue {
-    const { messageIndexes } = this.#writer.writing(message);
+  withSchemaId(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedKeyOrValue {
+    const { messageIndexes } = this.#writer.writerFor(message);
     const { id, guid } = this.schema;
     const { addConfluentFraming, encodeSchemaHeader } = this.#modules.framing;
     if (naming === 'header' && guid) return { bytes: payload, header: encodeSchemaHeader(guid, messageIndexes) };
@@ -147,7 +147,7 @@ export class SchemaCodec {
     if (kind !== 'json') return null;
     const { message, from } = this.#startOf(named);
     const payload = header === null ? bytes.subarray(from) : bytes;
-    return { text: prettyPrintIfJson(this.#writer.toEdit(payload) ?? text), message, payload };
+    return { text: prettyPrintIfJson(this.#writer.decodeForEditing(payload) ?? text), message, payload };
   }
 
   #readBare(bytes: Uint8Array): ReadValue | null {
@@ -157,7 +157,7 @@ export class SchemaCodec {
     const saved: SavedSchema = { name, kind: kinds[kind], text, message };
     const read = findDecoder(`schema:${name}`, [saved]).decode(bytes);
     if (read.problem !== null) return null;
-    return { text: prettyPrintIfJson(this.#writer.toEdit(bytes) ?? read.text), message, payload: bytes };
+    return { text: prettyPrintIfJson(this.#writer.decodeForEditing(bytes) ?? read.text), message, payload: bytes };
   }
 
   /** Returns the Protobuf message type and the offset at which the payload starts. */

@@ -24,7 +24,7 @@ const acls: RequestScenario = {
       permissionType: 3,
     };
     const create = (what: string, body: object) =>
-      side.ask(what, createAclsApi, 3, { creations: [{ ...entry, ...body }] });
+      side.request(what, createAclsApi, 3, { creations: [{ ...entry, ...body }] });
     await create('made', {});
     await create('made again', {});
     await create('no name', { resourceName: '' });
@@ -38,7 +38,7 @@ const acls: RequestScenario = {
       await create(`pattern type ${resourcePatternType}`, { resourcePatternType });
     for (const operation of [0, 1, 2, 12, 13, 99]) await create(`operation ${operation}`, { operation });
     for (const permissionType of [0, 1, 2, 99]) await create(`permission ${permissionType}`, { permissionType });
-    await side.ask('none made', createAclsApi, 3, { creations: [] });
+    await side.request('none made', createAclsApi, 3, { creations: [] });
     const filter = {
       resourceTypeFilter: 2,
       resourceNameFilter: 'guarded',
@@ -48,8 +48,8 @@ const acls: RequestScenario = {
       operation: 1,
       permissionType: 1,
     };
-    const described = (what: string, body: object) => side.ask(what, describeAclsApi, 3, { ...filter, ...body });
-    await side.askEach('described', describeAclsApi, () => filter);
+    const described = (what: string, body: object) => side.request(what, describeAclsApi, 3, { ...filter, ...body });
+    await side.requestEachVersion('described', describeAclsApi, () => filter);
     await described('none like it', { resourceNameFilter: 'nowhere' });
     await described('all that match', { patternTypeFilter: 2 });
     for (const value of [0, 99]) {
@@ -59,7 +59,7 @@ const acls: RequestScenario = {
       await described(`a filter of permission ${value}`, { permissionType: value });
     }
     const remove = (what: string, body: object) =>
-      side.ask(what, deleteAclsApi, 3, { filters: [{ ...filter, ...body }] });
+      side.request(what, deleteAclsApi, 3, { filters: [{ ...filter, ...body }] });
     await remove('deleted by a filter of type 0', { resourceTypeFilter: 0 });
     await remove('deleted', {});
     await remove('deleted again', {});
@@ -72,7 +72,9 @@ const quotas: RequestScenario = {
     type Entity = readonly (readonly [string, string | null])[];
     const named = (entity: Entity) => entity.map(([entityType, entityName]) => ({ entityType, entityName }));
     const alter = (what: string, entity: Entity, key: string, value: number, remove = false) =>
-      side.ask(what, alterClientQuotasApi, 1, { entries: [{ entity: named(entity), ops: [{ key, value, remove }] }] });
+      side.request(what, alterClientQuotasApi, 1, {
+        entries: [{ entity: named(entity), ops: [{ key, value, remove }] }],
+      });
     const ann: Entity = [['user', 'ann']];
     await alter('a rate', ann, 'producer_byte_rate', 1_000_000);
     await alter('a rate of half a byte', ann, 'producer_byte_rate', 1000.5);
@@ -97,11 +99,11 @@ const quotas: RequestScenario = {
       components: readonly (readonly [string, number, string | null])[],
       strict = false,
     ) =>
-      side.ask(what, describeClientQuotasApi, 1, {
+      side.request(what, describeClientQuotasApi, 1, {
         components: components.map(([entityType, matchType, match]) => ({ entityType, matchType, match })),
         strict,
       });
-    await side.askEach('all', describeClientQuotasApi, () => ({ components: [] }));
+    await side.requestEachVersion('all', describeClientQuotasApi, () => ({ components: [] }));
     await askDescribe('all, strictly', [], true);
     await askDescribe('of ann', [['user', 0, 'ann']]);
     await askDescribe('of ann only', [['user', 0, 'ann']], true);
@@ -122,7 +124,7 @@ const quotas: RequestScenario = {
       ['user', 0, 'ann'],
     ]);
     for (const entity of [ann, [['user', null]] as Entity, [...ann, ['client-id', 'c']] as Entity]) {
-      await side.unrecorded(alterClientQuotasApi, 1, {
+      await side.requestUnrecorded(alterClientQuotasApi, 1, {
         entries: [
           {
             entity: named(entity),
@@ -145,9 +147,9 @@ const credentials: RequestScenario = {
       saltedPassword: Buffer.alloc(32, 1),
     };
     const upsert = (what: string, body: object) =>
-      side.ask(what, alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [{ ...good, ...body }] });
+      side.request(what, alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [{ ...good, ...body }] });
     const remove = (what: string, name: string, mechanism: number) =>
-      side.ask(what, alterUserScramCredentialsApi, 0, { deletions: [{ name, mechanism }], upsertions: [] });
+      side.request(what, alterUserScramCredentialsApi, 0, { deletions: [{ name, mechanism }], upsertions: [] });
     await remove('deleted though not there', 'ann', 1);
     await upsert('made', {});
     await upsert('no name', { name: '' });
@@ -156,14 +158,14 @@ const credentials: RequestScenario = {
     await upsert('an empty salt', { salt: Buffer.alloc(0) });
     await upsert('an empty password', { saltedPassword: Buffer.alloc(0) });
     const key = { name: 'ann', mechanism: 1 };
-    await side.ask('deleted and made at once', alterUserScramCredentialsApi, 0, {
+    await side.request('deleted and made at once', alterUserScramCredentialsApi, 0, {
       deletions: [key],
       upsertions: [good],
     });
-    await side.ask('made twice', alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [good, good] });
-    await side.ask('nothing', alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [] });
+    await side.request('made twice', alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [good, good] });
+    await side.request('nothing', alterUserScramCredentialsApi, 0, { deletions: [], upsertions: [] });
     const askDescribe = (what: string, names: readonly string[] | null) =>
-      side.ask(what, describeUserScramCredentialsApi, 0, { users: names?.map((name) => ({ name })) ?? null });
+      side.request(what, describeUserScramCredentialsApi, 0, { users: names?.map((name) => ({ name })) ?? null });
     await askDescribe('all', null);
     await askDescribe('none named', []);
     await askDescribe('ann', ['ann']);
@@ -173,12 +175,12 @@ const credentials: RequestScenario = {
     await remove('mechanism 0 deleted', 'ann', 0);
     await remove('the other mechanism deleted', 'ann', 2);
     await remove('deleted', 'ann', 1);
-    await side.askEach('a token', createDelegationTokenApi, (version) => ({
+    await side.requestEachVersion('a token', createDelegationTokenApi, (version) => ({
       ...(version < 3 ? {} : { ownerPrincipalType: null, ownerPrincipalName: null }),
       renewers: [],
       maxLifetimeMs: -1,
     }));
-    await side.askEach('tokens', describeDelegationTokenApi, () => ({ owners: null }));
+    await side.requestEachVersion('tokens', describeDelegationTokenApi, () => ({ owners: null }));
   },
 };
 

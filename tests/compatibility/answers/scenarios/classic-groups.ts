@@ -32,11 +32,15 @@ export async function createStableGroup(
 ): Promise<string> {
   await side.coordinator(groupId);
   const first = await side.until(`a coordinator that serves ${groupId}`, async () => {
-    const answer = await side.unrecorded(joinGroupApi, 5, join(groupId, '', { groupInstanceId }));
+    const answer = await side.requestUnrecorded(joinGroupApi, 5, join(groupId, '', { groupInstanceId }));
     return answer.errorCode === 79 || answer.errorCode === 0 ? answer : null;
   });
-  const joined = first.errorCode === 0 ? first : await side.unrecorded(joinGroupApi, 5, join(groupId, first.memberId));
-  await side.unrecorded(syncGroupApi, 3, { ...sync(groupId, joined.memberId, joined.generationId), groupInstanceId });
+  const joined =
+    first.errorCode === 0 ? first : await side.requestUnrecorded(joinGroupApi, 5, join(groupId, first.memberId));
+  await side.requestUnrecorded(syncGroupApi, 3, {
+    ...sync(groupId, joined.memberId, joined.generationId),
+    groupInstanceId,
+  });
   return side.registerId(joined.memberId);
 }
 
@@ -44,27 +48,34 @@ const joining: RequestScenario = {
   name: 'Classic groups: joining',
   async run(side) {
     await createStableGroup(side, 'warm');
-    await side.askEach('without a member id', joinGroupApi, (version) => join(`fresh-${version}`, ''));
-    await side.askEach('a member nobody knows', joinGroupApi, (version) => join(`fresh-${version}`, 'nobody'));
-    await side.askEach('a group nobody knows', joinGroupApi, (version) => join(`none-${version}`, 'nobody'));
-    await side.askEach('no group id', joinGroupApi, () => join('', ''));
+    await side.requestEachVersion('without a member id', joinGroupApi, (version) => join(`fresh-${version}`, ''));
+    await side.requestEachVersion('a member nobody knows', joinGroupApi, (version) =>
+      join(`fresh-${version}`, 'nobody'),
+    );
+    await side.requestEachVersion('a group nobody knows', joinGroupApi, (version) => join(`none-${version}`, 'nobody'));
+    await side.requestEachVersion('no group id', joinGroupApi, () => join('', ''));
     for (const sessionTimeoutMs of [0, -1, 5999, 1_800_001]) {
-      await side.ask(`a session of ${sessionTimeoutMs} ms`, joinGroupApi, 9, join('odd', '', { sessionTimeoutMs }));
+      await side.request(`a session of ${sessionTimeoutMs} ms`, joinGroupApi, 9, join('odd', '', { sessionTimeoutMs }));
     }
-    await side.ask('a rebalance of no time', joinGroupApi, 9, join('odd', '', { rebalanceTimeoutMs: -1 }));
-    await side.ask('no protocols', joinGroupApi, 9, join('odd-1', '', { protocols: [] }));
-    await side.ask('no protocol type', joinGroupApi, 9, join('odd-2', '', { protocolType: '' }));
-    await side.ask('no protocols, version 3', joinGroupApi, 3, join('odd-3', '', { protocols: [] }));
-    await side.ask('no protocol type, version 3', joinGroupApi, 3, join('odd-4', '', { protocolType: '' }));
-    await side.ask('another protocol type', joinGroupApi, 9, join('warm', '', { protocolType: 'connect' }));
+    await side.request('a rebalance of no time', joinGroupApi, 9, join('odd', '', { rebalanceTimeoutMs: -1 }));
+    await side.request('no protocols', joinGroupApi, 9, join('odd-1', '', { protocols: [] }));
+    await side.request('no protocol type', joinGroupApi, 9, join('odd-2', '', { protocolType: '' }));
+    await side.request('no protocols, version 3', joinGroupApi, 3, join('odd-3', '', { protocols: [] }));
+    await side.request('no protocol type, version 3', joinGroupApi, 3, join('odd-4', '', { protocolType: '' }));
+    await side.request('another protocol type', joinGroupApi, 9, join('warm', '', { protocolType: 'connect' }));
     const other = [{ name: 'sticky', metadata: Buffer.alloc(0) }];
-    await side.ask('another protocol', joinGroupApi, 9, join('warm', '', { protocols: other }));
+    await side.request('another protocol', joinGroupApi, 9, join('warm', '', { protocols: other }));
     for (const [index, groupInstanceId] of ['', 'a b', 'x'.repeat(300), '.', 'größe'].entries()) {
       const what = groupInstanceId.length > 40 ? '300 letters' : `"${groupInstanceId}"`;
-      await side.ask(`an instance called ${what}`, joinGroupApi, 5, join(`odd-6-${index}`, '', { groupInstanceId }));
+      await side.request(
+        `an instance called ${what}`,
+        joinGroupApi,
+        5,
+        join(`odd-6-${index}`, '', { groupInstanceId }),
+      );
     }
     const twice = join('odd-5', '', { protocols: [...protocols, ...protocols] });
-    await side.ask('one protocol twice', joinGroupApi, 3, twice, { timeoutMs: 2000 });
+    await side.request('one protocol twice', joinGroupApi, 3, twice, { timeoutMs: 2000 });
   },
 };
 
@@ -74,7 +85,7 @@ const living: RequestScenario = {
     const groupId = 'lived-in';
     const memberId = await createStableGroup(side, groupId);
     const beat = (what: string, generationId: number, member = memberId, group = groupId) =>
-      side.askEach(what, heartbeatApi, () => ({ groupId: group, generationId, memberId: member }));
+      side.requestEachVersion(what, heartbeatApi, () => ({ groupId: group, generationId, memberId: member }));
     await beat('a beat', 1);
     await beat('of the former generation', 0);
     await beat('of the next generation', 2);
@@ -82,7 +93,8 @@ const living: RequestScenario = {
     await beat('without a member', 1, '');
     await beat('to nobody', 1, memberId, 'nowhere');
     await beat('to no group id', 1, memberId, '');
-    const again = (what: string, body: ReturnType<typeof sync>) => side.askEach(what, syncGroupApi, () => body);
+    const again = (what: string, body: ReturnType<typeof sync>) =>
+      side.requestEachVersion(what, syncGroupApi, () => body);
     await again('its assignment again', sync(groupId, memberId, 1));
     await again('its assignment, of another generation', sync(groupId, memberId, 5));
     await again('its assignment, of nobody', sync(groupId, 'nobody', 1));
@@ -90,20 +102,20 @@ const living: RequestScenario = {
     await again('its assignment, no group id', sync('', memberId, 1));
     const of = (protocolType: string | null, protocolName: string | null) =>
       sync(groupId, memberId, 1, { protocolType, protocolName });
-    await side.ask('its assignment, another type', syncGroupApi, 5, of('connect', 'range'));
-    await side.ask('its assignment, another protocol', syncGroupApi, 5, of('consumer', 'sticky'));
-    await side.ask('its assignment, no protocol', syncGroupApi, 5, of(null, null));
+    await side.request('its assignment, another type', syncGroupApi, 5, of('connect', 'range'));
+    await side.request('its assignment, another protocol', syncGroupApi, 5, of('consumer', 'sticky'));
+    await side.request('its assignment, no protocol', syncGroupApi, 5, of(null, null));
     const described = (groups: readonly string[]) => (version: number) => ({
       groups,
       includeAuthorizedOperations: version >= 3,
     });
-    await side.askEach('what it is', describeGroupsApi, described([groupId]));
-    await side.askEach('what nobody is', describeGroupsApi, described(['nowhere', '']));
-    await side.ask('what it is, twice', describeGroupsApi, 5, described([groupId, groupId])(5));
-    await side.askEach('deleted', deleteGroupsApi, () => ({ groupsNames: [groupId, 'nowhere', ''] }));
-    await side.askEach('as leader again', joinGroupApi, () => join(groupId, memberId));
+    await side.requestEachVersion('what it is', describeGroupsApi, described([groupId]));
+    await side.requestEachVersion('what nobody is', describeGroupsApi, described(['nowhere', '']));
+    await side.request('what it is, twice', describeGroupsApi, 5, described([groupId, groupId])(5));
+    await side.requestEachVersion('deleted', deleteGroupsApi, () => ({ groupsNames: [groupId, 'nowhere', ''] }));
+    await side.requestEachVersion('as leader again', joinGroupApi, () => join(groupId, memberId));
     const leave = (what: string, member: string, group = groupId) =>
-      side.askEach(what, leaveGroupApi, (version) => ({
+      side.requestEachVersion(what, leaveGroupApi, (version) => ({
         groupId: group,
         ...(version < 3 ? { memberId: member } : { members: [{ memberId: member }] }),
       }));
@@ -111,10 +123,10 @@ const living: RequestScenario = {
     await leave('it leaves nowhere', memberId, 'nowhere');
     await leave('it leaves no group id', memberId, '');
     await leave('it leaves', memberId);
-    await side.ask('nobody at all leaves', leaveGroupApi, 5, { groupId, members: [] });
-    await side.askEach('what is left', describeGroupsApi, described([groupId]));
-    await side.askEach('deleted when empty', deleteGroupsApi, () => ({ groupsNames: [groupId] }));
-    await side.ask('deleted twice in one', deleteGroupsApi, 2, { groupsNames: ['nowhere', 'nowhere'] });
+    await side.request('nobody at all leaves', leaveGroupApi, 5, { groupId, members: [] });
+    await side.requestEachVersion('what is left', describeGroupsApi, described([groupId]));
+    await side.requestEachVersion('deleted when empty', deleteGroupsApi, () => ({ groupsNames: [groupId] }));
+    await side.request('deleted twice in one', deleteGroupsApi, 2, { groupsNames: ['nowhere', 'nowhere'] });
   },
 };
 
@@ -125,16 +137,16 @@ const lists: RequestScenario = {
     await side.coordinator('any', 1);
     const one = (answer: unknown, step: string): void => {
       const groups = (answer as { groups: { groupId: string }[] } | null)?.groups ?? [];
-      side.note(
+      side.record(
         step,
         groups.filter(({ groupId }) => groupId === 'listed-group'),
       );
     };
     const listed = async (what: string, statesFilter: readonly string[], typesFilter: readonly string[] = []) => {
-      one(await side.unrecorded(listGroupsApi, 5, { statesFilter, typesFilter }), what);
+      one(await side.requestUnrecorded(listGroupsApi, 5, { statesFilter, typesFilter }), what);
     };
     for (let version = 0; version <= 5; version++)
-      one(await side.unrecorded(listGroupsApi, version, {}), `version ${version}`);
+      one(await side.requestUnrecorded(listGroupsApi, version, {}), `version ${version}`);
     await listed('stable ones', ['Stable']);
     await listed('stable ones, in small letters', ['stable']);
     await listed('empty ones', ['Empty']);
@@ -142,7 +154,7 @@ const lists: RequestScenario = {
     await listed('of the type', [], ['classic']);
     await listed('of the type, in capitals', [], ['CLASSIC']);
     await listed('of another type', [], ['consumer']);
-    await side.ask('of an unknown type', listGroupsApi, 5, { typesFilter: ['happy'] });
+    await side.request('of an unknown type', listGroupsApi, 5, { typesFilter: ['happy'] });
     const types = [0, 1, 2, 3, -1];
     for (const keyType of types) {
       for (const key of ['listed-group', '', 'AAAAAAAAAAAAAAAAAAAAAQ:AAAAAAAAAAAAAAAAAAAAAQ:0']) {
@@ -150,12 +162,12 @@ const lists: RequestScenario = {
         const what = `who coordinates "${key}" of type ${keyType}`;
         for (const version of [3, 4, 6]) {
           const body = version < 4 ? { key, keyType } : { coordinatorKeys: [key], keyType };
-          await side.ask(what, findCoordinatorApi, version, body);
+          await side.request(what, findCoordinatorApi, version, body);
         }
       }
     }
-    await side.ask('who coordinates nothing', findCoordinatorApi, 4, { coordinatorKeys: [], keyType: 0 });
-    await side.ask('who coordinates, version 0', findCoordinatorApi, 0, { key: 'listed-group' });
+    await side.request('who coordinates nothing', findCoordinatorApi, 4, { coordinatorKeys: [], keyType: 0 });
+    await side.request('who coordinates, version 0', findCoordinatorApi, 0, { key: 'listed-group' });
   },
 };
 
@@ -166,19 +178,19 @@ const instances: RequestScenario = {
     const memberId = await createStableGroup(side, groupId, 'one');
     const groupInstanceId = 'one';
     const beat = (what: string, body: object) =>
-      side.ask(what, heartbeatApi, 4, { groupId, generationId: 1, memberId, groupInstanceId, ...body });
+      side.request(what, heartbeatApi, 4, { groupId, generationId: 1, memberId, groupInstanceId, ...body });
     await beat('a beat', {});
     await beat('without its name', { groupInstanceId: null });
     await beat('with another name', { groupInstanceId: 'two' });
     await beat('of another member', { memberId: 'nobody' });
-    await side.ask('its assignment', syncGroupApi, 5, { ...sync(groupId, 'nobody', 1), groupInstanceId });
-    const again = await side.ask('it comes back', joinGroupApi, 9, join(groupId, '', { groupInstanceId }));
+    await side.request('its assignment', syncGroupApi, 5, { ...sync(groupId, 'nobody', 1), groupInstanceId });
+    const again = await side.request('it comes back', joinGroupApi, 9, join(groupId, '', { groupInstanceId }));
     await beat('what it was', {});
-    await side.ask('what it was joins', joinGroupApi, 9, join(groupId, memberId, { groupInstanceId }));
-    await side.ask('what it was leaves', leaveGroupApi, 5, { groupId, members: [{ memberId, groupInstanceId }] });
-    await side.ask('what it is', describeGroupsApi, 6, { groups: [groupId] });
+    await side.request('what it was joins', joinGroupApi, 9, join(groupId, memberId, { groupInstanceId }));
+    await side.request('what it was leaves', leaveGroupApi, 5, { groupId, members: [{ memberId, groupInstanceId }] });
+    await side.request('what it is', describeGroupsApi, 6, { groups: [groupId] });
     const leave = (what: string, member: string, instance: string | null) =>
-      side.ask(what, leaveGroupApi, 5, { groupId, members: [{ memberId: member, groupInstanceId: instance }] });
+      side.request(what, leaveGroupApi, 5, { groupId, members: [{ memberId: member, groupInstanceId: instance }] });
     await leave('another name leaves', '', 'two');
     await leave('its member leaves under another name', again?.memberId ?? '', 'two');
     await leave('its name leaves', '', groupInstanceId);
@@ -192,32 +204,32 @@ const rebalance: RequestScenario = {
   async run(side) {
     const groupId = 'two-members';
     const first = await createStableGroup(side, groupId);
-    const id = await side.unrecorded(joinGroupApi, 5, join(groupId, ''));
+    const id = await side.requestUnrecorded(joinGroupApi, 5, join(groupId, ''));
     side.registerId(id.memberId);
-    const second = side.unrecorded(joinGroupApi, 5, join(groupId, id.memberId), { on: 'second' });
+    const second = side.requestUnrecorded(joinGroupApi, 5, join(groupId, id.memberId), { on: 'second' });
     await side.until('the first to hear of it', async () => {
-      const beat = await side.unrecorded(heartbeatApi, 4, { groupId, generationId: 1, memberId: first });
+      const beat = await side.requestUnrecorded(heartbeatApi, 4, { groupId, generationId: 1, memberId: first });
       return beat.errorCode === 27 ? true : null;
     });
-    await side.ask('its assignment while others join', syncGroupApi, 5, sync(groupId, first, 1));
-    await side.ask('what it is meanwhile', describeGroupsApi, 5, { groups: [groupId] });
-    const leader = await side.ask('the first joins again', joinGroupApi, 9, join(groupId, first));
+    await side.request('its assignment while others join', syncGroupApi, 5, sync(groupId, first, 1));
+    await side.request('what it is meanwhile', describeGroupsApi, 5, { groups: [groupId] });
+    const leader = await side.request('the first joins again', joinGroupApi, 9, join(groupId, first));
     const follower = await second;
     const generationId = leader?.generationId ?? 0;
-    side.note('what the second hears', { ...follower, memberId: '', leader: follower.leader === first });
-    await side.ask('a beat before the assignment', heartbeatApi, 4, { groupId, generationId, memberId: first });
-    const waiting = side.unrecorded(
+    side.record('what the second hears', { ...follower, memberId: '', leader: follower.leader === first });
+    await side.request('a beat before the assignment', heartbeatApi, 4, { groupId, generationId, memberId: first });
+    const waiting = side.requestUnrecorded(
       syncGroupApi,
       3,
       { ...sync(groupId, id.memberId, generationId), assignments: [] },
       { on: 'second' },
     );
-    await side.ask('what it is before the assignment', describeGroupsApi, 5, { groups: [groupId] });
-    await side.ask('the leader assigns', syncGroupApi, 5, sync(groupId, first, generationId));
+    await side.request('what it is before the assignment', describeGroupsApi, 5, { groups: [groupId] });
+    await side.request('the leader assigns', syncGroupApi, 5, sync(groupId, first, generationId));
     const { errorCode, assignment } = await waiting;
-    side.note('the second has nothing', { errorCode, assignment: assignment.toString() });
-    await side.ask('the second leaves', leaveGroupApi, 5, { groupId, members: [{ memberId: id.memberId }] });
-    await side.ask('a beat after that', heartbeatApi, 4, { groupId, generationId, memberId: first });
+    side.record('the second has nothing', { errorCode, assignment: assignment.toString() });
+    await side.request('the second leaves', leaveGroupApi, 5, { groupId, members: [{ memberId: id.memberId }] });
+    await side.request('a beat after that', heartbeatApi, 4, { groupId, generationId, memberId: first });
   },
 };
 

@@ -59,26 +59,28 @@ const outside: RequestScenario = {
 
 async function asNode(side: ScenarioClient, topicId: string): Promise<void> {
   const marked = [{ name: 'of-the-cluster', partitionIndexes: [0] }];
-  await side.askEach('markers', writeTxnMarkersApi, () => ({ markers: [{ producerId: 5, topics: marked }] }));
+  await side.requestEachVersion('markers', writeTxnMarkersApi, () => ({
+    markers: [{ producerId: 5, topics: marked }],
+  }));
   const state = { groupId: 'g', topics: [{ topicId, partitions: [{ partition: 0 }] }] };
-  await side.ask('a share’s state begun', initializeShareGroupStateApi, 0, state);
-  await side.ask('a share’s state', readShareGroupStateApi, 0, state);
-  await side.ask('a share’s state written', writeShareGroupStateApi, 1, state);
-  await side.ask('a share’s state, in short', readShareGroupStateSummaryApi, 1, state);
-  await side.ask('a share’s state deleted', deleteShareGroupStateApi, 0, state);
+  await side.request('a share’s state begun', initializeShareGroupStateApi, 0, state);
+  await side.request('a share’s state', readShareGroupStateApi, 0, state);
+  await side.request('a share’s state written', writeShareGroupStateApi, 1, state);
+  await side.request('a share’s state, in short', readShareGroupStateSummaryApi, 1, state);
+  await side.request('a share’s state deleted', deleteShareGroupStateApi, 0, state);
   const key = `g:${topicId}:0`;
-  await side.ask('who keeps a share’s state', findCoordinatorApi, 6, { coordinatorKeys: [key], keyType: 2 });
+  await side.request('who keeps a share’s state', findCoordinatorApi, 6, { coordinatorKeys: [key], keyType: 2 });
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
   const copied = { maxWaitMs: 0, replicaId: 1, topics: [{ topic: 'of-the-cluster', partitions }] };
-  await side.ask('records for a replica', fetchApi, 12, copied);
+  await side.request('records for a replica', fetchApi, 12, copied);
   const epochs = [{ topic: 'of-the-cluster', partitions: [{ partition: 0, leaderEpoch: 0 }] }];
-  await side.ask('epochs for a replica', offsetForLeaderEpochApi, 4, { replicaId: 1, topics: epochs });
+  await side.request('epochs for a replica', offsetForLeaderEpochApi, 4, { replicaId: 1, topics: epochs });
 }
 
 async function administration(side: ScenarioClient): Promise<void> {
   const filter = { resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: null, hostFilter: null };
   const all = { ...filter, patternTypeFilter: 1, operation: 1, permissionType: 1 };
-  await side.askEach('entries', describeAclsApi, () => ({ ...all, patternTypeFilter: 3 }));
+  await side.requestEachVersion('entries', describeAclsApi, () => ({ ...all, patternTypeFilter: 3 }));
   const entry = {
     resourceType: 2,
     resourceName: 't',
@@ -87,44 +89,46 @@ async function administration(side: ScenarioClient): Promise<void> {
     operation: 3,
     permissionType: 3,
   };
-  await side.ask('entries made', createAclsApi, 3, { creations: [entry, entry] });
-  await side.ask('entries deleted', deleteAclsApi, 3, { filters: [all] });
+  await side.request('entries made', createAclsApi, 3, { creations: [entry, entry] });
+  await side.request('entries deleted', deleteAclsApi, 3, { filters: [all] });
   const entity = [{ entityType: 'user', entityName: 'ann' }];
   const ops = [{ key: 'producer_byte_rate', value: 1000 }];
-  await side.ask('quotas changed', alterClientQuotasApi, 1, { entries: [{ entity, ops }] });
-  await side.askEach('quotas', describeClientQuotasApi, () => ({ components: [] }));
+  await side.request('quotas changed', alterClientQuotasApi, 1, { entries: [{ entity, ops }] });
+  await side.requestEachVersion('quotas', describeClientQuotasApi, () => ({ components: [] }));
   const deletions = ['ann', 'bob'].map((name) => ({ name, mechanism: 1 }));
-  await side.ask('credentials changed', alterUserScramCredentialsApi, 0, { deletions, upsertions: [] });
-  await side.ask('credentials', describeUserScramCredentialsApi, 0, { users: [{ name: 'ann' }] });
-  await side.askEach('elections', electLeadersApi, () => ({
+  await side.request('credentials changed', alterUserScramCredentialsApi, 0, { deletions, upsertions: [] });
+  await side.request('credentials', describeUserScramCredentialsApi, 0, { users: [{ name: 'ann' }] });
+  await side.requestEachVersion('elections', electLeadersApi, () => ({
     topicPartitions: [{ topic: 'of-the-cluster', partitions: [0] }],
     timeoutMs: 1000,
   }));
   const partitions = [{ partitionIndex: 0, replicas: [1] }];
   const moved = { topics: [{ name: 'of-the-cluster', partitions }], timeoutMs: 1000 };
-  await side.askEach('moves', alterPartitionReassignmentsApi, () => moved);
-  await side.ask('what moves', listPartitionReassignmentsApi, 0, { topics: null, timeoutMs: 1000 });
+  await side.requestEachVersion('moves', alterPartitionReassignmentsApi, () => moved);
+  await side.request('what moves', listPartitionReassignmentsApi, 0, { topics: null, timeoutMs: 1000 });
   const featureUpdates = [{ feature: 'group.version', maxVersionLevel: 1 }];
-  await side.askEach('features', updateFeaturesApi, (version) => ({
+  await side.requestEachVersion('features', updateFeaturesApi, (version) => ({
     featureUpdates,
     timeoutMs: 1000,
     ...(version === 0 ? {} : { validateOnly: true }),
   }));
-  await side.ask('a broker unregistered', unregisterBrokerApi, 0, { brokerId: 9 });
+  await side.request('a broker unregistered', unregisterBrokerApi, 0, { brokerId: 9 });
   const voter = { clusterId: null, voterId: 9, voterDirectoryId: directoryId };
-  await side.ask('a voter added', addRaftVoterApi, 1, { ...voter, timeoutMs: 1000, listeners: [] });
-  await side.ask('a voter removed', removeRaftVoterApi, 0, voter);
+  await side.request('a voter added', addRaftVoterApi, 1, { ...voter, timeoutMs: 1000, listeners: [] });
+  await side.request('a voter removed', removeRaftVoterApi, 0, voter);
 }
 
 async function descriptions(side: ScenarioClient): Promise<void> {
-  await side.askEach('the cluster', describeClusterApi, () => ({ includeClusterAuthorizedOperations: true }));
-  await side.ask('the cluster with fenced ones', describeClusterApi, 2, { includeFencedBrokers: true });
+  await side.requestEachVersion('the cluster', describeClusterApi, () => ({
+    includeClusterAuthorizedOperations: true,
+  }));
+  await side.request('the cluster with fenced ones', describeClusterApi, 2, { includeFencedBrokers: true });
   const quorum = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-  await side.askEach('the quorum', describeQuorumApi, () => ({ topics: quorum }));
-  await side.askEach('log directories', describeLogDirsApi, () => ({ topics: null }));
+  await side.requestEachVersion('the quorum', describeQuorumApi, () => ({ topics: quorum }));
+  await side.requestEachVersion('log directories', describeLogDirsApi, () => ({ topics: null }));
   const moved = [{ name: 'of-the-cluster', partitions: [0] }];
-  await side.ask('log directories changed', alterReplicaLogDirsApi, 2, { dirs: [{ path: '/x', topics: moved }] });
-  await side.askEach('a producer without an id', initProducerIdApi, () => ({
+  await side.request('log directories changed', alterReplicaLogDirsApi, 2, { dirs: [{ path: '/x', topics: moved }] });
+  await side.requestEachVersion('a producer without an id', initProducerIdApi, () => ({
     transactionalId: null,
     transactionTimeoutMs: 1000,
   }));
@@ -140,48 +144,51 @@ async function settings(side: ScenarioClient): Promise<void> {
   ] as const) {
     const about = { resourceType: type, resourceName: name };
     const resources = [{ ...about, configurationKeys: ['log.retention.ms', 'interval.ms', 'root'] }];
-    await side.ask(`settings of ${type} "${name}"`, describeConfigsApi, 4, { resources });
+    await side.request(`settings of ${type} "${name}"`, describeConfigsApi, 4, { resources });
     const configs = [{ name: 'log.retention.ms', value: '700000000' }];
     const changed = { resources: [{ ...about, configs }], validateOnly: true };
-    await side.ask(`settings of ${type} "${name}" changed`, incrementalAlterConfigsApi, 1, changed);
+    await side.request(`settings of ${type} "${name}" changed`, incrementalAlterConfigsApi, 1, changed);
   }
-  await side.askEach('what has settings', listConfigResourcesApi, () => ({}));
+  await side.requestEachVersion('what has settings', listConfigResourcesApi, () => ({}));
 }
 
 async function topics(side: ScenarioClient): Promise<void> {
   const plain = { numPartitions: 1, replicationFactor: 1 };
   const planned = ['others-missing', 'anybodys'].map((name) => ({ name, ...plain }));
-  await side.askEach('topics made', createTopicsApi, () => ({
+  await side.requestEachVersion('topics made', createTopicsApi, () => ({
     topics: planned,
     timeoutMs: 3000,
     validateOnly: true,
   }));
   const asked = { topics: [{ name: 'others-missing' }], allowAutoTopicCreation: true };
-  await side.askEach('a topic made by being asked for', metadataApi, () => asked, { from: 4 });
+  await side.requestEachVersion('a topic made by being asked for', metadataApi, () => asked, { from: 4 });
 }
 
 async function tokens(side: ScenarioClient): Promise<void> {
   const owners = [{ principalType: 'User', principalName: 'guest' }];
   const made = { ownerPrincipalType: null, ownerPrincipalName: null, renewers: [], maxLifetimeMs: 3_600_000 };
-  const token = await side.ask('a token', createDelegationTokenApi, 3, made);
-  const create = (what: string, body: object) => side.ask(what, createDelegationTokenApi, 3, { ...made, ...body });
+  const token = await side.request('a token', createDelegationTokenApi, 3, made);
+  const create = (what: string, body: object) => side.request(what, createDelegationTokenApi, 3, { ...made, ...body });
   await create('a token for another', { ownerPrincipalType: 'User', ownerPrincipalName: 'ann' });
   await create('renewed by an odd type', { renewers: [{ principalType: 'Planet', principalName: 'mars' }] });
   await side.until('the token to be known', async () => {
-    const found = await side.unrecorded(describeDelegationTokenApi, 3, { owners }, { as: 'guest' });
+    const found = await side.requestUnrecorded(describeDelegationTokenApi, 3, { owners }, { as: 'guest' });
     return found.tokens.length > 0 ? true : null;
   });
-  await side.ask('its tokens', describeDelegationTokenApi, 3, { owners });
-  await side.ask('all tokens', describeDelegationTokenApi, 3, { owners: null });
-  await side.ask('tokens of nobody', describeDelegationTokenApi, 3, { owners: [] });
+  await side.request('its tokens', describeDelegationTokenApi, 3, { owners });
+  await side.request('all tokens', describeDelegationTokenApi, 3, { owners: null });
+  await side.request('tokens of nobody', describeDelegationTokenApi, 3, { owners: [] });
   const hmac = token?.hmac ?? Buffer.alloc(0);
   const unknown = Buffer.from('x');
-  await side.askEach('renewed', renewDelegationTokenApi, () => ({ hmac, renewPeriodMs: 1_800_000 }));
-  await side.ask('renewed by −1', renewDelegationTokenApi, 2, { hmac, renewPeriodMs: -1 });
-  await side.ask('none such renewed', renewDelegationTokenApi, 2, { hmac: unknown, renewPeriodMs: 1000 });
-  await side.askEach('to expire later', expireDelegationTokenApi, () => ({ hmac, expiryTimePeriodMs: 60_000 }));
-  await side.ask('expired', expireDelegationTokenApi, 2, { hmac, expiryTimePeriodMs: -1 });
-  await side.ask('none such expired', expireDelegationTokenApi, 2, { hmac: unknown, expiryTimePeriodMs: -1 });
+  await side.requestEachVersion('renewed', renewDelegationTokenApi, () => ({ hmac, renewPeriodMs: 1_800_000 }));
+  await side.request('renewed by −1', renewDelegationTokenApi, 2, { hmac, renewPeriodMs: -1 });
+  await side.request('none such renewed', renewDelegationTokenApi, 2, { hmac: unknown, renewPeriodMs: 1000 });
+  await side.requestEachVersion('to expire later', expireDelegationTokenApi, () => ({
+    hmac,
+    expiryTimePeriodMs: 60_000,
+  }));
+  await side.request('expired', expireDelegationTokenApi, 2, { hmac, expiryTimePeriodMs: -1 });
+  await side.request('none such expired', expireDelegationTokenApi, 2, { hmac: unknown, expiryTimePeriodMs: -1 });
 }
 
 export const clusterAuthorizationScenarios: readonly RequestScenario[] = [outside];

@@ -19,32 +19,38 @@ const nodes: RequestScenario = {
   name: 'The cluster',
   async run(side) {
     const software = { clientSoftwareName: 'asker', clientSoftwareVersion: '1' };
-    await side.askEach('versions', apiVersionsApi, () => software);
+    await side.requestEachVersion('versions', apiVersionsApi, () => software);
     for (const name of ['', 'a b', '-a', 'größe', 'a.b-c']) {
-      await side.ask(`a client called "${name}"`, apiVersionsApi, 3, { ...software, clientSoftwareName: name });
-      await side.ask(`a client of version "${name}"`, apiVersionsApi, 3, { ...software, clientSoftwareVersion: name });
+      await side.request(`a client called "${name}"`, apiVersionsApi, 3, { ...software, clientSoftwareName: name });
+      await side.request(`a client of version "${name}"`, apiVersionsApi, 3, {
+        ...software,
+        clientSoftwareVersion: name,
+      });
     }
-    await side.askEach('nodes', describeClusterApi, () => ({ includeClusterAuthorizedOperations: true }));
+    await side.requestEachVersion('nodes', describeClusterApi, () => ({ includeClusterAuthorizedOperations: true }));
     for (const endpointType of [0, 2, 3, -1]) {
-      await side.ask(`endpoints of type ${endpointType}`, describeClusterApi, 1, { endpointType });
+      await side.request(`endpoints of type ${endpointType}`, describeClusterApi, 1, { endpointType });
     }
-    await side.ask('fenced ones as well', describeClusterApi, 2, { includeFencedBrokers: true });
+    await side.request('fenced ones as well', describeClusterApi, 2, { includeFencedBrokers: true });
     const quorum = (topicName: string, partitionIndex: number) => ({
       topics: [{ topicName, partitions: [{ partitionIndex }] }],
     });
-    await side.askEach('the quorum', describeQuorumApi, () => quorum('__cluster_metadata', 0));
-    await side.ask('the quorum of another partition', describeQuorumApi, 2, quorum('__cluster_metadata', 1));
-    await side.ask('the quorum of another topic', describeQuorumApi, 2, quorum('nowhere', 0));
-    await side.ask('the quorum of nothing', describeQuorumApi, 2, { topics: [] });
-    await side.ask('a handshake nobody asked for', saslHandshakeApi, 1, { mechanism: 'PLAIN' });
-    await side.ask('a login nobody asked for', saslAuthenticateApi, 2, { authBytes: Buffer.from('x') });
+    await side.requestEachVersion('the quorum', describeQuorumApi, () => quorum('__cluster_metadata', 0));
+    await side.request('the quorum of another partition', describeQuorumApi, 2, quorum('__cluster_metadata', 1));
+    await side.request('the quorum of another topic', describeQuorumApi, 2, quorum('nowhere', 0));
+    await side.request('the quorum of nothing', describeQuorumApi, 2, { topics: [] });
+    await side.request('a handshake nobody asked for', saslHandshakeApi, 1, { mechanism: 'PLAIN' });
+    await side.request('a login nobody asked for', saslAuthenticateApi, 2, { authBytes: Buffer.from('x') });
     for (const brokerId of [9, -1])
-      await side.ask(`broker ${brokerId} is unregistered`, unregisterBrokerApi, 0, { brokerId });
+      await side.request(`broker ${brokerId} is unregistered`, unregisterBrokerApi, 0, { brokerId });
     const voter = { clusterId: null, voterId: 9, voterDirectoryId: 'Zm9yZXZlci1ub3QtaGVyZQ' };
     const listeners = [{ name: 'CONTROLLER', host: '127.0.0.1', port: 1 }];
-    await side.ask('a voter is added', addRaftVoterApi, 1, { ...voter, timeoutMs: 1000, listeners });
-    await side.ask('a voter is removed', removeRaftVoterApi, 0, voter);
-    await side.ask('a voter of another cluster is removed', removeRaftVoterApi, 0, { ...voter, clusterId: 'another' });
+    await side.request('a voter is added', addRaftVoterApi, 1, { ...voter, timeoutMs: 1000, listeners });
+    await side.request('a voter is removed', removeRaftVoterApi, 0, voter);
+    await side.request('a voter of another cluster is removed', removeRaftVoterApi, 0, {
+      ...voter,
+      clusterId: 'another',
+    });
   },
 };
 
@@ -55,7 +61,7 @@ const moves: RequestScenario = {
     const parts = (topic: string, partitions: readonly number[]) => [{ topic, partitions }];
     for (const electionType of [0, 1, 2]) {
       const elect = (what: string, topicPartitions: ReturnType<typeof parts> | null) =>
-        side.ask(`${what}, type ${electionType}`, electLeadersApi, 2, {
+        side.request(`${what}, type ${electionType}`, electLeadersApi, 2, {
           electionType,
           topicPartitions,
           timeoutMs: 3000,
@@ -66,13 +72,13 @@ const moves: RequestScenario = {
       await elect('nothing', []);
       await elect('everything', null);
     }
-    await side.ask('version 0', electLeadersApi, 0, { topicPartitions: parts('moved', [0]), timeoutMs: 3000 });
-    await side.ask('a partition twice', electLeadersApi, 2, {
+    await side.request('version 0', electLeadersApi, 0, { topicPartitions: parts('moved', [0]), timeoutMs: 3000 });
+    await side.request('a partition twice', electLeadersApi, 2, {
       topicPartitions: parts('moved', [0, 0]),
       timeoutMs: 3000,
     });
     const move = (what: string, replicas: readonly number[] | null, name = 'moved', partitionIndex = 0) =>
-      side.ask(what, alterPartitionReassignmentsApi, 1, {
+      side.request(what, alterPartitionReassignmentsApi, 1, {
         timeoutMs: 3000,
         topics: [{ name, partitions: [{ partitionIndex, replicas }] }],
       });
@@ -85,15 +91,15 @@ const moves: RequestScenario = {
     await move('no such partition moves', [1], 'moved', 9);
     await move('no such topic moves', [1], 'nowhere');
     await move('no such topic is cancelled', null, 'nowhere');
-    await side.ask('another replication factor', alterPartitionReassignmentsApi, 1, {
+    await side.request('another replication factor', alterPartitionReassignmentsApi, 1, {
       timeoutMs: 3000,
       allowReplicationFactorChange: false,
       topics: [{ name: 'moved', partitions: [{ partitionIndex: 0, replicas: [1, 9] }] }],
     });
-    await side.ask('nothing moves', alterPartitionReassignmentsApi, 1, { timeoutMs: 3000, topics: [] });
-    await side.ask('what moves', listPartitionReassignmentsApi, 0, { timeoutMs: 3000, topics: null });
+    await side.request('nothing moves', alterPartitionReassignmentsApi, 1, { timeoutMs: 3000, topics: [] });
+    await side.request('what moves', listPartitionReassignmentsApi, 0, { timeoutMs: 3000, topics: null });
     const topics = ['moved', 'nowhere'].map((name) => ({ name, partitionIndexes: [0, 9] }));
-    await side.ask('what moves of these', listPartitionReassignmentsApi, 0, { timeoutMs: 3000, topics });
+    await side.request('what moves of these', listPartitionReassignmentsApi, 0, { timeoutMs: 3000, topics });
   },
 };
 
@@ -101,7 +107,7 @@ const features: RequestScenario = {
   name: 'Features',
   async run(side) {
     const update = (what: string, feature: string, maxVersionLevel: number, upgradeType = 1, version = 2) =>
-      side.ask(what, updateFeaturesApi, version, {
+      side.request(what, updateFeaturesApi, version, {
         timeoutMs: 3000,
         validateOnly: true,
         featureUpdates: [{ feature, maxVersionLevel, upgradeType }],
@@ -129,7 +135,7 @@ const features: RequestScenario = {
 async function both(side: ScenarioClient): Promise<void> {
   const one = { feature: 'group.version', maxVersionLevel: 1, upgradeType: 1 };
   const ask = (what: string, featureUpdates: readonly object[]) =>
-    side.ask(what, updateFeaturesApi, 2, { timeoutMs: 3000, validateOnly: true, featureUpdates });
+    side.request(what, updateFeaturesApi, 2, { timeoutMs: 3000, validateOnly: true, featureUpdates });
   await ask('one twice', [one, one]);
   await ask('one good, one not', [one, { ...one, feature: 'shoes' }]);
   await ask('none', []);

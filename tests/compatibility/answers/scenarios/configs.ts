@@ -21,9 +21,9 @@ const descriptions: RequestScenario = {
   async run(side) {
     await side.createTopic('described', 1, { 'retention.ms': '5000', 'cleanup.policy': 'compact' });
     const ask = (what: string, body: ReturnType<typeof about>, version = 4) =>
-      side.ask(what, describeConfigsApi, version, body);
+      side.request(what, describeConfigsApi, version, body);
     await ask('a topic', about(types.topic, 'described'));
-    await side.askEach('a topic without synonyms', describeConfigsApi, () => ({
+    await side.requestEachVersion('a topic without synonyms', describeConfigsApi, () => ({
       ...about(types.topic, 'described', ['retention.ms', 'segment.bytes']),
       includeSynonyms: false,
     }));
@@ -41,7 +41,7 @@ const descriptions: RequestScenario = {
     await ask('client metrics without a name', about(types.clientMetrics, ''));
     for (const type of [0, 1, 3, 99, -1]) await ask(`resource type ${type}`, about(type, 'x'));
     const twice = about(types.topic, 'described', ['retention.ms']).resources;
-    await side.ask('a topic twice', describeConfigsApi, 4, { resources: [...twice, ...twice] });
+    await side.request('a topic twice', describeConfigsApi, 4, { resources: [...twice, ...twice] });
   },
 };
 
@@ -53,7 +53,7 @@ const changes: RequestScenario = {
   async run(side) {
     await side.createTopic('changed');
     const ask = (what: string, resourceType: number, resourceName: string, configs: Changes, validateOnly = false) =>
-      side.ask(what, incrementalAlterConfigsApi, 1, {
+      side.request(what, incrementalAlterConfigsApi, 1, {
         resources: [{ resourceType, resourceName, configs }],
         validateOnly,
       });
@@ -82,7 +82,7 @@ const changes: RequestScenario = {
     await ask('only tried, and odd', types.topic, 'changed', set('retention.ms', 'soon'), true);
     await ask('no such topic', types.topic, 'nowhere', set('retention.ms', '5'));
     await ask('a topic without a name', types.topic, '', set('retention.ms', '5'));
-    await side.ask(
+    await side.request(
       'what became of it',
       describeConfigsApi,
       4,
@@ -126,10 +126,10 @@ async function ofBrokers(
   await ask('a listener’s own', '1', set('listener.name.plaintext.max.connections', 'x'), true);
   await ask('fewer in sync', '', set('min.insync.replicas', '1'), true);
   await side.until('the settings to be known', async () => {
-    const found = await side.unrecorded(describeConfigsApi, 4, about(types.broker, '', null));
+    const found = await side.requestUnrecorded(describeConfigsApi, 4, about(types.broker, '', null));
     return found.results[0]?.configs.every(({ name }) => name !== 'log.retention.ms') === true ? true : null;
   });
-  await side.ask('what is left of it', describeConfigsApi, 4, about(types.broker, ''));
+  await side.request('what is left of it', describeConfigsApi, 4, about(types.broker, ''));
 }
 
 async function ofOthers(
@@ -167,22 +167,22 @@ async function ofOthers(
 async function atOnce(side: ScenarioClient): Promise<void> {
   const row = { resourceType: types.topic, resourceName: 'changed', configs: [{ name: 'retention.ms', value: '5' }] };
   const odd = { ...row, resourceName: 'nowhere' };
-  await side.ask('a topic twice', incrementalAlterConfigsApi, 1, { resources: [row, row] });
-  await side.ask('one good, one not', incrementalAlterConfigsApi, 1, { resources: [row, odd] });
-  await side.ask('no resources', incrementalAlterConfigsApi, 1, { resources: [] });
+  await side.request('a topic twice', incrementalAlterConfigsApi, 1, { resources: [row, row] });
+  await side.request('one good, one not', incrementalAlterConfigsApi, 1, { resources: [row, odd] });
+  await side.request('no resources', incrementalAlterConfigsApi, 1, { resources: [] });
   const replace = (what: string, configs: readonly { name: string; value: string | null }[], name = 'changed') =>
-    side.askEach(what, alterConfigsApi, () => ({ resources: [{ ...row, resourceName: name, configs }] }));
+    side.requestEachVersion(what, alterConfigsApi, () => ({ resources: [{ ...row, resourceName: name, configs }] }));
   await replace('all in the place of all', [{ name: 'segment.ms', value: '5000' }]);
   await replace('an odd value in the place of all', [{ name: 'segment.ms', value: 'soon' }]);
   await replace('null in the place of all', [{ name: 'segment.ms', value: null }]);
   await replace('nothing in the place of all', []);
   await replace('in the place of nothing', [], 'nowhere');
-  await side.ask('all of a broker', alterConfigsApi, 2, {
+  await side.request('all of a broker', alterConfigsApi, 2, {
     resources: [{ resourceType: types.broker, resourceName: '1', configs: [{ name: 'log.dirs', value: 'x' }] }],
   });
-  await side.ask('what is there', listConfigResourcesApi, 0, {});
+  await side.request('what is there', listConfigResourcesApi, 0, {});
   for (const type of [types.broker, types.clientMetrics, types.group, 8, 0, 99]) {
-    await side.ask(`what is there of type ${type}`, listConfigResourcesApi, 1, { resourceTypes: [type] });
+    await side.request(`what is there of type ${type}`, listConfigResourcesApi, 1, { resourceTypes: [type] });
   }
 }
 

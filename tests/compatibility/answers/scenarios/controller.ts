@@ -24,16 +24,16 @@ export const controllerScenarios: readonly RequestScenario[] = [
     name: 'The controller’s listener',
     async run(side) {
       const software = { clientSoftwareName: 'asker', clientSoftwareVersion: '1' };
-      await side.askEach('versions', apiVersionsApi, () => software, at);
-      await side.askEach(
+      await side.requestEachVersion('versions', apiVersionsApi, () => software, at);
+      await side.requestEachVersion(
         'controllers',
         describeClusterApi,
         (version) => (version === 0 ? {} : { endpointType: 2 }),
         at,
       );
-      await side.askEach('brokers', describeClusterApi, () => ({ endpointType: 1 }), { ...at, from: 1 });
+      await side.requestEachVersion('brokers', describeClusterApi, () => ({ endpointType: 1 }), { ...at, from: 1 });
       const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-      await side.askEach('the quorum', describeQuorumApi, () => ({ topics }), at);
+      await side.requestEachVersion('the quorum', describeQuorumApi, () => ({ topics }), at);
       for (const [resourceType, resourceName] of [
         [4, '1'],
         [4, ''],
@@ -45,19 +45,19 @@ export const controllerScenarios: readonly RequestScenario[] = [
         const resources = [
           { resourceType, resourceName, configurationKeys: ['log.retention.ms', 'node.id', 'interval.ms'] },
         ];
-        await side.ask(`settings of ${resourceType} "${resourceName}"`, describeConfigsApi, 4, { resources }, at);
+        await side.request(`settings of ${resourceType} "${resourceName}"`, describeConfigsApi, 4, { resources }, at);
         const configs = [{ name: 'log.retention.ms', value: '700000000' }];
         const altered = { resources: [{ resourceType, resourceName, configs }], validateOnly: true };
-        await side.ask(`${resourceType} "${resourceName}" altered`, incrementalAlterConfigsApi, 1, altered, at);
+        await side.request(`${resourceType} "${resourceName}" altered`, incrementalAlterConfigsApi, 1, altered, at);
       }
       const planned = { name: 'by-controller', numPartitions: 1, replicationFactor: 1 };
-      await side.askEach(
+      await side.requestEachVersion(
         'a topic',
         createTopicsApi,
         () => ({ topics: [planned], timeoutMs: 3000, validateOnly: true }),
         at,
       );
-      await side.ask(
+      await side.request(
         'a topic that is not there deleted',
         deleteTopicsApi,
         6,
@@ -69,8 +69,8 @@ export const controllerScenarios: readonly RequestScenario[] = [
         timeoutMs: 3000,
         validateOnly: true,
       };
-      await side.ask('a topic that is not there grown', createPartitionsApi, 3, growing, at);
-      await side.ask(
+      await side.request('a topic that is not there grown', createPartitionsApi, 3, growing, at);
+      await side.request(
         'elections',
         electLeadersApi,
         2,
@@ -78,13 +78,19 @@ export const controllerScenarios: readonly RequestScenario[] = [
         at,
       );
       const moved = [{ name: 'nowhere', partitions: [{ partitionIndex: 0, replicas: [1] }] }];
-      await side.ask('a move', alterPartitionReassignmentsApi, 1, { topics: moved, timeoutMs: 3000 }, at);
-      await side.ask('what moves', listPartitionReassignmentsApi, 0, { topics: null, timeoutMs: 3000 }, at);
-      await side.ask('a broker unregistered', unregisterBrokerApi, 0, { brokerId: 9 }, at);
+      await side.request('a move', alterPartitionReassignmentsApi, 1, { topics: moved, timeoutMs: 3000 }, at);
+      await side.request('what moves', listPartitionReassignmentsApi, 0, { topics: null, timeoutMs: 3000 }, at);
+      await side.request('a broker unregistered', unregisterBrokerApi, 0, { brokerId: 9 }, at);
       const featureUpdates = [{ feature: 'shoes', maxVersionLevel: 1 }];
-      await side.ask('a feature', updateFeaturesApi, 2, { featureUpdates, timeoutMs: 3000, validateOnly: true }, at);
-      await side.ask('a handshake', saslHandshakeApi, 1, { mechanism: 'PLAIN' }, at);
-      await side.ask('what only brokers know', metadataApi, 12, { topics: [] }, at);
+      await side.request(
+        'a feature',
+        updateFeaturesApi,
+        2,
+        { featureUpdates, timeoutMs: 3000, validateOnly: true },
+        at,
+      );
+      await side.request('a handshake', saslHandshakeApi, 1, { mechanism: 'PLAIN' }, at);
+      await side.request('what only brokers know', metadataApi, 12, { topics: [] }, at);
     },
   },
 ];

@@ -19,14 +19,14 @@ const decisions: RequestScenario = {
   name: 'Found by seeds: the controller',
   async run(side) {
     const timeoutMs = 1000;
-    await side.askEach('nothing moves, and the factor stays', alterPartitionReassignmentsApi, (version) => ({
+    await side.requestEachVersion('nothing moves, and the factor stays', alterPartitionReassignmentsApi, (version) => ({
       timeoutMs,
       allowReplicationFactorChange: version === 0,
       topics: [],
     }));
-    await side.ask('nothing, type -54', electLeadersApi, 2, { electionType: -54, topicPartitions: [], timeoutMs });
+    await side.request('nothing, type -54', electLeadersApi, 2, { electionType: -54, topicPartitions: [], timeoutMs });
     const topicId = await side.createTopic('twice-told');
-    await side.ask('by its id, and by both in another row', deleteTopicsApi, 6, {
+    await side.request('by its id, and by both in another row', deleteTopicsApi, 6, {
       topics: [
         { name: 'another', topicId },
         { name: null, topicId },
@@ -38,7 +38,7 @@ const decisions: RequestScenario = {
       { resourceType: -128, resourceName: '', configs: [{ name: '', configOperation: -1, value: '' }] },
       { resourceType: 0, resourceName: 'b', configs: [{ name: 'b', configOperation: 0, value: null }] },
     ];
-    await side.ask('unknown types', incrementalAlterConfigsApi, 1, { resources, validateOnly: true });
+    await side.request('unknown types', incrementalAlterConfigsApi, 1, { resources, validateOnly: true });
   },
 };
 
@@ -53,13 +53,13 @@ const brokers: RequestScenario = {
   name: 'Found by seeds: brokers',
   async run(side) {
     const topicId = await side.createTopic('seeded');
-    await side.ask('to a directory that is not there', alterReplicaLogDirsApi, 2, {
+    await side.request('to a directory that is not there', alterReplicaLogDirsApi, 2, {
       dirs: [{ path: 'nowhere', topics: [{ name: 'seeded', partitions: [-1, 1] }] }],
     });
-    await side.ask('to two directories', alterReplicaLogDirsApi, 2, {
+    await side.request('to two directories', alterReplicaLogDirsApi, 2, {
       dirs: ['nowhere', 'elsewhere'].map((path) => ({ path, topics: [{ name: 'seeded', partitions: [0] }] })),
     });
-    await side.ask('by an id and by none', metadataApi, 13, {
+    await side.request('by an id and by none', metadataApi, 13, {
       topics: [
         { topicId: zeroUuid, name: null },
         { topicId, name: 'nowhere' },
@@ -68,7 +68,7 @@ const brokers: RequestScenario = {
     const partitions = [1, 0].map((partitionIndex) => ({ partitionIndex, committedOffset: 1 }));
     await side.coordinator('nobody');
     await side.coordinator('nobody', 1);
-    await side.askUntil(
+    await side.requestUntil(
       'offsets of a partition and of none',
       txnOffsetCommitApi,
       3,
@@ -82,17 +82,17 @@ const brokers: RequestScenario = {
       ({ topics }) => topics[0]?.partitions.some(({ errorCode }) => loading.has(errorCode)) === false,
     );
     const types = [2, 0, 99].map((resourceType) => ({ resourceType, resourceName: 'seeded', configurationKeys: [] }));
-    await side.ask('unknown types', describeConfigsApi, 4, { resources: types });
+    await side.request('unknown types', describeConfigsApi, 4, { resources: types });
     const member = { groupId: 'odd-sharers', rackId: null, subscribedTopicNames: ['seeded'] };
     for (const memberEpoch of [0, -1]) {
       const memberId = 'x'.repeat(37);
-      await side.ask(`37 letters, epoch ${memberEpoch}`, shareGroupHeartbeatApi, 1, {
+      await side.request(`37 letters, epoch ${memberEpoch}`, shareGroupHeartbeatApi, 1, {
         ...member,
         memberId,
         memberEpoch,
       });
     }
-    await side.ask('partition -1', describeShareGroupOffsetsApi, 0, {
+    await side.request('partition -1', describeShareGroupOffsetsApi, 0, {
       groups: [
         { groupId: 'odd-sharers', topics: [{ topicName: 'seeded', partitions: [0, -1] }] },
         { groupId: 'others', topics: [{ topicName: 'nowhere', partitions: [-1] }] },
@@ -108,16 +108,16 @@ export const noGroupsScenario: RequestScenario = {
   async run(side) {
     await side.createTopic('early');
     const partitions = [{ partitionIndex: 0, committedOffset: 1 }];
-    await side.ask('offsets', txnOffsetCommitApi, 3, {
+    await side.request('offsets', txnOffsetCommitApi, 3, {
       transactionalId: 'nobody',
       groupId: 'nobody',
       producerId: 0,
       producerEpoch: 0,
       topics: [{ name: 'early', partitions }],
     });
-    await side.unrecorded(deleteTopicsApi, 5, { topicNames: ['early'], timeoutMs: 5000 });
+    await side.requestUnrecorded(deleteTopicsApi, 5, { topicNames: ['early'], timeoutMs: 5000 });
     await side.until('the topic to go', async () => {
-      const { topics } = await side.unrecorded(metadataApi, 12, { topics: null });
+      const { topics } = await side.requestUnrecorded(metadataApi, 12, { topics: null });
       return topics.length === 0 ? true : null;
     });
   },

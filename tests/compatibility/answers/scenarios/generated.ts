@@ -68,9 +68,15 @@ export function generateRandomRequestScenario(seed: number, count: number): Requ
           makePlausible(generateRandomStruct(api.request.fields, version, random, knownValues)),
           random,
         );
-        await side.ask(`${index}. ${JSON.stringify(body, stepNameReplacer(topicId))}`, api, version, body as never, {
-          timeoutMs: 6000,
-        });
+        await side.request(
+          `${index}. ${JSON.stringify(body, stepNameReplacer(topicId))}`,
+          api,
+          version,
+          body as never,
+          {
+            timeoutMs: 6000,
+          },
+        );
       }
     },
   };
@@ -85,12 +91,12 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
   await side.coordinator(`some group:${topicId}:0`, 2);
   const asked = { transactionalId: null, transactionTimeoutMs: 1000 };
   await side.until('ids of producers', async () => {
-    const { errorCode } = await side.unrecorded(initProducerIdApi, 4, asked);
+    const { errorCode } = await side.requestUnrecorded(initProducerIdApi, 4, asked);
     return errorCode === ErrorCode.NONE ? true : null;
   });
   // Topic ids are random, so recorded responses replace them with numbered placeholders. Number them in topic name
   // order, so that Highwater's and Kafka's placeholders match.
-  const { topics } = await side.unrecorded(metadataApi, 12, { topics: null });
+  const { topics } = await side.requestUnrecorded(metadataApi, 12, { topics: null });
   const ids = topics.map((topic) => [topic.name ?? '', topic.topicId] as const).sort();
   for (const [, id] of ids) side.registerId(id);
 }

@@ -67,10 +67,14 @@ async function allow(side: ScenarioClient, entries: readonly Entry[]): Promise<v
     host: '*',
     permissionType: 3,
   }));
-  await side.unrecorded(createAclsApi, 3, { creations });
+  await side.requestUnrecorded(createAclsApi, 3, { creations });
   const theirs = { resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: principal, hostFilter: null };
   await side.until('the broker to know what the guest may', async () => {
-    const { resources } = await side.unrecorded(describeAclsApi, 3, { ...theirs, operation: 1, permissionType: 1 });
+    const { resources } = await side.requestUnrecorded(describeAclsApi, 3, {
+      ...theirs,
+      operation: 1,
+      permissionType: 1,
+    });
     return resources.length === entries.length ? true : null;
   });
 }
@@ -125,70 +129,80 @@ async function ofRecords(side: ScenarioClient, topics: readonly Topic[]): Promis
   const named = (version: number, key: 'name' | 'topic', { name, topicId }: Topic) =>
     version >= 13 ? { topicId } : { [key]: name };
   const partitionData = [{ index: 0, records: buildSmallBatch() }];
-  await side.askEach('records written', produceApi, (version) => ({
+  await side.requestEachVersion('records written', produceApi, (version) => ({
     acks: -1,
     timeoutMs: 3000,
     topicData: topics.map((topic) => ({ ...named(version, 'name', topic), partitionData })),
   }));
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
-  await side.askEach('records read', fetchApi, (version) => ({
+  await side.requestEachVersion('records read', fetchApi, (version) => ({
     maxWaitMs: 0,
     topics: topics.map((topic) => ({ ...named(version, 'topic', topic), partitions })),
   }));
-  await side.askEach('ends', listOffsetsApi, () => ({
+  await side.requestEachVersion('ends', listOffsetsApi, () => ({
     replicaId: -1,
     topics: topics.map(({ name }) => ({ name, partitions: [{ partitionIndex: 0, timestamp: -1 }] })),
   }));
-  await side.askEach('epochs', offsetForLeaderEpochApi, () => ({
+  await side.requestEachVersion('epochs', offsetForLeaderEpochApi, () => ({
     replicaId: -1,
     topics: topics.map(({ name: topic }) => ({ topic, partitions: [{ partition: 0, leaderEpoch: 0 }] })),
   }));
-  await side.askEach('records deleted', deleteRecordsApi, () => ({
+  await side.requestEachVersion('records deleted', deleteRecordsApi, () => ({
     timeoutMs: 1000,
     topics: topics.map(({ name }) => ({ name, partitions: [{ partitionIndex: 0, offset: 0 }] })),
   }));
-  await side.ask('producers', describeProducersApi, 0, {
+  await side.request('producers', describeProducersApi, 0, {
     topics: topics.map(({ name }) => ({ name, partitionIndexes: [0] })),
   });
 }
 
 async function ofTopics(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const names = topics.map(({ name }) => ({ name }));
-  await side.askEach('topics by name', metadataApi, () => ({ topics: names, allowAutoTopicCreation: false }), {
-    from: 4,
-  });
+  await side.requestEachVersion(
+    'topics by name',
+    metadataApi,
+    () => ({ topics: names, allowAutoTopicCreation: false }),
+    {
+      from: 4,
+    },
+  );
   const ids = topics.map(({ topicId }) => ({ name: null, topicId }));
-  await side.askEach('topics by id', metadataApi, () => ({ topics: ids }), { from: 12 });
-  await side.ask('what it may', metadataApi, 12, { topics: names.slice(0, 2), includeTopicAuthorizedOperations: true });
-  await side.ask('topics in pages', describeTopicPartitionsApi, 0, { topics: names });
+  await side.requestEachVersion('topics by id', metadataApi, () => ({ topics: ids }), { from: 12 });
+  await side.request('what it may', metadataApi, 12, {
+    topics: names.slice(0, 2),
+    includeTopicAuthorizedOperations: true,
+  });
+  await side.request('topics in pages', describeTopicPartitionsApi, 0, { topics: names });
   const plain = { numPartitions: 1, replicationFactor: 1 };
   const planned = { topics: names.map(({ name }) => ({ name, ...plain })), timeoutMs: 3000, validateOnly: true };
-  await side.ask('topics made', createTopicsApi, 7, planned);
+  await side.request('topics made', createTopicsApi, 7, planned);
   const grown = names.map(({ name }) => ({ name, count: 2, assignments: null }));
-  await side.ask('topics grown', createPartitionsApi, 3, { topics: grown, timeoutMs: 3000, validateOnly: true });
+  await side.request('topics grown', createPartitionsApi, 3, { topics: grown, timeoutMs: 3000, validateOnly: true });
   const some = topics.slice(0, 3);
   const topicNames = some.map(({ name }) => name);
-  await side.askEach('topics deleted by name', deleteTopicsApi, () => ({ topicNames, timeoutMs: 3000 }), { to: 5 });
+  await side.requestEachVersion('topics deleted by name', deleteTopicsApi, () => ({ topicNames, timeoutMs: 3000 }), {
+    to: 5,
+  });
   const byId = some.map(({ topicId }) => ({ name: null, topicId }));
-  await side.ask('topics deleted by id', deleteTopicsApi, 6, { topics: byId, timeoutMs: 3000 });
+  await side.request('topics deleted by id', deleteTopicsApi, 6, { topics: byId, timeoutMs: 3000 });
   const resources = topics.map(({ name }) => ({ resourceType: 2, resourceName: name }));
   const described = resources.map((each) => ({ ...each, configurationKeys: ['retention.ms'] }));
-  await side.ask('settings', describeConfigsApi, 4, { resources: described });
+  await side.request('settings', describeConfigsApi, 4, { resources: described });
   const configs = [{ name: 'retention.ms', value: '5' }];
   const altered = { resources: resources.map((each) => ({ ...each, configs })), validateOnly: true };
-  await side.ask('settings changed', incrementalAlterConfigsApi, 1, altered);
-  await side.ask('settings replaced', alterConfigsApi, 2, altered);
+  await side.request('settings changed', incrementalAlterConfigsApi, 1, altered);
+  await side.request('settings replaced', alterConfigsApi, 2, altered);
 }
 
 async function ofMembers(side: ScenarioClient, groupId: string): Promise<void> {
   const member = { groupId, memberId: 'm', generationId: 1 };
   const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
   const joining = { groupId, memberId: '', sessionTimeoutMs: 30_000, protocolType: 'consumer', protocols };
-  await side.askEach(`${groupId}: joined`, joinGroupApi, () => joining);
+  await side.requestEachVersion(`${groupId}: joined`, joinGroupApi, () => joining);
   const named = { protocolType: 'consumer', protocolName: 'range' };
-  await side.askEach(`${groupId}: synced`, syncGroupApi, () => ({ ...member, ...named }));
-  await side.askEach(`${groupId}: a beat`, heartbeatApi, () => member);
-  await side.askEach(`${groupId}: left`, leaveGroupApi, (version) => ({
+  await side.requestEachVersion(`${groupId}: synced`, syncGroupApi, () => ({ ...member, ...named }));
+  await side.requestEachVersion(`${groupId}: a beat`, heartbeatApi, () => member);
+  await side.requestEachVersion(`${groupId}: left`, leaveGroupApi, (version) => ({
     groupId,
     ...(version < 3 ? { memberId: 'm' } : { members: [{ memberId: 'm' }] }),
   }));
@@ -215,18 +229,20 @@ function reading(groupId: string, topics: readonly Topic[] | null) {
 }
 
 async function ofGroup(side: ScenarioClient, groupId: string, topics: readonly Topic[]): Promise<void> {
-  await side.askEach(`${groupId}: who coordinates`, findCoordinatorApi, (version) =>
+  await side.requestEachVersion(`${groupId}: who coordinates`, findCoordinatorApi, (version) =>
     version < 4 ? { key: groupId } : { coordinatorKeys: [groupId, 'open-group'] },
   );
-  await side.askEach(`${groupId}: described`, describeGroupsApi, (version) => ({
+  await side.requestEachVersion(`${groupId}: described`, describeGroupsApi, (version) => ({
     groups: [groupId, 'open-group'],
     includeAuthorizedOperations: version >= 3,
   }));
-  await side.askEach(`${groupId}: deleted`, deleteGroupsApi, () => ({ groupsNames: [groupId, 'open-group'] }));
-  await side.askEach(`${groupId}: offsets committed`, offsetCommitApi, committing(groupId, topics));
-  await side.askEach(`${groupId}: offsets`, offsetFetchApi, reading(groupId, topics));
-  await side.askEach(`${groupId}: all offsets`, offsetFetchApi, reading(groupId, null), { from: 2 });
-  await side.ask(`${groupId}: offsets deleted`, offsetDeleteApi, 0, {
+  await side.requestEachVersion(`${groupId}: deleted`, deleteGroupsApi, () => ({
+    groupsNames: [groupId, 'open-group'],
+  }));
+  await side.requestEachVersion(`${groupId}: offsets committed`, offsetCommitApi, committing(groupId, topics));
+  await side.requestEachVersion(`${groupId}: offsets`, offsetFetchApi, reading(groupId, topics));
+  await side.requestEachVersion(`${groupId}: all offsets`, offsetFetchApi, reading(groupId, null), { from: 2 });
+  await side.request(`${groupId}: offsets deleted`, offsetDeleteApi, 0, {
     groupId,
     topics: topics.map(({ name }) => ({ name, partitions: [{ partitionIndex: 0 }] })),
   });
@@ -236,52 +252,52 @@ async function ofNewerMembers(side: ScenarioClient, groupId: string, [others]: r
   const subscribedTopicNames = ['shown'];
   const member = { groupId, memberId: 'bWVtYmVyLW9uZS1mb3ItYQ', memberEpoch: 0 };
   const joining = { ...member, rebalanceTimeoutMs: 1000, topicPartitions: [], subscribedTopicNames };
-  await side.askEach(`${groupId}: a newer beat`, consumerGroupHeartbeatApi, () => joining);
-  await side.ask(`${groupId}: a sharer’s beat`, shareGroupHeartbeatApi, 1, { ...member, subscribedTopicNames });
+  await side.requestEachVersion(`${groupId}: a newer beat`, consumerGroupHeartbeatApi, () => joining);
+  await side.request(`${groupId}: a sharer’s beat`, shareGroupHeartbeatApi, 1, { ...member, subscribedTopicNames });
   const tasks = { activeTasks: [], standbyTasks: [], warmupTasks: [], processId: 'p', rebalanceTimeoutMs: 1000 };
   const topology = { epoch: 0, subtopologies: [{ subtopologyId: '0', sourceTopics: ['shown'] }] };
-  await side.ask(`${groupId}: a streamer’s beat`, streamsGroupHeartbeatApi, 0, { ...member, ...tasks, topology });
+  await side.request(`${groupId}: a streamer’s beat`, streamsGroupHeartbeatApi, 0, { ...member, ...tasks, topology });
   const groupIds = [groupId];
-  await side.ask(`${groupId}: described as a newer one`, consumerGroupDescribeApi, 1, { groupIds });
-  await side.ask(`${groupId}: described as sharers`, shareGroupDescribeApi, 1, { groupIds });
-  await side.ask(`${groupId}: described as streamers`, streamsGroupDescribeApi, 0, { groupIds });
+  await side.request(`${groupId}: described as a newer one`, consumerGroupDescribeApi, 1, { groupIds });
+  await side.request(`${groupId}: described as sharers`, shareGroupDescribeApi, 1, { groupIds });
+  await side.request(`${groupId}: described as streamers`, streamsGroupDescribeApi, 0, { groupIds });
   const topics = [{ topicId: others?.topicId ?? '', partitions: [{ partitionIndex: 0 }] }];
   const { memberId } = member;
-  await side.ask(`${groupId}: shared records`, shareFetchApi, 1, { groupId, memberId, maxWaitMs: 0, topics });
-  await side.ask(`${groupId}: shared records acknowledged`, shareAcknowledgeApi, 1, { groupId, memberId, topics });
+  await side.request(`${groupId}: shared records`, shareFetchApi, 1, { groupId, memberId, maxWaitMs: 0, topics });
+  await side.request(`${groupId}: shared records acknowledged`, shareAcknowledgeApi, 1, { groupId, memberId, topics });
   const rows = [{ topicName: 'shown', partitions: [0] }];
-  await side.ask(`${groupId}: shared offsets`, describeShareGroupOffsetsApi, 1, {
+  await side.request(`${groupId}: shared offsets`, describeShareGroupOffsetsApi, 1, {
     groups: [{ groupId, topics: rows }],
   });
   const moved = [{ topicName: 'shown', partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
-  await side.ask(`${groupId}: shared offsets altered`, alterShareGroupOffsetsApi, 0, { groupId, topics: moved });
+  await side.request(`${groupId}: shared offsets altered`, alterShareGroupOffsetsApi, 0, { groupId, topics: moved });
   const deleted = [{ topicName: 'shown' }];
-  await side.ask(`${groupId}: shared offsets deleted`, deleteShareGroupOffsetsApi, 0, { groupId, topics: deleted });
+  await side.request(`${groupId}: shared offsets deleted`, deleteShareGroupOffsetsApi, 0, { groupId, topics: deleted });
 }
 
 /** Sends requests for groups that the guest user may read. The requests name topics that the guest may not read. */
 async function probeReadableGroups(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const groupId = 'open-group';
-  await side.askEach('offsets of others’ topics committed', offsetCommitApi, committing(groupId, topics));
-  await side.askEach('offsets of others’ topics', offsetFetchApi, reading(groupId, topics));
+  await side.requestEachVersion('offsets of others’ topics committed', offsetCommitApi, committing(groupId, topics));
+  await side.requestEachVersion('offsets of others’ topics', offsetFetchApi, reading(groupId, topics));
   const member = { groupId: 'open-newer', memberId: 'bWVtYmVyLW9uZS1mb3ItYQ', memberEpoch: 0 };
   const subscribedTopicNames = ['others'];
   const joining = { ...member, rebalanceTimeoutMs: 1000, topicPartitions: [], subscribedTopicNames };
-  await side.askEach('a subscription to another’s topic', consumerGroupHeartbeatApi, () => joining);
-  await side.ask('another’s topic to share', shareGroupHeartbeatApi, 1, { ...member, subscribedTopicNames });
+  await side.requestEachVersion('a subscription to another’s topic', consumerGroupHeartbeatApi, () => joining);
+  await side.request('another’s topic to share', shareGroupHeartbeatApi, 1, { ...member, subscribedTopicNames });
   const tasks = { activeTasks: [], standbyTasks: [], warmupTasks: [], processId: 'p', rebalanceTimeoutMs: 1000 };
   const topology = { epoch: 0, subtopologies: [{ subtopologyId: '0', sourceTopics: ['others'] }] };
-  await side.ask('another’s topic to stream', streamsGroupHeartbeatApi, 0, { ...member, ...tasks, topology });
-  await side.ask('groups that are listed', listGroupsApi, 5, {});
+  await side.request('another’s topic to stream', streamsGroupHeartbeatApi, 0, { ...member, ...tasks, topology });
+  await side.request('groups that are listed', listGroupsApi, 5, {});
 }
 
 async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const producer = { transactionalId: 'others-id', producerId: 5, producerEpoch: 0 };
-  await side.askEach('a producer', initProducerIdApi, () => ({
+  await side.requestEachVersion('a producer', initProducerIdApi, () => ({
     transactionalId: 'others-id',
     transactionTimeoutMs: 1000,
   }));
-  await side.askEach(
+  await side.requestEachVersion(
     'who coordinates it',
     findCoordinatorApi,
     (version) => ({
@@ -295,25 +311,30 @@ async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): P
     v3AndBelowProducerId: 5,
     v3AndBelowTopics: topics.map(({ name }) => ({ name, partitions: [0] })),
   });
-  await side.askEach('partitions added', addPartitionsToTxnApi, () => added('others-id'), { to: 3 });
-  await side.askEach('others’ partitions added', addPartitionsToTxnApi, () => added('open-id'), { to: 3 });
-  await side.askEach('offsets added', addOffsetsToTxnApi, () => ({ ...producer, groupId: 'open-group' }));
+  await side.requestEachVersion('partitions added', addPartitionsToTxnApi, () => added('others-id'), { to: 3 });
+  await side.requestEachVersion('others’ partitions added', addPartitionsToTxnApi, () => added('open-id'), { to: 3 });
+  await side.requestEachVersion('offsets added', addOffsetsToTxnApi, () => ({ ...producer, groupId: 'open-group' }));
   const open = { ...producer, transactionalId: 'open-id' };
-  await side.askEach('offsets of another’s group added', addOffsetsToTxnApi, () => ({
+  await side.requestEachVersion('offsets of another’s group added', addOffsetsToTxnApi, () => ({
     ...open,
     groupId: 'others-group',
   }));
-  await side.askEach('ended', endTxnApi, () => ({ ...producer, committed: true }));
+  await side.requestEachVersion('ended', endTxnApi, () => ({ ...producer, committed: true }));
   const rows = topics.map(({ name }) => ({ name, partitions: [{ partitionIndex: 0, committedOffset: 1 }] }));
   const commit = (what: string, body: object) =>
-    side.askEach(what, txnOffsetCommitApi, () => ({ ...producer, groupId: 'open-group', topics: rows, ...body }));
+    side.requestEachVersion(what, txnOffsetCommitApi, () => ({
+      ...producer,
+      groupId: 'open-group',
+      topics: rows,
+      ...body,
+    }));
   await commit('offsets committed', {});
   await commit('offsets of another’s group committed', { ...open, groupId: 'others-group' });
   await commit('offsets of others’ topics committed within', open);
-  await side.ask('described', describeTransactionsApi, 0, { transactionalIds: ['others-id'] });
-  await side.ask('listed', listTransactionsApi, 2, {});
+  await side.request('described', describeTransactionsApi, 0, { transactionalIds: ['others-id'] });
+  await side.request('listed', listTransactionsApi, 2, {});
   const records = buildSmallBatch({ producerId: 5, producerEpoch: 0, baseSequence: 0, isTransactional: true });
-  await side.ask('written within', produceApi, 9, {
+  await side.request('written within', produceApi, 9, {
     transactionalId: 'others-id',
     acks: -1,
     timeoutMs: 1000,

@@ -36,7 +36,7 @@ const consumers: RequestScenario = {
     const topicId = await side.createTopic('consumed', 2);
     await createStableGroup(side, 'warm-consumers');
     const beat = (what: string, body: Beat, version = 1) =>
-      side.ask(what, consumerGroupHeartbeatApi, version, { groupId, memberId, ...body });
+      side.request(what, consumerGroupHeartbeatApi, version, { groupId, memberId, ...body });
     const subscribed = { ...joining, subscribedTopicNames: ['consumed'] };
     await refusedJoins(beat, subscribed);
     await beat('the first joins', subscribed);
@@ -50,11 +50,11 @@ const consumers: RequestScenario = {
     await beat('an expression', { memberEpoch: 1, subscribedTopicRegex: 'cons.*' });
     await beat('a broken expression', { memberEpoch: 1, subscribedTopicRegex: '[' });
     const askDescribe = (what: string, groupIds: readonly string[]) =>
-      side.askEach(what, consumerGroupDescribeApi, () => ({ groupIds, includeAuthorizedOperations: true }));
+      side.requestEachVersion(what, consumerGroupDescribeApi, () => ({ groupIds, includeAuthorizedOperations: true }));
     await askDescribe('what it is', [groupId]);
     await askDescribe('what nobody is', ['nowhere', '', 'warm-consumers']);
-    await side.askEach('asked as a classic one', describeGroupsApi, () => ({ groups: [groupId] }));
-    await side.ask('a classic member beats', heartbeatApi, 4, { groupId, memberId, generationId: 1 });
+    await side.requestEachVersion('asked as a classic one', describeGroupsApi, () => ({ groups: [groupId] }));
+    await side.request('a classic member beats', heartbeatApi, 4, { groupId, memberId, generationId: 1 });
     await offsetsOf(side, groupId, topicId);
     await beat('a static member', { ...subscribed, memberId: otherId, instanceId: 'one' });
     await beat('another under its name', { ...subscribed, memberId: 'bWVtYmVyLTMtZm9yLWEtZw', instanceId: 'one' });
@@ -92,7 +92,7 @@ async function refusedJoins(
 
 async function offsetsOf(side: ScenarioClient, groupId: string, topicId: string): Promise<void> {
   const commit = (what: string, member: string, epoch: number) =>
-    side.askEach(what, offsetCommitApi, (version) => ({
+    side.requestEachVersion(what, offsetCommitApi, (version) => ({
       groupId,
       memberId: member,
       generationIdOrMemberEpoch: epoch,
@@ -108,9 +108,14 @@ async function offsetsOf(side: ScenarioClient, groupId: string, topicId: string)
   await commit('commits of nobody', 'nobody', 1);
   await commit('commits without a member', '', -1);
   const fetch = (what: string, member: string | null, memberEpoch: number) =>
-    side.askEach(what, offsetFetchApi, () => ({ groups: [{ groupId, topics: null, memberId: member, memberEpoch }] }), {
-      from: 9,
-    });
+    side.requestEachVersion(
+      what,
+      offsetFetchApi,
+      () => ({ groups: [{ groupId, topics: null, memberId: member, memberEpoch }] }),
+      {
+        from: 9,
+      },
+    );
   await fetch('reads, an epoch too high', memberId, 99);
   await fetch('reads of nobody', 'nobody', 1);
   await fetch('reads without a member', null, -1);
@@ -123,7 +128,7 @@ const shares: RequestScenario = {
     const topicId = await side.createTopic('shared', 1);
     await createStableGroup(side, 'warm-sharers');
     const beat = (what: string, body: object) =>
-      side.ask(what, shareGroupHeartbeatApi, 1, {
+      side.request(what, shareGroupHeartbeatApi, 1, {
         groupId,
         memberId,
         memberEpoch: 0,
@@ -142,44 +147,46 @@ const shares: RequestScenario = {
     await beat('the first joins', {});
     await beat('an epoch too high', { memberEpoch: 9 });
     await beat('nobody beats', { memberId: otherId, memberEpoch: 1 });
-    await side.ask('what it is', shareGroupDescribeApi, 1, { groupIds: [groupId] });
+    await side.request('what it is', shareGroupDescribeApi, 1, { groupIds: [groupId] });
     const partitions = [{ partitionIndex: 0, committedOffset: 1 }];
     const rows = [{ name: 'shared', partitionIndexes: [0] }];
-    await side.ask('offsets as of a consumer group', offsetFetchApi, 9, { groups: [{ groupId, topics: rows }] });
-    await side.ask('all offsets as of a consumer group', offsetFetchApi, 9, { groups: [{ groupId, topics: null }] });
-    await side.ask('committed as by a consumer', offsetCommitApi, 9, {
+    await side.request('offsets as of a consumer group', offsetFetchApi, 9, { groups: [{ groupId, topics: rows }] });
+    await side.request('all offsets as of a consumer group', offsetFetchApi, 9, {
+      groups: [{ groupId, topics: null }],
+    });
+    await side.request('committed as by a consumer', offsetCommitApi, 9, {
       groupId,
       topics: [{ name: 'shared', partitions }],
     });
-    await side.ask('deleted as of a consumer group', offsetDeleteApi, 0, {
+    await side.request('deleted as of a consumer group', offsetDeleteApi, 0, {
       groupId,
       topics: [{ name: 'shared', partitions }],
     });
-    await side.ask('what nobody is', shareGroupDescribeApi, 1, { groupIds: ['nowhere', '', 'warm-sharers'] });
-    await side.ask('offsets of nobody', describeShareGroupOffsetsApi, 1, {
+    await side.request('what nobody is', shareGroupDescribeApi, 1, { groupIds: ['nowhere', '', 'warm-sharers'] });
+    await side.request('offsets of nobody', describeShareGroupOffsetsApi, 1, {
       groups: [{ groupId: 'nowhere', topics: null }],
     });
-    await side.ask('offsets of a classic group', describeShareGroupOffsetsApi, 1, {
+    await side.request('offsets of a classic group', describeShareGroupOffsetsApi, 1, {
       groups: [{ groupId: 'warm-sharers', topics: [{ topicName: 'shared', partitions: [0] }] }],
     });
-    await side.ask('offsets of an unknown topic', describeShareGroupOffsetsApi, 1, {
+    await side.request('offsets of an unknown topic', describeShareGroupOffsetsApi, 1, {
       groups: [{ groupId, topics: [{ topicName: 'nowhere', partitions: [0] }] }],
     });
-    await side.ask('offsets altered without a group id', alterShareGroupOffsetsApi, 0, { groupId: '' });
-    await side.ask('offsets deleted without a group id', deleteShareGroupOffsetsApi, 0, { groupId: '' });
+    await side.request('offsets altered without a group id', alterShareGroupOffsetsApi, 0, { groupId: '' });
+    await side.request('offsets deleted without a group id', deleteShareGroupOffsetsApi, 0, { groupId: '' });
     const topics = [{ topicName: 'shared', partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
-    await side.ask('offsets altered while it lives', alterShareGroupOffsetsApi, 0, { groupId, topics });
-    await side.ask('offsets altered nowhere', alterShareGroupOffsetsApi, 0, { groupId: 'nowhere', topics });
-    await side.ask('offsets deleted while it lives', deleteShareGroupOffsetsApi, 0, {
+    await side.request('offsets altered while it lives', alterShareGroupOffsetsApi, 0, { groupId, topics });
+    await side.request('offsets altered nowhere', alterShareGroupOffsetsApi, 0, { groupId: 'nowhere', topics });
+    await side.request('offsets deleted while it lives', deleteShareGroupOffsetsApi, 0, {
       groupId,
       topics: [{ topicName: 'shared' }],
     });
-    await side.ask('offsets deleted nowhere', deleteShareGroupOffsetsApi, 0, {
+    await side.request('offsets deleted nowhere', deleteShareGroupOffsetsApi, 0, {
       groupId: 'nowhere',
       topics: [{ topicName: 'shared' }],
     });
     const fetch = (what: string, body: object) =>
-      side.ask(what, shareFetchApi, 1, { groupId, memberId, maxRecords: 10, batchSize: 10, maxWaitMs: 0, ...body });
+      side.request(what, shareFetchApi, 1, { groupId, memberId, maxRecords: 10, batchSize: 10, maxWaitMs: 0, ...body });
     await fetch('a fetch of no group', { groupId: null });
     await fetch('a fetch of nobody', { memberId: null });
     await fetch('a fetch of a session that is not there', { shareSessionEpoch: 5 });
@@ -194,7 +201,7 @@ const shares: RequestScenario = {
     await beat('it leaves', { memberEpoch: -1 });
     await beat('it leaves again', { memberEpoch: -1 });
     const classic = { groupId: 'sharers', memberId: '', sessionTimeoutMs: 30_000, protocolType: 'consumer' };
-    await side.ask('a classic member joins', joinGroupApi, 5, {
+    await side.request('a classic member joins', joinGroupApi, 5, {
       ...classic,
       protocols: [{ name: 'range', metadata: Buffer.alloc(0) }],
     });
@@ -218,7 +225,7 @@ const streams: RequestScenario = {
       warmupTasks: [],
       processId: 'p',
     };
-    const beat = (what: string, body: object) => side.ask(what, streamsGroupHeartbeatApi, 0, { ...join, ...body });
+    const beat = (what: string, body: object) => side.request(what, streamsGroupHeartbeatApi, 0, { ...join, ...body });
     await beat('no group id', { groupId: '' });
     await beat('no member id', { memberId: '' });
     await beat('a blank member id', { memberId: ' \t' });
@@ -236,8 +243,8 @@ const streams: RequestScenario = {
       topology: { epoch: 1, subtopologies: [{ subtopologyId: '0', sourceTopics: ['nowhere'] }] },
     });
     await beat('the first joins', {});
-    await side.ask('what it is', streamsGroupDescribeApi, 0, { groupIds: ['streamers'] });
-    await side.ask('what nobody is', streamsGroupDescribeApi, 0, { groupIds: ['nowhere', '', 'warm-streams'] });
+    await side.request('what it is', streamsGroupDescribeApi, 0, { groupIds: ['streamers'] });
+    await side.request('what nobody is', streamsGroupDescribeApi, 0, { groupIds: ['nowhere', '', 'warm-streams'] });
     await beat('it leaves', {
       memberEpoch: -1,
       topology: null,

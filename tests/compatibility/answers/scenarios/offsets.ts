@@ -42,16 +42,16 @@ const simple: RequestScenario = {
   async run(side) {
     const topic = { name: 'committed', topicId: await side.createTopic('committed', 2) };
     await createStableGroup(side, 'warm-offsets');
-    await side.askEach('read before any', offsetFetchApi, committed('lonely', [topic]));
-    await side.askEach('all, before any', offsetFetchApi, committed('lonely', null), { from: 2 });
-    await side.askEach('committed', offsetCommitApi, commit('lonely', topic));
-    await side.askEach('read', offsetFetchApi, committed('lonely', [topic, nowhere]));
-    await side.askEach('all read', offsetFetchApi, committed('lonely', null), { from: 2 });
-    await side.askEach('no topics read', offsetFetchApi, committed('lonely', []));
-    await side.askEach('no such topic', offsetCommitApi, commit('lonely', nowhere));
-    await side.askEach('no such partition', offsetCommitApi, commit('lonely', topic, { partitionIndex: 9 }));
-    await side.askEach('no group id', offsetCommitApi, commit('', topic));
-    await side.askEach('no group id read', offsetFetchApi, committed('', [topic]));
+    await side.requestEachVersion('read before any', offsetFetchApi, committed('lonely', [topic]));
+    await side.requestEachVersion('all, before any', offsetFetchApi, committed('lonely', null), { from: 2 });
+    await side.requestEachVersion('committed', offsetCommitApi, commit('lonely', topic));
+    await side.requestEachVersion('read', offsetFetchApi, committed('lonely', [topic, nowhere]));
+    await side.requestEachVersion('all read', offsetFetchApi, committed('lonely', null), { from: 2 });
+    await side.requestEachVersion('no topics read', offsetFetchApi, committed('lonely', []));
+    await side.requestEachVersion('no such topic', offsetCommitApi, commit('lonely', nowhere));
+    await side.requestEachVersion('no such partition', offsetCommitApi, commit('lonely', topic, { partitionIndex: 9 }));
+    await side.requestEachVersion('no group id', offsetCommitApi, commit('', topic));
+    await side.requestEachVersion('no group id read', offsetFetchApi, committed('', [topic]));
     const odd: [string, object][] = [
       ['a negative offset', { committedOffset: -1 }],
       ['a very negative offset', { committedOffset: -5 }],
@@ -62,65 +62,75 @@ const simple: RequestScenario = {
       ['a leader epoch', { committedLeaderEpoch: 3 }],
     ];
     for (const [what, partition] of odd) {
-      await side.ask(what, offsetCommitApi, 9, commit('odd-offsets', topic, partition)(9));
-      await side.ask(`${what}, read`, offsetFetchApi, 9, committed('odd-offsets', [topic])(9));
+      await side.request(what, offsetCommitApi, 9, commit('odd-offsets', topic, partition)(9));
+      await side.request(`${what}, read`, offsetFetchApi, 9, committed('odd-offsets', [topic])(9));
     }
-    await side.ask(
+    await side.request(
       'committed by a member nobody knows',
       offsetCommitApi,
       9,
       commit('lonely', topic, {}, { memberId: 'nobody', generationIdOrMemberEpoch: 3 })(9),
     );
-    await side.ask(
+    await side.request(
       'with a generation and no member',
       offsetCommitApi,
       9,
       commit('lonely', topic, {}, { generationIdOrMemberEpoch: 3 })(9),
     );
-    await side.ask(
+    await side.request(
       'with a member and no generation',
       offsetCommitApi,
       9,
       commit('lonely', topic, {}, { memberId: 'nobody' })(9),
     );
-    await side.ask('with an instance', offsetCommitApi, 9, commit('lonely', topic, {}, { groupInstanceId: 'one' })(9));
-    await side.ask(
+    await side.request(
+      'with an instance',
+      offsetCommitApi,
+      9,
+      commit('lonely', topic, {}, { groupInstanceId: 'one' })(9),
+    );
+    await side.request(
       'a group nobody knows, with a generation',
       offsetCommitApi,
       9,
       commit('unknown', topic, {}, { memberId: 'a', generationIdOrMemberEpoch: 1 })(9),
     );
-    await side.askEach('kept for a while', offsetCommitApi, commit('kept', topic, {}, { retentionTimeMs: 5000 }), {
-      to: 4,
-    });
+    await side.requestEachVersion(
+      'kept for a while',
+      offsetCommitApi,
+      commit('kept', topic, {}, { retentionTimeMs: 5000 }),
+      {
+        to: 4,
+      },
+    );
     const stable = { requireStable: true };
-    await side.askEach(
+    await side.requestEachVersion(
       'only settled ones',
       offsetFetchApi,
       (version) => ({ ...committed('lonely', [topic])(version), ...stable }),
       { from: 7 },
     );
-    await side.ask('several groups', offsetFetchApi, 9, {
+    await side.request('several groups', offsetFetchApi, 9, {
       groups: ['lonely', 'nowhere', 'lonely', ''].map((groupId) => ({ groupId, topics: null })),
     });
-    await side.ask(
+    await side.request(
       'as a member nobody knows',
       offsetFetchApi,
       9,
       committed('lonely', [topic], { memberId: 'a', memberEpoch: 1 })(9),
     );
-    await side.ask('a topic twice', offsetFetchApi, 9, committed('lonely', [topic, topic])(9));
+    await side.request('a topic twice', offsetFetchApi, 9, committed('lonely', [topic, topic])(9));
     const remove = (groupId: string, name: string, indexes: readonly number[]) => ({
       groupId,
       topics: [{ name, partitions: indexes.map((partitionIndex) => ({ partitionIndex })) }],
     });
-    await side.ask('deleted', offsetDeleteApi, 0, remove('lonely', 'committed', [0, 1, 9]));
-    await side.ask('deleted nowhere', offsetDeleteApi, 0, remove('nowhere', 'committed', [0]));
-    await side.ask('deleted of no such topic', offsetDeleteApi, 0, remove('lonely', 'nowhere', [0]));
-    await side.ask('deleted without a group id', offsetDeleteApi, 0, remove('', 'committed', [0]));
-    await side.ask('deleted nothing nowhere', offsetDeleteApi, 0, { groupId: 'nowhere', topics: [] });
-    await side.ask('deleted nothing without a group id', offsetDeleteApi, 0, remove('', 'nowhere', [0]));
-    await side.ask('deleted nothing', offsetDeleteApi, 0, { groupId: 'kept', topics: [] });
+    await side.request('deleted', offsetDeleteApi, 0, remove('lonely', 'committed', [0, 1, 9]));
+    await side.request('deleted nowhere', offsetDeleteApi, 0, remove('nowhere', 'committed', [0]));
+    await side.request('deleted of no such topic', offsetDeleteApi, 0, remove('lonely', 'nowhere', [0]));
+    await side.request('deleted without a group id', offsetDeleteApi, 0, remove('', 'committed', [0]));
+    await side.request('deleted nothing nowhere', offsetDeleteApi, 0, { groupId: 'nowhere', topics: [] });
+    await side.request('deleted nothing without a group id', offsetDeleteApi, 0, remove('', 'nowhere', [0]));
+    await side.request('deleted nothing', offsetDeleteApi, 0, { groupId: 'kept', topics: [] });
   },
 };
 
@@ -130,18 +140,30 @@ const members: RequestScenario = {
     const topic = { name: 'members-offsets', topicId: await side.createTopic('members-offsets', 1) };
     const memberId = await createStableGroup(side, 'with-member');
     const as = (more: Encodable<OffsetCommitRequest>) => commit('with-member', topic, {}, more);
-    await side.askEach('by the member', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 1 }));
-    await side.askEach('of the former generation', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 0 }));
-    await side.askEach('of the next generation', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 2 }));
-    await side.askEach('by another', offsetCommitApi, as({ memberId: 'nobody', generationIdOrMemberEpoch: 1 }));
-    await side.askEach('by nobody', offsetCommitApi, as({}));
-    await side.ask(
+    await side.requestEachVersion('by the member', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 1 }));
+    await side.requestEachVersion(
+      'of the former generation',
+      offsetCommitApi,
+      as({ memberId, generationIdOrMemberEpoch: 0 }),
+    );
+    await side.requestEachVersion(
+      'of the next generation',
+      offsetCommitApi,
+      as({ memberId, generationIdOrMemberEpoch: 2 }),
+    );
+    await side.requestEachVersion(
+      'by another',
+      offsetCommitApi,
+      as({ memberId: 'nobody', generationIdOrMemberEpoch: 1 }),
+    );
+    await side.requestEachVersion('by nobody', offsetCommitApi, as({}));
+    await side.request(
       'by its name',
       offsetCommitApi,
       9,
       as({ memberId, generationIdOrMemberEpoch: 1, groupInstanceId: 'x' })(9),
     );
-    await side.ask('deleted while it lives', offsetDeleteApi, 0, {
+    await side.request('deleted while it lives', offsetDeleteApi, 0, {
       groupId: 'with-member',
       topics: [{ name: topic.name, partitions: [{ partitionIndex: 0 }] }],
     });

@@ -23,7 +23,7 @@ async function filledTopic(side: ScenarioClient, name: string, options: BatchOpt
   const topicId = await side.createTopic(name, 2);
   for (let index = 0; index < 3; index++) {
     const partitionData = [{ index: 0, records: buildSmallBatch(options, 2) }];
-    await side.unrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData: [{ name, partitionData }] });
+    await side.requestUnrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData: [{ name, partitionData }] });
   }
   return { name, topicId };
 }
@@ -46,69 +46,74 @@ const fetches: RequestScenario = {
   name: 'Fetch',
   async run(side) {
     const topic = await filledTopic(side, 'fetched');
-    await side.askEach('from the start', fetchApi, from(topic, { fetchOffset: 0 }));
-    await side.askEach('from the middle', fetchApi, from(topic, { fetchOffset: 3 }));
-    await side.askEach('from the end', fetchApi, from(topic, { fetchOffset: 6 }));
-    await side.askEach('behind the end', fetchApi, from(topic, { fetchOffset: 7 }));
-    await side.askEach('before the start', fetchApi, from(topic, { fetchOffset: -1 }));
-    await side.ask('the greatest offset', fetchApi, 12, from(topic, { fetchOffset: Number.MAX_SAFE_INTEGER })(12));
-    await side.askEach('committed only', fetchApi, from(topic, { fetchOffset: 0 }, { isolationLevel: 1 }));
-    await side.ask('an isolation level of 7', fetchApi, 12, from(topic, { fetchOffset: 0 }, { isolationLevel: 7 })(12));
-    await side.askEach('no such partition', fetchApi, from(topic, { partition: 9, fetchOffset: 0 }));
-    await side.ask('a negative partition', fetchApi, 12, from(topic, { partition: -1, fetchOffset: 0 })(12));
+    await side.requestEachVersion('from the start', fetchApi, from(topic, { fetchOffset: 0 }));
+    await side.requestEachVersion('from the middle', fetchApi, from(topic, { fetchOffset: 3 }));
+    await side.requestEachVersion('from the end', fetchApi, from(topic, { fetchOffset: 6 }));
+    await side.requestEachVersion('behind the end', fetchApi, from(topic, { fetchOffset: 7 }));
+    await side.requestEachVersion('before the start', fetchApi, from(topic, { fetchOffset: -1 }));
+    await side.request('the greatest offset', fetchApi, 12, from(topic, { fetchOffset: Number.MAX_SAFE_INTEGER })(12));
+    await side.requestEachVersion('committed only', fetchApi, from(topic, { fetchOffset: 0 }, { isolationLevel: 1 }));
+    await side.request(
+      'an isolation level of 7',
+      fetchApi,
+      12,
+      from(topic, { fetchOffset: 0 }, { isolationLevel: 7 })(12),
+    );
+    await side.requestEachVersion('no such partition', fetchApi, from(topic, { partition: 9, fetchOffset: 0 }));
+    await side.request('a negative partition', fetchApi, 12, from(topic, { partition: -1, fetchOffset: 0 })(12));
     const nowhere = { name: 'nowhere', topicId: 'Zm9yZXZlci1ub3QtaGVyZQ' };
-    await side.askEach('no such topic', fetchApi, from(nowhere, { fetchOffset: 0 }));
-    await side.ask('an id of zeros', fetchApi, 16, from({ name: '', topicId: zeroUuid }, { fetchOffset: 0 })(16));
+    await side.requestEachVersion('no such topic', fetchApi, from(nowhere, { fetchOffset: 0 }));
+    await side.request('an id of zeros', fetchApi, 16, from({ name: '', topicId: zeroUuid }, { fetchOffset: 0 })(16));
     for (const currentLeaderEpoch of [0, 1, 5, -2]) {
       const body = from(topic, { fetchOffset: 0, currentLeaderEpoch });
-      await side.askEach(`leader epoch ${currentLeaderEpoch}`, fetchApi, body, { from: 9 });
+      await side.requestEachVersion(`leader epoch ${currentLeaderEpoch}`, fetchApi, body, { from: 9 });
     }
     for (const lastFetchedEpoch of [0, 4, -1]) {
       for (const fetchOffset of [2, 6, 9]) {
         const body = from(topic, { fetchOffset, lastFetchedEpoch });
-        await side.ask(`offset ${fetchOffset} behind epoch ${lastFetchedEpoch}`, fetchApi, 12, body(12));
+        await side.request(`offset ${fetchOffset} behind epoch ${lastFetchedEpoch}`, fetchApi, 12, body(12));
       }
     }
     for (const bytes of [0, 1, 80, -1]) {
       const partitionMaxBytes = bytes;
-      await side.ask(
+      await side.request(
         `${bytes} bytes of the partition`,
         fetchApi,
         12,
         from(topic, { fetchOffset: 0, partitionMaxBytes })(12),
       );
-      await side.ask(`${bytes} bytes`, fetchApi, 12, from(topic, { fetchOffset: 0 }, { maxBytes: bytes })(12));
+      await side.request(`${bytes} bytes`, fetchApi, 12, from(topic, { fetchOffset: 0 }, { maxBytes: bytes })(12));
     }
-    await side.ask(
+    await side.request(
       'more bytes than there are',
       fetchApi,
       12,
       from(topic, { fetchOffset: 0 }, { minBytes: 9999, maxWaitMs: 50 })(12),
     );
-    await side.ask(
+    await side.request(
       'a wait below zero',
       fetchApi,
       12,
       from(topic, { fetchOffset: 6 }, { minBytes: 1, maxWaitMs: -1 })(12),
     );
-    await side.askEach('a rack', fetchApi, from(topic, { fetchOffset: 0 }, { rackId: 'a' }), { from: 11 });
+    await side.requestEachVersion('a rack', fetchApi, from(topic, { fetchOffset: 0 }, { rackId: 'a' }), { from: 11 });
     await asReplica(side, topic);
-    await side.ask('no topics', fetchApi, 12, { maxWaitMs: 0, topics: [] });
+    await side.request('no topics', fetchApi, 12, { maxWaitMs: 0, topics: [] });
     const twice = { ...from(topic, { fetchOffset: 0 })(12) };
-    await side.ask('a topic twice', fetchApi, 12, {
+    await side.request('a topic twice', fetchApi, 12, {
       ...twice,
       topics: [...(twice.topics ?? []), ...(twice.topics ?? [])],
     });
     const packed = await filledTopic(side, 'fetched-gzip', { compression: 'gzip' });
-    await side.ask('compressed', fetchApi, 4, from(packed, { fetchOffset: 1 })(4));
+    await side.request('compressed', fetchApi, 4, from(packed, { fetchOffset: 1 })(4));
   },
 };
 
 async function asReplica(side: ScenarioClient, topic: Topic): Promise<void> {
   for (const replicaId of [1, 9, -2]) {
-    await side.ask(`as replica ${replicaId}`, fetchApi, 12, from(topic, { fetchOffset: 0 }, { replicaId })(12));
+    await side.request(`as replica ${replicaId}`, fetchApi, 12, from(topic, { fetchOffset: 0 }, { replicaId })(12));
     const replicaState = { replicaId, replicaEpoch: 3 };
-    await side.ask(
+    await side.request(
       `as replica ${replicaId}, epoch 3`,
       fetchApi,
       16,
@@ -123,24 +128,24 @@ const sessions: RequestScenario = {
     const topic = await filledTopic(side, 'sessions');
     for (const version of [7, 11, 12, 16]) {
       const ask = (what: string, more: Encodable<FetchRequest>, fetchOffset = 0) =>
-        side.ask(what, fetchApi, version, from(topic, { fetchOffset }, more)(version));
+        side.request(what, fetchApi, version, from(topic, { fetchOffset }, more)(version));
       const opened = await ask('opened', { sessionId: 0, sessionEpoch: 0 });
       const sessionId = opened?.sessionId ?? 0;
       const nothing = { maxWaitMs: 0, topics: [], sessionId };
-      await side.ask('nothing new in it', fetchApi, version, { ...nothing, sessionEpoch: 1 });
-      await side.ask('the same epoch again', fetchApi, version, { ...nothing, sessionEpoch: 1 });
-      await side.ask('an epoch too high', fetchApi, version, { ...nothing, sessionEpoch: 9 });
+      await side.request('nothing new in it', fetchApi, version, { ...nothing, sessionEpoch: 1 });
+      await side.request('the same epoch again', fetchApi, version, { ...nothing, sessionEpoch: 1 });
+      await side.request('an epoch too high', fetchApi, version, { ...nothing, sessionEpoch: 9 });
       await ask('another offset', { sessionId, sessionEpoch: 2 }, 4);
       await ask('an error in it', { sessionId, sessionEpoch: 3 }, 99);
-      await side.ask('the error again', fetchApi, version, { ...nothing, sessionEpoch: 4 });
+      await side.request('the error again', fetchApi, version, { ...nothing, sessionEpoch: 4 });
       const forgotten = version >= 13 ? { topicId: topic.topicId } : { topic: topic.name };
       const forgottenTopicsData = [{ ...forgotten, partitions: [0] }];
-      await side.ask('all forgotten', fetchApi, version, { ...nothing, sessionEpoch: 5, forgottenTopicsData });
-      await side.ask('and after that', fetchApi, version, { ...nothing, sessionEpoch: 6 });
+      await side.request('all forgotten', fetchApi, version, { ...nothing, sessionEpoch: 5, forgottenTopicsData });
+      await side.request('and after that', fetchApi, version, { ...nothing, sessionEpoch: 6 });
       await ask('nobody knows the session', { sessionId: 12_345, sessionEpoch: 1 });
       await ask('nobody knows it, and it begins', { sessionId: 12_345, sessionEpoch: 0 });
       await ask('nobody knows it, and it ends', { sessionId: 12_345, sessionEpoch: -1 });
-      await side.ask('opened with nothing', fetchApi, version, {
+      await side.request('opened with nothing', fetchApi, version, {
         maxWaitMs: 0,
         topics: [],
         sessionId: 0,
@@ -149,14 +154,19 @@ const sessions: RequestScenario = {
       await ask('an epoch of −2', { sessionId: 0, sessionEpoch: -2 });
       await ask('no session and an epoch', { sessionId: 0, sessionEpoch: 3 });
     }
-    const byName = await side.ask(
+    const byName = await side.request(
       'opened by name',
       fetchApi,
       12,
       from(topic, { fetchOffset: 0 }, { sessionEpoch: 0 })(12),
     );
     const sessionId = byName?.sessionId ?? 0;
-    await side.ask('went on by id', fetchApi, 13, from(topic, { fetchOffset: 0 }, { sessionId, sessionEpoch: 1 })(13));
+    await side.request(
+      'went on by id',
+      fetchApi,
+      13,
+      from(topic, { fetchOffset: 0 }, { sessionId, sessionEpoch: 1 })(13),
+    );
   },
 };
 
@@ -183,14 +193,14 @@ const offsets: RequestScenario = {
       pastTimestampMs + 2,
     ]) {
       const name = timestamp > 0 ? `a time + ${timestamp - pastTimestampMs} ms` : `timestamp ${timestamp}`;
-      await side.askEach(name, listOffsetsApi, () => at(timestamp));
-      await side.ask(`${name}, an empty partition`, listOffsetsApi, 11, at(timestamp, 1));
+      await side.requestEachVersion(name, listOffsetsApi, () => at(timestamp));
+      await side.request(`${name}, an empty partition`, listOffsetsApi, 11, at(timestamp, 1));
     }
-    await side.askEach('no such partition', listOffsetsApi, () => at(-1, 9));
+    await side.requestEachVersion('no such partition', listOffsetsApi, () => at(-1, 9));
     const nowhere = [{ name: 'nowhere', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
-    await side.askEach('no such topic', listOffsetsApi, () => ({ replicaId: -1, topics: nowhere }));
+    await side.requestEachVersion('no such topic', listOffsetsApi, () => ({ replicaId: -1, topics: nowhere }));
     for (const currentLeaderEpoch of [0, 1, -2]) {
-      await side.askEach(
+      await side.requestEachVersion(
         `leader epoch ${currentLeaderEpoch}`,
         listOffsetsApi,
         () => at(-1, 0, { currentLeaderEpoch }),
@@ -198,24 +208,24 @@ const offsets: RequestScenario = {
       );
     }
     for (const isolationLevel of [1, 7]) {
-      await side.ask(`isolation level ${isolationLevel}`, listOffsetsApi, 7, { ...at(-1), isolationLevel });
+      await side.request(`isolation level ${isolationLevel}`, listOffsetsApi, 7, { ...at(-1), isolationLevel });
     }
     for (const replicaId of [1, 9, -2]) {
-      await side.ask(`as replica ${replicaId}`, listOffsetsApi, 7, { ...at(-1), replicaId });
+      await side.request(`as replica ${replicaId}`, listOffsetsApi, 7, { ...at(-1), replicaId });
     }
     const twice = [0, 0].map((partitionIndex) => ({ partitionIndex, timestamp: -1 }));
-    await side.ask('a partition twice', listOffsetsApi, 7, {
+    await side.request('a partition twice', listOffsetsApi, 7, {
       replicaId: -1,
       topics: [{ name: topic.name, partitions: twice }],
     });
-    await side.ask('no topics', listOffsetsApi, 7, { replicaId: -1, topics: [] });
+    await side.request('no topics', listOffsetsApi, 7, { replicaId: -1, topics: [] });
     await epochs(side, topic);
   },
 };
 
 async function epochs(side: ScenarioClient, topic: Topic): Promise<void> {
   const ask = (what: string, topicName: string, partition: number, leaderEpoch: number, currentLeaderEpoch = -1) =>
-    side.askEach(what, offsetForLeaderEpochApi, () => ({
+    side.requestEachVersion(what, offsetForLeaderEpochApi, () => ({
       replicaId: -1,
       topics: [{ topic: topicName, partitions: [{ partition, leaderEpoch, currentLeaderEpoch }] }],
     }));
@@ -235,21 +245,21 @@ const deletions: RequestScenario = {
       timeoutMs: 2000,
     });
     for (const offset of [0, 3, 2, 6, 7, -1, -2]) {
-      await side.askEach(`up to ${offset}`, deleteRecordsApi, () => upTo(offset));
+      await side.requestEachVersion(`up to ${offset}`, deleteRecordsApi, () => upTo(offset));
     }
-    await side.askEach('no such partition', deleteRecordsApi, () => upTo(0, 9));
-    await side.askEach('no such topic', deleteRecordsApi, () => upTo(0, 0, 'nowhere'));
-    await side.ask('an internal topic', deleteRecordsApi, 2, upTo(0, 0, '__consumer_offsets'));
-    await side.ask('no topics', deleteRecordsApi, 2, { topics: [], timeoutMs: 1000 });
-    await side.ask('nothing left before it', fetchApi, 12, from(topic, { fetchOffset: 2 })(12));
+    await side.requestEachVersion('no such partition', deleteRecordsApi, () => upTo(0, 9));
+    await side.requestEachVersion('no such topic', deleteRecordsApi, () => upTo(0, 0, 'nowhere'));
+    await side.request('an internal topic', deleteRecordsApi, 2, upTo(0, 0, '__consumer_offsets'));
+    await side.request('no topics', deleteRecordsApi, 2, { topics: [], timeoutMs: 1000 });
+    await side.request('nothing left before it', fetchApi, 12, from(topic, { fetchOffset: 2 })(12));
     const producers = (name: string, partitionIndexes: readonly number[]) => ({ topics: [{ name, partitionIndexes }] });
-    await side.ask('producers', describeProducersApi, 0, producers(topic.name, [0, 9]));
-    await side.ask('producers of nowhere', describeProducersApi, 0, producers('nowhere', [0]));
-    await side.ask('producers of an empty name', describeProducersApi, 0, producers('', [0]));
+    await side.request('producers', describeProducersApi, 0, producers(topic.name, [0, 9]));
+    await side.request('producers of nowhere', describeProducersApi, 0, producers('nowhere', [0]));
+    await side.request('producers of an empty name', describeProducersApi, 0, producers('', [0]));
     const dirs = (name: string) => ({ topics: [{ topic: name, partitions: [0, 9] }] });
-    await side.askEach('log directories of a topic', describeLogDirsApi, () => dirs(topic.name));
-    await side.askEach('log directories of nowhere', describeLogDirsApi, () => dirs('nowhere'));
-    await side.ask('log directories of no topics', describeLogDirsApi, 4, { topics: [] });
+    await side.requestEachVersion('log directories of a topic', describeLogDirsApi, () => dirs(topic.name));
+    await side.requestEachVersion('log directories of nowhere', describeLogDirsApi, () => dirs('nowhere'));
+    await side.request('log directories of no topics', describeLogDirsApi, 4, { topics: [] });
     for (const path of ['/nowhere', 'relative', '']) {
       const moved = {
         dirs: [
@@ -262,7 +272,7 @@ const deletions: RequestScenario = {
           },
         ],
       };
-      await side.ask(`moved to "${path}"`, alterReplicaLogDirsApi, 2, moved);
+      await side.request(`moved to "${path}"`, alterReplicaLogDirsApi, 2, moved);
     }
   },
 };

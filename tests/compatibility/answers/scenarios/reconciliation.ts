@@ -38,16 +38,16 @@ const consumers: RequestScenario = {
     type Answer = ConsumerGroupHeartbeatResponse;
     const held = ({ assignment }: Answer): readonly number[] => assignment?.topicPartitions[0]?.partitions ?? [];
     const beat = (what: string, memberId: string, memberEpoch: number, body: Beat = {}) =>
-      side.ask(what, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body });
+      side.request(what, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body });
     const until = (
       what: string,
       memberId: string,
       memberEpoch: number,
       body: Beat,
       isSo: (answer: Answer) => boolean,
-    ) => side.askUntil(what, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body }, isSo);
+    ) => side.requestUntil(what, consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch, ...body }, isSo);
     const describeWhenStable = (what: string) =>
-      side.askUntil(
+      side.requestUntil(
         what,
         consumerGroupDescribeApi,
         1,
@@ -102,7 +102,7 @@ const migration: RequestScenario = {
     await side.createTopic('mixed', 2);
     await createStableGroup(side, 'warm-mixed');
     const joining = { rebalanceTimeoutMs: 30_000, subscribedTopicNames: ['mixed'], topicPartitions: [] };
-    await side.ask('a newer member', consumerGroupHeartbeatApi, 1, {
+    await side.request('a newer member', consumerGroupHeartbeatApi, 1, {
       groupId,
       memberId: first,
       memberEpoch: 0,
@@ -111,7 +111,7 @@ const migration: RequestScenario = {
     const subscription = consumerProtocolSubscription.encodeToBuffer(1, { topics: ['mixed'] });
     const metadata = Buffer.concat([Buffer.from([0, 1]), subscription]);
     const join = (what: string, memberId: string, more: object = {}) =>
-      side.ask(what, joinGroupApi, 9, {
+      side.request(what, joinGroupApi, 9, {
         groupId,
         memberId,
         sessionTimeoutMs: 30_000,
@@ -128,16 +128,16 @@ const migration: RequestScenario = {
     const generationId = joined?.generationId ?? 0;
     const member = { groupId, memberId, generationId };
     const sync = (what: string, more: object) =>
-      side.ask(what, syncGroupApi, 5, { ...member, protocolType: 'consumer', protocolName: 'range', ...more });
+      side.request(what, syncGroupApi, 5, { ...member, protocolType: 'consumer', protocolName: 'range', ...more });
     await sync('another protocol', { protocolName: 'sticky' });
     await sync('another generation', { generationId: 99 });
     await sync('its assignment', {});
-    await side.ask('a beat', heartbeatApi, 4, member);
-    await side.ask('a beat of another generation', heartbeatApi, 4, { ...member, generationId: 99 });
-    await side.ask('a newer beat', consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch: generationId });
-    await side.ask('what it is', consumerGroupDescribeApi, 1, { groupIds: [groupId] });
-    await side.ask('it leaves', leaveGroupApi, 5, { groupId, members: [{ memberId }] });
-    await side.ask('a beat after that', heartbeatApi, 4, member);
+    await side.request('a beat', heartbeatApi, 4, member);
+    await side.request('a beat of another generation', heartbeatApi, 4, { ...member, generationId: 99 });
+    await side.request('a newer beat', consumerGroupHeartbeatApi, 1, { groupId, memberId, memberEpoch: generationId });
+    await side.request('what it is', consumerGroupDescribeApi, 1, { groupIds: [groupId] });
+    await side.request('it leaves', leaveGroupApi, 5, { groupId, members: [{ memberId }] });
+    await side.request('a beat after that', heartbeatApi, 4, member);
   },
 };
 
@@ -160,7 +160,7 @@ const streams: RequestScenario = {
       topology: { epoch: 0, subtopologies },
     });
     const beat = (what: string, body: Encodable<StreamsGroupHeartbeatRequest>) =>
-      side.ask(what, streamsGroupHeartbeatApi, 0, body);
+      side.request(what, streamsGroupHeartbeatApi, 0, body);
     const source = { subtopologyId: '0', sourceTopics: ['source-of-two'] };
     const together = {
       subtopologyId: '0',
@@ -174,7 +174,7 @@ const streams: RequestScenario = {
     const keeping = { ...source, stateChangelogTopics: [changelog] };
     await beat('an internal topic is missing', joining('keeping', [keeping]));
     await side.untilServed('made-changelog', 2);
-    await side.askUntil(
+    await side.requestUntil(
       'it was made',
       streamsGroupHeartbeatApi,
       0,
@@ -192,7 +192,7 @@ async function ofTwo(
 ): Promise<void> {
   const groupId = 'streaming-two';
   const beat = (what: string, body: Encodable<StreamsGroupHeartbeatRequest>) =>
-    side.ask(what, streamsGroupHeartbeatApi, 0, body);
+    side.request(what, streamsGroupHeartbeatApi, 0, body);
   await beat('the first', one);
   const all = [{ subtopologyId: '0', partitions: [0, 1] }];
   await beat('the first has all', { groupId, memberId: first, memberEpoch: 1, activeTasks: all });
@@ -207,7 +207,7 @@ async function ofTwo(
     warmupTasks: [],
     activeTasks: [{ subtopologyId: '7', partitions: [0] }],
   });
-  await side.ask('what it is', streamsGroupDescribeApi, 0, { groupIds: [groupId] });
+  await side.request('what it is', streamsGroupDescribeApi, 0, { groupIds: [groupId] });
   await beat('all are to end', { groupId, memberId: second, memberEpoch: 2, shutdownApplication: true });
   await beat('the first hears of it', { groupId, memberId: first, memberEpoch: 1 });
 }

@@ -29,10 +29,10 @@ async function fromTheStart(side: ScenarioClient): Promise<void> {
   const about = { resourceType: 32, resourceName: groupId };
   const name = 'share.auto.offset.reset';
   const configs = [{ name, value: 'earliest' }];
-  await side.unrecorded(incrementalAlterConfigsApi, 1, { resources: [{ ...about, configs }] });
+  await side.requestUnrecorded(incrementalAlterConfigsApi, 1, { resources: [{ ...about, configs }] });
   await side.until('the group’s setting', async () => {
     const resources = [{ ...about, configurationKeys: [name] }];
-    const { results } = await side.unrecorded(describeConfigsApi, 4, { resources });
+    const { results } = await side.requestUnrecorded(describeConfigsApi, 4, { resources });
     return results[0]?.configs[0]?.value === 'earliest' ? true : null;
   });
 }
@@ -44,11 +44,11 @@ const taking: RequestScenario = {
     const partitionData = [{ index: 0, records: buildSmallBatch({}, 2) }];
     const topicData = [{ name: 'taken', partitionData }];
     for (let index = 0; index < 4; index++)
-      await side.unrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData });
+      await side.requestUnrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData });
     await side.coordinator(groupId);
     await fromTheStart(side);
     const join = { groupId, memberEpoch: 0, subscribedTopicNames: ['taken'] };
-    await side.unrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId });
+    await side.requestUnrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId });
     const fetching = (rows: readonly Acknowledged[] = [], more: Encodable<ShareFetchRequest> = {}) => ({
       groupId,
       memberId,
@@ -60,11 +60,11 @@ const taking: RequestScenario = {
       ...more,
     });
     // Retry until the share partition's state has been initialized.
-    await side.askUntil('the first records', shareFetchApi, 1, fetching(), (answer) =>
+    await side.requestUntil('the first records', shareFetchApi, 1, fetching(), (answer) =>
       answer.responses.some(({ partitions }) => partitions.some((each) => each.acquiredRecords.length > 0)),
     );
     const acknowledge = (what: string, shareSessionEpoch: number, rows: readonly Acknowledged[], more: object = {}) =>
-      side.ask(what, shareAcknowledgeApi, 2, {
+      side.request(what, shareAcknowledgeApi, 2, {
         groupId,
         memberId,
         shareSessionEpoch,
@@ -91,7 +91,7 @@ const taking: RequestScenario = {
     await acknowledge('renewed', 11, [[1, 1, renew]], { isRenewAck: true });
     await acknowledge('one released, one rejected', 12, [[1, 2, release, reject]]);
     const fetch = (what: string, shareSessionEpoch: number, body: ReturnType<typeof fetching>, version = 1) =>
-      side.ask(what, shareFetchApi, version, { ...body, shareSessionEpoch });
+      side.request(what, shareFetchApi, version, { ...body, shareSessionEpoch });
     await fetch('more', 13, fetching());
     await fetch('more, with what was got accepted', 14, fetching([[1, 1, accept]]));
     await fetch('acknowledged in the first epoch', 0, fetching([[3, 3, accept]]));
@@ -101,21 +101,23 @@ const taking: RequestScenario = {
     await offsets(side, 'while it lives');
     await acknowledge('it ends its session', -1, [], { topics: [] });
     await fetch('after that', 18, fetching());
-    await side.unrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId, memberEpoch: -1 });
+    await side.requestUnrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId, memberEpoch: -1 });
     await changes(side);
   },
 };
 
 async function offsets(side: ScenarioClient, what: string): Promise<void> {
   const topics = [{ topicName: 'taken', partitions: [0] }];
-  await side.askEach(`offsets ${what}`, describeShareGroupOffsetsApi, () => ({ groups: [{ groupId, topics }] }));
-  await side.ask(`all offsets ${what}`, describeShareGroupOffsetsApi, 1, { groups: [{ groupId, topics: null }] });
+  await side.requestEachVersion(`offsets ${what}`, describeShareGroupOffsetsApi, () => ({
+    groups: [{ groupId, topics }],
+  }));
+  await side.request(`all offsets ${what}`, describeShareGroupOffsetsApi, 1, { groups: [{ groupId, topics: null }] });
 }
 
 /** Alters and deletes the share group's offsets once it has no members. */
 async function changes(side: ScenarioClient): Promise<void> {
   const alter = (what: string, topicName: string, partitionIndex: number, startOffset: number) =>
-    side.ask(what, alterShareGroupOffsetsApi, 0, {
+    side.request(what, alterShareGroupOffsetsApi, 0, {
       groupId,
       topics: [{ topicName, partitions: [{ partitionIndex, startOffset }] }],
     });
@@ -125,7 +127,7 @@ async function changes(side: ScenarioClient): Promise<void> {
   await alter('an offset of no such partition', 'taken', 9, 2);
   await alter('an offset of no such topic', 'nowhere', 0, 2);
   const remove = (what: string, topicName: string) =>
-    side.ask(what, deleteShareGroupOffsetsApi, 0, { groupId, topics: [{ topicName }] });
+    side.request(what, deleteShareGroupOffsetsApi, 0, { groupId, topics: [{ topicName }] });
   await remove('offsets deleted', 'taken');
   await remove('offsets deleted again', 'taken');
   await remove('offsets of no such topic deleted', 'nowhere');
@@ -140,7 +142,7 @@ const idle: RequestScenario = {
     await side.coordinator(member.groupId);
     await side.until('the group to take members', async () => {
       const join = { ...member, memberEpoch: 0, subscribedTopicNames: ['untaken'] };
-      const { errorCode } = await side.unrecorded(shareGroupHeartbeatApi, 1, join);
+      const { errorCode } = await side.requestUnrecorded(shareGroupHeartbeatApi, 1, join);
       return errorCode === 0 ? true : null;
     });
     const fetching = (shareSessionEpoch: number, partitionIndex: number, minBytes: number) => ({
@@ -153,16 +155,16 @@ const idle: RequestScenario = {
       topics: [{ topicId, partitions: [{ partitionIndex }] }],
     });
     // Retry until the share partition's state has been initialized.
-    await side.askUntil(
+    await side.requestUntil(
       'the first answer',
       shareFetchApi,
       1,
       fetching(0, 0, 0),
       ({ responses }) => responses.length > 0,
     );
-    await side.ask('the next', shareFetchApi, 1, fetching(1, 0, 0));
-    await side.ask('another partition', shareFetchApi, 1, fetching(2, 1, 1));
-    await side.ask('both again', shareFetchApi, 1, fetching(3, 1, 1));
+    await side.request('the next', shareFetchApi, 1, fetching(1, 0, 0));
+    await side.request('another partition', shareFetchApi, 1, fetching(2, 1, 1));
+    await side.request('both again', shareFetchApi, 1, fetching(3, 1, 1));
   },
 };
 

@@ -41,7 +41,7 @@ async function createAssignedTopic(
 ): Promise<string> {
   const assignments = rows.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
   const topic = { name, numPartitions: -1, replicationFactor: -1, assignments };
-  const made = await side.unrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: 30_000 });
+  const made = await side.requestUnrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: 30_000 });
   await side.untilServed(name, rows.length);
   await untilInSync(side, name);
   return made.topics[0]?.topicId ?? '';
@@ -49,7 +49,7 @@ async function createAssignedTopic(
 
 async function untilInSync(side: ScenarioClient, name: string): Promise<void> {
   await side.until(`${name} in sync`, async () => {
-    const { topics } = await side.unrecorded(metadataApi, 12, { topics: [{ name }] });
+    const { topics } = await side.requestUnrecorded(metadataApi, 12, { topics: [{ name }] });
     const isFullyInSync = topics[0]?.partitions.every((each) => each.isrNodes.length === each.replicaNodes.length);
     return isFullyInSync === true ? true : null;
   });
@@ -68,7 +68,7 @@ const notLeaderScenario: RequestScenario = {
     ] as const;
     for (const [what, node, { name, topicId }] of cases) {
       const index = 0;
-      await side.askEach(
+      await side.requestEachVersion(
         `${what} is written to`,
         produceApi,
         (version) => ({
@@ -80,7 +80,7 @@ const notLeaderScenario: RequestScenario = {
         }),
         { node },
       );
-      await side.askEach(
+      await side.requestEachVersion(
         `${what} is read from`,
         fetchApi,
         (version) => ({
@@ -95,17 +95,17 @@ const notLeaderScenario: RequestScenario = {
         { node },
       );
       const partitions = [{ partitionIndex: index, timestamp: -1 }];
-      await side.askEach(
+      await side.requestEachVersion(
         `${what} is asked for its end`,
         listOffsetsApi,
         () => ({ replicaId: -1, topics: [{ name, partitions }] }),
         { node },
       );
       const epochs = { replicaId: -1, topics: [{ topic: name, partitions: [{ partition: index, leaderEpoch: 0 }] }] };
-      await side.askEach(`${what} is asked for an epoch`, offsetForLeaderEpochApi, () => epochs, { node });
+      await side.requestEachVersion(`${what} is asked for an epoch`, offsetForLeaderEpochApi, () => epochs, { node });
       const upTo = { timeoutMs: 1000, topics: [{ name, partitions: [{ partitionIndex: index, offset: 0 }] }] };
-      await side.ask(`${what} is to delete records`, deleteRecordsApi, 2, upTo, { node });
-      await side.ask(
+      await side.request(`${what} is to delete records`, deleteRecordsApi, 2, upTo, { node });
+      await side.request(
         `${what} is asked for producers`,
         describeProducersApi,
         0,
@@ -125,28 +125,28 @@ const coordinators: RequestScenario = {
     const at = { node };
     const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
     const member = { groupId, memberId: 'm', generationId: 1 };
-    await side.askEach(
+    await side.requestEachVersion(
       'a member joins',
       joinGroupApi,
       () => ({ ...member, generationId: undefined, sessionTimeoutMs: 30_000, protocolType: 'consumer', protocols }),
       at,
     );
-    await side.askEach(
+    await side.requestEachVersion(
       'it syncs',
       syncGroupApi,
       () => ({ ...member, protocolType: 'consumer', protocolName: 'range' }),
       at,
     );
-    await side.askEach('it beats', heartbeatApi, () => member, at);
-    await side.askEach(
+    await side.requestEachVersion('it beats', heartbeatApi, () => member, at);
+    await side.requestEachVersion(
       'it leaves',
       leaveGroupApi,
       (version) => ({ groupId, ...(version < 3 ? { memberId: 'm' } : { members: [{ memberId: 'm' }] }) }),
       at,
     );
     const topics = [{ name: 'spread', partitions: [{ partitionIndex: 0, committedOffset: 1 }] }];
-    await side.askEach('it commits', offsetCommitApi, () => ({ groupId, topics }), { ...at, to: 9 });
-    await side.askEach(
+    await side.requestEachVersion('it commits', offsetCommitApi, () => ({ groupId, topics }), { ...at, to: 9 });
+    await side.requestEachVersion(
       'offsets',
       offsetFetchApi,
       (version) =>
@@ -155,9 +155,9 @@ const coordinators: RequestScenario = {
           : { groups: [{ groupId, topics: null }] },
       at,
     );
-    await side.askEach('described', describeGroupsApi, () => ({ groups: [groupId] }), at);
-    await side.askEach('deleted', deleteGroupsApi, () => ({ groupsNames: [groupId] }), at);
-    await side.ask(
+    await side.requestEachVersion('described', describeGroupsApi, () => ({ groups: [groupId] }), at);
+    await side.requestEachVersion('deleted', deleteGroupsApi, () => ({ groupsNames: [groupId] }), at);
+    await side.request(
       'offsets deleted',
       offsetDeleteApi,
       0,
@@ -165,14 +165,19 @@ const coordinators: RequestScenario = {
       at,
     );
     const beat = { groupId, memberId: 'm', memberEpoch: 0, subscribedTopicNames: ['spread'] };
-    await side.askEach(
+    await side.requestEachVersion(
       'a newer member beats',
       consumerGroupHeartbeatApi,
       () => ({ ...beat, rebalanceTimeoutMs: 1000, topicPartitions: [] }),
       at,
     );
-    await side.askEach('described as a newer group', consumerGroupDescribeApi, () => ({ groupIds: [groupId] }), at);
-    await side.ask('a sharing member beats', shareGroupHeartbeatApi, 1, beat, at);
+    await side.requestEachVersion(
+      'described as a newer group',
+      consumerGroupDescribeApi,
+      () => ({ groupIds: [groupId] }),
+      at,
+    );
+    await side.request('a sharing member beats', shareGroupHeartbeatApi, 1, beat, at);
     await ofTransactions(side);
   },
 };
@@ -181,13 +186,13 @@ async function ofTransactions(side: ScenarioClient): Promise<void> {
   const transactionalId = 'elsewhere';
   const at = { node: (await side.coordinator(transactionalId, 1)) === 1 ? 2 : 1 };
   const producer = { transactionalId, producerId: 5, producerEpoch: 0 };
-  await side.askEach(
+  await side.requestEachVersion(
     'a producer begins',
     initProducerIdApi,
     () => ({ transactionalId, transactionTimeoutMs: 1000 }),
     at,
   );
-  await side.askEach(
+  await side.requestEachVersion(
     'it adds a partition',
     addPartitionsToTxnApi,
     () => ({
@@ -197,14 +202,19 @@ async function ofTransactions(side: ScenarioClient): Promise<void> {
     }),
     { ...at, to: 3 },
   );
-  await side.askEach('it adds offsets', addOffsetsToTxnApi, () => ({ ...producer, groupId: 'g' }), at);
-  await side.askEach('it ends', endTxnApi, () => ({ ...producer, committed: true }), at);
-  await side.ask('it is described', describeTransactionsApi, 0, { transactionalIds: [transactionalId] }, at);
+  await side.requestEachVersion('it adds offsets', addOffsetsToTxnApi, () => ({ ...producer, groupId: 'g' }), at);
+  await side.requestEachVersion('it ends', endTxnApi, () => ({ ...producer, committed: true }), at);
+  await side.request('it is described', describeTransactionsApi, 0, { transactionalIds: [transactionalId] }, at);
   const group = (await side.coordinator('g')) === 1 ? 2 : 1;
   const topics = [{ name: 'spread', partitions: [{ partitionIndex: 0, committedOffset: 1 }] }];
-  await side.askEach('it commits offsets', txnOffsetCommitApi, () => ({ ...producer, groupId: 'g', topics }), {
-    node: group,
-  });
+  await side.requestEachVersion(
+    'it commits offsets',
+    txnOffsetCommitApi,
+    () => ({ ...producer, groupId: 'g', topics }),
+    {
+      node: group,
+    },
+  );
 }
 
 const moves: RequestScenario = {
@@ -216,20 +226,23 @@ const moves: RequestScenario = {
       [2, 3],
     ]);
     const move = (what: string, partitionIndex: number, replicas: readonly number[] | null, more: object = {}) =>
-      side.ask(what, alterPartitionReassignmentsApi, 1, {
+      side.request(what, alterPartitionReassignmentsApi, 1, {
         timeoutMs: 5000,
         topics: [{ name: 'moving', partitions: [{ partitionIndex, replicas }] }],
         ...more,
       });
     const settled = async (what: string, index: number, replicas: readonly number[]): Promise<void> => {
       await side.until('all moves to end', async () => {
-        const { topics } = await side.unrecorded(listPartitionReassignmentsApi, 0, { timeoutMs: 3000, topics: null });
-        const { topics: known } = await side.unrecorded(metadataApi, 6, { topics: [{ name: 'moving' }] });
+        const { topics } = await side.requestUnrecorded(listPartitionReassignmentsApi, 0, {
+          timeoutMs: 3000,
+          topics: null,
+        });
+        const { topics: known } = await side.requestUnrecorded(metadataApi, 6, { topics: [{ name: 'moving' }] });
         const found = known[0]?.partitions.find(({ partitionIndex }) => partitionIndex === index)?.replicaNodes;
         return topics.length === 0 && found?.join() === replicas.join() ? true : null;
       });
       await untilInSync(side, 'moving');
-      await side.ask(what, metadataApi, 6, { topics: [{ name: 'moving' }] });
+      await side.request(what, metadataApi, 6, { topics: [{ name: 'moving' }] });
     };
     await move('one more replica where none may be', 0, [1, 2, 3], { allowReplicationFactorChange: false });
     await move('one more replica', 0, [1, 2, 3]);
@@ -239,7 +252,7 @@ const moves: RequestScenario = {
     await move('another first', 0, [2, 1]);
     await settled('another is preferred', 0, [2, 1]);
     const elect = (what: string, electionType: number, partitions: readonly number[]) =>
-      side.ask(what, electLeadersApi, 2, {
+      side.request(what, electLeadersApi, 2, {
         electionType,
         topicPartitions: [{ topic: 'moving', partitions }],
         timeoutMs: 5000,
@@ -250,7 +263,7 @@ const moves: RequestScenario = {
     await move('elsewhere', 1, [1]);
     await settled('all elsewhere', 1, [1]);
     const create = (what: string, replicationFactor: number, rows: readonly (readonly number[])[] = []) =>
-      side.ask(what, createTopicsApi, 7, {
+      side.request(what, createTopicsApi, 7, {
         timeoutMs: 5000,
         validateOnly: true,
         topics: [

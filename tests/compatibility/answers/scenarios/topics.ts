@@ -22,17 +22,17 @@ const metadata: RequestScenario = {
     const asked =
       (name: string, allowAutoTopicCreation = false) =>
       () => ({ topics: [{ name }], allowAutoTopicCreation });
-    await side.askEach('one topic', metadataApi, asked('known', true));
-    await side.askEach('no such topic', metadataApi, asked('nowhere'), { from: 4 });
-    await side.askEach('none', metadataApi, () => ({ topics: [] }), { from: 1 });
-    for (const name of oddNames) await side.ask(`a topic named ${named(name)}`, metadataApi, 9, asked(name)());
+    await side.requestEachVersion('one topic', metadataApi, asked('known', true));
+    await side.requestEachVersion('no such topic', metadataApi, asked('nowhere'), { from: 4 });
+    await side.requestEachVersion('none', metadataApi, () => ({ topics: [] }), { from: 1 });
+    for (const name of oddNames) await side.request(`a topic named ${named(name)}`, metadataApi, 9, asked(name)());
     for (const name of oddNames.slice(0, 6)) {
-      await side.ask(`${named(name)}, to be made`, metadataApi, 9, asked(name, true)());
+      await side.request(`${named(name)}, to be made`, metadataApi, 9, asked(name, true)());
     }
-    await side.ask('made by being asked for', metadataApi, 9, asked('made', true)());
+    await side.request('made by being asked for', metadataApi, 9, asked('made', true)());
     await side.untilServed('made', 3);
-    await side.ask('made', metadataApi, 9, asked('made', true)());
-    await side.askEach(
+    await side.request('made', metadataApi, 9, asked('made', true)());
+    await side.requestEachVersion(
       'what it may',
       metadataApi,
       () => ({
@@ -41,23 +41,32 @@ const metadata: RequestScenario = {
       }),
       { from: 8 },
     );
-    await side.ask('what it may of nowhere', metadataApi, 9, {
+    await side.request('what it may of nowhere', metadataApi, 9, {
       topics: [{ name: 'nowhere' }],
       allowAutoTopicCreation: false,
       includeTopicAuthorizedOperations: true,
     });
-    await side.ask('what it may of the cluster', metadataApi, 9, {
+    await side.request('what it may of the cluster', metadataApi, 9, {
       topics: [],
       includeClusterAuthorizedOperations: true,
     });
-    await side.ask('a topic twice', metadataApi, 9, { topics: [{ name: 'known' }, { name: 'known' }] });
-    await side.askEach('by id', metadataApi, () => ({ topics: [{ name: null, topicId }] }), { from: 12 });
-    await side.askEach('by an unknown id', metadataApi, () => ({ topics: [{ name: null, topicId: unknownId }] }), {
-      from: 12,
+    await side.request('a topic twice', metadataApi, 9, { topics: [{ name: 'known' }, { name: 'known' }] });
+    await side.requestEachVersion('by id', metadataApi, () => ({ topics: [{ name: null, topicId }] }), { from: 12 });
+    await side.requestEachVersion(
+      'by an unknown id',
+      metadataApi,
+      () => ({ topics: [{ name: null, topicId: unknownId }] }),
+      {
+        from: 12,
+      },
+    );
+    await side.requestEachVersion('by id and name', metadataApi, () => ({ topics: [{ name: 'known', topicId }] }), {
+      from: 10,
     });
-    await side.askEach('by id and name', metadataApi, () => ({ topics: [{ name: 'known', topicId }] }), { from: 10 });
-    await side.ask('by neither', metadataApi, 12, { topics: [{ name: null, topicId: zeroUuid }] });
-    await side.ask('one by id, one by name', metadataApi, 12, { topics: [{ name: null, topicId }, { name: 'known' }] });
+    await side.request('by neither', metadataApi, 12, { topics: [{ name: null, topicId: zeroUuid }] });
+    await side.request('one by id, one by name', metadataApi, 12, {
+      topics: [{ name: null, topicId }, { name: 'known' }],
+    });
     await describeInPages(side);
   },
 };
@@ -67,7 +76,7 @@ async function describeInPages(side: ScenarioClient): Promise<void> {
     topics: topics.map((name) => ({ name })),
     ...more,
   });
-  const ask = (what: string, body: ReturnType<typeof pages>) => side.ask(what, describeTopicPartitionsApi, 0, body);
+  const ask = (what: string, body: ReturnType<typeof pages>) => side.request(what, describeTopicPartitionsApi, 0, body);
   await ask('two topics', pages(['made', 'known']));
   await ask('one is not there', pages(['known', 'nowhere']));
   await ask('an odd name', pages(['a/b', '']));
@@ -89,7 +98,7 @@ const creations: RequestScenario = {
   name: 'CreateTopics',
   async run(side) {
     const ask = (what: string, topics: readonly NewTopic[], validateOnly = false, version = 7) =>
-      side.ask(what, createTopicsApi, version, { topics, timeoutMs: 5000, validateOnly });
+      side.request(what, createTopicsApi, version, { topics, timeoutMs: 5000, validateOnly });
     const plain = { numPartitions: 1, replicationFactor: 1 };
     for (let version = 2; version <= 7; version++) {
       await ask(
@@ -242,13 +251,13 @@ const deletions: RequestScenario = {
     for (let version = 1; version <= 5; version++) {
       await side.createTopic(`gone-${version}`);
       const names = (topicNames: readonly string[]) => ({ topicNames, timeoutMs: 5000 });
-      await side.ask('one that is there', deleteTopicsApi, version, names([`gone-${version}`]));
-      await side.ask('one that is not', deleteTopicsApi, version, names(['nowhere']));
+      await side.request('one that is there', deleteTopicsApi, version, names([`gone-${version}`]));
+      await side.request('one that is not', deleteTopicsApi, version, names(['nowhere']));
     }
-    await side.ask('one twice', deleteTopicsApi, 5, { topicNames: ['nowhere', 'nowhere'], timeoutMs: 5000 });
+    await side.request('one twice', deleteTopicsApi, 5, { topicNames: ['nowhere', 'nowhere'], timeoutMs: 5000 });
     const topicId = await side.createTopic('gone-6');
     const ask = (what: string, topics: readonly { name?: string | null; topicId?: string }[]) =>
-      side.ask(what, deleteTopicsApi, 6, { topics, timeoutMs: 5000 });
+      side.request(what, deleteTopicsApi, 6, { topics, timeoutMs: 5000 });
     await ask('by name and id', [{ name: 'gone-6', topicId }]);
     await ask('by neither', [{ name: null }]);
     await ask('by id, twice', [
@@ -276,7 +285,7 @@ const growth: RequestScenario = {
       brokerIds: readonly (readonly number[])[] | null = null,
     ) => {
       const assignments = brokerIds?.map((ids) => ({ brokerIds: ids })) ?? null;
-      return side.ask(what, createPartitionsApi, 3, {
+      return side.request(what, createPartitionsApi, 3, {
         topics: [{ name, count, assignments }],
         timeoutMs: 5000,
         validateOnly: true,
@@ -294,13 +303,13 @@ const growth: RequestScenario = {
     await ask('assigned with two replicas', 'growing', 3, [[1, 9]]);
     await ask('assigned twice to one', 'growing', 3, [[1, 1]]);
     const twice = ['growing', 'growing'].map((name) => ({ name, count: 3, assignments: null }));
-    await side.ask('a topic twice', createPartitionsApi, 3, { topics: twice, timeoutMs: 5000, validateOnly: true });
-    await side.askEach('one more', createPartitionsApi, (version) => ({
+    await side.request('a topic twice', createPartitionsApi, 3, { topics: twice, timeoutMs: 5000, validateOnly: true });
+    await side.requestEachVersion('one more', createPartitionsApi, (version) => ({
       topics: [{ name: 'growing', count: version + 3, assignments: null }],
       timeoutMs: 5000,
     }));
     await side.untilServed('growing', 6);
-    await side.ask('grown', metadataApi, 12, { topics: [{ name: 'growing' }] });
+    await side.request('grown', metadataApi, 12, { topics: [{ name: 'growing' }] });
   },
 };
 

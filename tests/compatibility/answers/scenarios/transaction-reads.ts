@@ -32,14 +32,14 @@ async function write(
   baseSequence: number,
 ): Promise<void> {
   const { transactionalId, producerId, producerEpoch } = producer;
-  await side.unrecorded(addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, name, [0]));
+  await side.requestUnrecorded(addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, name, [0]));
   const records = buildSmallBatch({ producerId, producerEpoch, baseSequence, isTransactional: true }, 2);
   const topicData = [{ name, partitionData: [{ index: 0, records }] }];
-  await side.unrecorded(produceApi, 9, { transactionalId, acks: -1, timeoutMs: 3000, topicData });
+  await side.requestUnrecorded(produceApi, 9, { transactionalId, acks: -1, timeoutMs: 3000, topicData });
 }
 
 async function end(side: ScenarioClient, producer: TransactionalProducerIdentity, committed: boolean): Promise<void> {
-  await side.unrecorded(endTxnApi, 3, { ...producer, committed });
+  await side.requestUnrecorded(endTxnApi, 3, { ...producer, committed });
   await untilMarkersWritten(side, producer);
 }
 
@@ -67,8 +67,8 @@ const records: RequestScenario = {
       topics: [{ name, partitions: [{ partitionIndex: 0, offset }] }],
       timeoutMs: 2000,
     });
-    await side.ask('deleted up to what is open', deleteRecordsApi, 2, upTo(9));
-    await side.ask('deleted beyond it', deleteRecordsApi, 2, upTo(12));
+    await side.request('deleted up to what is open', deleteRecordsApi, 2, upTo(9));
+    await side.request('deleted beyond it', deleteRecordsApi, 2, upTo(12));
     await recordState('deleted');
     await end(side, second, true);
   },
@@ -84,14 +84,15 @@ async function recordPartitionReads(side: ScenarioClient, what: string, topicId:
         isolationLevel,
         topics: [version >= 13 ? { topicId, partitions } : { topic: name, partitions }],
       });
-      for (const version of [4, 17]) await side.ask(`${who}, from ${fetchOffset}`, fetchApi, version, body(version));
+      for (const version of [4, 17])
+        await side.request(`${who}, from ${fetchOffset}`, fetchApi, version, body(version));
     }
     for (const timestamp of [-1, -2, -3, 0]) {
       const topics = [{ name, partitions: [{ partitionIndex: 0, timestamp }] }];
-      await side.ask(`${who}, at ${timestamp}`, listOffsetsApi, 7, { replicaId: -1, isolationLevel, topics });
+      await side.request(`${who}, at ${timestamp}`, listOffsetsApi, 7, { replicaId: -1, isolationLevel, topics });
     }
   }
-  await side.ask(`${what}, producers`, describeProducersApi, 0, { topics: [{ name, partitionIndexes: [0] }] });
+  await side.request(`${what}, producers`, describeProducersApi, 0, { topics: [{ name, partitionIndexes: [0] }] });
 }
 
 const groupId = 'offsets-within';
@@ -109,34 +110,34 @@ const offsets: RequestScenario = {
       for (const requireStable of [false, true]) {
         const who = `${what}${requireStable ? ', settled ones' : ''}`;
         const topics = [{ name: 'offsets-seen', topicId, partitionIndexes: [0, 1] }];
-        await side.ask(who, offsetFetchApi, 7, {
+        await side.request(who, offsetFetchApi, 7, {
           groupId,
           topics: topics.map(({ topicId: _, ...row }) => row),
           requireStable,
         });
-        await side.ask(who, offsetFetchApi, 9, { groups: [{ groupId, topics: null }], requireStable });
+        await side.request(who, offsetFetchApi, 9, { groups: [{ groupId, topics: null }], requireStable });
       }
     };
     const send = async (offset: number): Promise<void> => {
-      await side.unrecorded(addOffsetsToTxnApi, 3, { ...producer, groupId });
-      await side.unrecorded(txnOffsetCommitApi, 3, { ...producer, groupId, topics: rows(0, offset) });
+      await side.requestUnrecorded(addOffsetsToTxnApi, 3, { ...producer, groupId });
+      await side.requestUnrecorded(txnOffsetCommitApi, 3, { ...producer, groupId, topics: rows(0, offset) });
     };
     await send(5);
     await recordState('sent, none before');
     await end(side, producer, false);
     await recordState('aborted');
-    await side.unrecorded(offsetCommitApi, 9, { groupId, topics: rows(0, 1) });
+    await side.requestUnrecorded(offsetCommitApi, 9, { groupId, topics: rows(0, 1) });
     await send(6);
     await recordState('sent');
-    await side.ask('one committed meanwhile', offsetCommitApi, 9, { groupId, topics: rows(0, 2) });
+    await side.request('one committed meanwhile', offsetCommitApi, 9, { groupId, topics: rows(0, 2) });
     await recordState('sent, and another committed');
     await end(side, producer, true);
     await recordState('committed');
     await send(7);
     const deleted = { groupId, topics: [{ name: 'offsets-seen', partitions: [{ partitionIndex: 0 }] }] };
-    await side.ask('deleted while one is sent', offsetDeleteApi, 0, deleted);
+    await side.request('deleted while one is sent', offsetDeleteApi, 0, deleted);
     await recordState('deleted while one is sent');
-    await side.ask('the group deleted while one is sent', deleteGroupsApi, 2, { groupsNames: [groupId] });
+    await side.request('the group deleted while one is sent', deleteGroupsApi, 2, { groupsNames: [groupId] });
     await end(side, producer, true);
     await recordState('committed after that');
   },

@@ -27,7 +27,7 @@ export async function initProducer(
   await side.coordinator(transactionalId, 1);
   return side.until(`a producer ${transactionalId}`, async () => {
     const body = { transactionalId, transactionTimeoutMs: 60_000 };
-    const { errorCode, producerId, producerEpoch } = await side.unrecorded(initProducerIdApi, version, body);
+    const { errorCode, producerId, producerEpoch } = await side.requestUnrecorded(initProducerIdApi, version, body);
     return errorCode === 0 ? { transactionalId, producerId, producerEpoch } : null;
   });
 }
@@ -37,7 +37,7 @@ const inits: RequestScenario = {
   async run(side) {
     const { producerId, producerEpoch } = await initProducer(side, 'initiated');
     const ask = (what: string, body: object) =>
-      side.askEach(what, initProducerIdApi, () => ({
+      side.requestEachVersion(what, initProducerIdApi, () => ({
         transactionalId: 'initiated',
         transactionTimeoutMs: 60_000,
         ...body,
@@ -46,14 +46,14 @@ const inits: RequestScenario = {
     await ask('an empty one', { transactionalId: '' });
     for (const transactionTimeoutMs of [0, -1, 900_001])
       await ask(`${transactionTimeoutMs} ms`, { transactionTimeoutMs });
-    await side.ask('its own epoch, which is old', initProducerIdApi, 4, {
+    await side.request('its own epoch, which is old', initProducerIdApi, 4, {
       transactionalId: 'initiated',
       transactionTimeoutMs: 60_000,
       producerId,
       producerEpoch,
     });
     const from3 = async (what: string, body: object) =>
-      side.ask(what, initProducerIdApi, 5, { transactionalId: 'initiated', transactionTimeoutMs: 60_000, ...body });
+      side.request(what, initProducerIdApi, 5, { transactionalId: 'initiated', transactionTimeoutMs: 60_000, ...body });
     await from3('an id and no epoch', { producerId: 5 });
     await from3('an epoch and no id', { producerEpoch: 5 });
     await from3('a foreign id', { producerId: 99_999, producerEpoch: 0 });
@@ -76,17 +76,21 @@ const states: RequestScenario = {
       for (const [name, request] of Object.entries(requests)) {
         const producer = await initProducer(side, `${state}-${name}`);
         if (state !== 'empty')
-          await side.unrecorded(addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0]));
+          await side.requestUnrecorded(
+            addPartitionsToTxnApi,
+            3,
+            buildAddPartitionsRequest(producer, 'transacted', [0]),
+          );
         if (state === 'committed' || state === 'aborted') {
-          await side.unrecorded(endTxnApi, 3, { ...producer, committed: state === 'committed' });
+          await side.requestUnrecorded(endTxnApi, 3, { ...producer, committed: state === 'committed' });
           await untilMarkersWritten(side, producer);
         }
         await request(side, `${state}: ${name}`, producer);
         await untilMarkersWritten(side, producer);
-        await side.ask(`${state}: after ${name}`, describeTransactionsApi, 0, {
+        await side.request(`${state}: after ${name}`, describeTransactionsApi, 0, {
           transactionalIds: [producer.transactionalId],
         });
-        await side.unrecorded(endTxnApi, 3, { ...producer, committed: false });
+        await side.requestUnrecorded(endTxnApi, 3, { ...producer, committed: false });
       }
     }
   },
@@ -97,7 +101,7 @@ export async function untilMarkersWritten(
   { transactionalId }: TransactionalProducerIdentity,
 ): Promise<void> {
   await side.until(`${transactionalId} to be settled`, async () => {
-    const found = await side.unrecorded(describeTransactionsApi, 0, { transactionalIds: [transactionalId] });
+    const found = await side.requestUnrecorded(describeTransactionsApi, 0, { transactionalIds: [transactionalId] });
     return found.transactionStates[0]?.transactionState.startsWith('Prepare') === true ? null : true;
   });
 }
@@ -121,41 +125,41 @@ const offsets = [{ name: 'transacted', partitions: [{ partitionIndex: 0, committ
 
 const requests: Readonly<Record<string, Request>> = {
   add: (side, what, producer) =>
-    side.ask(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 1])),
+    side.request(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 1])),
   'add-nowhere': (side, what, producer) =>
-    side.ask(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'nowhere', [0])),
+    side.request(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'nowhere', [0])),
   'add-wrong-partition': (side, what, producer) =>
-    side.ask(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 9])),
+    side.request(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 9])),
   'add-old-epoch': (side, what, producer) =>
-    side.ask(
+    side.request(
       what,
       addPartitionsToTxnApi,
       3,
       buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
     ),
   'add-next-epoch': (side, what, producer) =>
-    side.ask(
+    side.request(
       what,
       addPartitionsToTxnApi,
       3,
       buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch + 1 }, 'transacted', [0]),
     ),
   'add-other-id': (side, what, producer) =>
-    side.ask(
+    side.request(
       what,
       addPartitionsToTxnApi,
       3,
       buildAddPartitionsRequest({ ...producer, producerId: 99_999 }, 'transacted', [0]),
     ),
   'add-old-version': (side, what, producer) =>
-    side.ask(
+    side.request(
       what,
       addPartitionsToTxnApi,
       1,
       buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
     ),
   verify: (side, what, producer) =>
-    side.askEach(
+    side.requestEachVersion(
       what,
       addPartitionsToTxnApi,
       () => ({
@@ -163,32 +167,36 @@ const requests: Readonly<Record<string, Request>> = {
       }),
       { from: 4 },
     ),
-  'add-offsets': (side, what, producer) => side.ask(what, addOffsetsToTxnApi, 3, { ...producer, groupId: 'g' }),
-  'add-offsets-no-group': (side, what, producer) => side.ask(what, addOffsetsToTxnApi, 3, { ...producer, groupId: '' }),
+  'add-offsets': (side, what, producer) => side.request(what, addOffsetsToTxnApi, 3, { ...producer, groupId: 'g' }),
+  'add-offsets-no-group': (side, what, producer) =>
+    side.request(what, addOffsetsToTxnApi, 3, { ...producer, groupId: '' }),
   'commit-offsets': (side, what, producer) =>
-    side.ask(what, txnOffsetCommitApi, 3, { ...producer, groupId: 'g', topics: offsets }),
+    side.request(what, txnOffsetCommitApi, 3, { ...producer, groupId: 'g', topics: offsets }),
   'commit-offsets-by-nobody': (side, what, producer) =>
-    side.ask(what, txnOffsetCommitApi, 3, {
+    side.request(what, txnOffsetCommitApi, 3, {
       ...producer,
       groupId: 'g',
       memberId: 'nobody',
       generationId: 3,
       topics: offsets,
     }),
-  commit: (side, what, producer) => side.ask(what, endTxnApi, 3, { ...producer, committed: true }),
-  abort: (side, what, producer) => side.ask(what, endTxnApi, 3, { ...producer, committed: false }),
-  'commit-version-5': (side, what, producer) => side.ask(what, endTxnApi, 5, { ...producer, committed: true }),
-  'abort-version-5': (side, what, producer) => side.ask(what, endTxnApi, 5, { ...producer, committed: false }),
+  commit: (side, what, producer) => side.request(what, endTxnApi, 3, { ...producer, committed: true }),
+  abort: (side, what, producer) => side.request(what, endTxnApi, 3, { ...producer, committed: false }),
+  'commit-version-5': (side, what, producer) => side.request(what, endTxnApi, 5, { ...producer, committed: true }),
+  'abort-version-5': (side, what, producer) => side.request(what, endTxnApi, 5, { ...producer, committed: false }),
   'commit-old-epoch': (side, what, producer) =>
-    side.ask(what, endTxnApi, 3, { ...producer, producerEpoch: producer.producerEpoch - 1, committed: true }),
+    side.request(what, endTxnApi, 3, { ...producer, producerEpoch: producer.producerEpoch - 1, committed: true }),
   'commit-other-id': (side, what, producer) =>
-    side.ask(what, endTxnApi, 3, { ...producer, producerId: 99_999, committed: true }),
+    side.request(what, endTxnApi, 3, { ...producer, producerId: 99_999, committed: true }),
   init: (side, what, producer) =>
-    side.ask(what, initProducerIdApi, 4, { transactionalId: producer.transactionalId, transactionTimeoutMs: 60_000 }),
+    side.request(what, initProducerIdApi, 4, {
+      transactionalId: producer.transactionalId,
+      transactionTimeoutMs: 60_000,
+    }),
   'init-own-epoch': (side, what, producer) =>
-    side.ask(what, initProducerIdApi, 4, { ...producer, transactionTimeoutMs: 60_000 }),
-  produce: (side, what, producer) => side.ask(what, produceApi, 9, written(producer)),
-  'produce-version-12': (side, what, producer) => side.ask(what, produceApi, 12, written(producer)),
+    side.request(what, initProducerIdApi, 4, { ...producer, transactionTimeoutMs: 60_000 }),
+  produce: (side, what, producer) => side.request(what, produceApi, 9, written(producer)),
+  'produce-version-12': (side, what, producer) => side.request(what, produceApi, 12, written(producer)),
 };
 
 function written({ transactionalId, producerId, producerEpoch }: TransactionalProducerIdentity) {
@@ -206,11 +214,15 @@ const unknown: RequestScenario = {
   async run(side) {
     const producer = await initProducer(side, 'listed-transaction');
     await side.createTopic('listed-in-transaction');
-    await side.unrecorded(addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'listed-in-transaction', [0]));
+    await side.requestUnrecorded(
+      addPartitionsToTxnApi,
+      3,
+      buildAddPartitionsRequest(producer, 'listed-in-transaction', [0]),
+    );
     for (const transactionalId of ['nobody', '']) {
       const nobody = { transactionalId, producerId: 5, producerEpoch: 0 };
       const name = transactionalId === '' ? 'an empty id' : transactionalId;
-      await side.askEach(
+      await side.requestEachVersion(
         `${name} adds`,
         addPartitionsToTxnApi,
         () => buildAddPartitionsRequest(nobody, 'listed-in-transaction', [0]),
@@ -218,22 +230,22 @@ const unknown: RequestScenario = {
           to: 3,
         },
       );
-      await side.askEach(`${name} adds offsets`, addOffsetsToTxnApi, () => ({ ...nobody, groupId: 'g' }));
-      await side.askEach(`${name} ends`, endTxnApi, () => ({ ...nobody, committed: true }));
-      await side.askEach(`${name} commits offsets`, txnOffsetCommitApi, () => ({
+      await side.requestEachVersion(`${name} adds offsets`, addOffsetsToTxnApi, () => ({ ...nobody, groupId: 'g' }));
+      await side.requestEachVersion(`${name} ends`, endTxnApi, () => ({ ...nobody, committed: true }));
+      await side.requestEachVersion(`${name} commits offsets`, txnOffsetCommitApi, () => ({
         ...nobody,
         groupId: 'g',
         topics: offsets,
       }));
-      await side.ask(`${name} is described`, describeTransactionsApi, 0, { transactionalIds: [transactionalId] });
+      await side.request(`${name} is described`, describeTransactionsApi, 0, { transactionalIds: [transactionalId] });
     }
     const groupless = {
       ...producer,
       groupId: '',
       topics: [{ name: 'listed-in-transaction', partitions: [{ committedOffset: 1 }] }],
     };
-    await side.askEach('offsets of no group', txnOffsetCommitApi, () => groupless);
-    await side.ask('none is described', describeTransactionsApi, 0, { transactionalIds: [] });
+    await side.requestEachVersion('offsets of no group', txnOffsetCommitApi, () => groupless);
+    await side.request('none is described', describeTransactionsApi, 0, { transactionalIds: [] });
     const filters: [string, object][] = [
       ['by a producer', { producerIdFilters: [producer.producerId] }],
       ['by a producer and another state', { producerIdFilters: [producer.producerId], stateFilters: ['Empty'] }],
@@ -246,7 +258,7 @@ const unknown: RequestScenario = {
       ['by a part of the name', { transactionalIdPattern: 'listed-t' }],
       ['by a broken expression', { transactionalIdPattern: '[' }],
     ];
-    for (const [what, body] of filters) await side.ask(what, listTransactionsApi, 2, body);
+    for (const [what, body] of filters) await side.request(what, listTransactionsApi, 2, body);
   },
 };
 

@@ -43,7 +43,7 @@ class Group {
     this.#groupId = walk.mark;
   }
 
-  async enter(sessionTimeoutMs = longSessionTimeoutMs): Promise<boolean> {
+  async addMember(sessionTimeoutMs = longSessionTimeoutMs): Promise<boolean> {
     if (this.#members.length >= 4) return false;
     this.#count += 1;
     const isStatic = this.#walk.chance(1, 2);
@@ -66,7 +66,7 @@ class Group {
 
   /** Restarts a static member. It loses its member id and may offer different protocols. */
   async restart(): Promise<boolean> {
-    const member = this.#anyStatic();
+    const member = this.#randomStaticMember();
     if (member === undefined) return false;
     const before = member.memberId;
     member.memberId = '';
@@ -74,39 +74,39 @@ class Group {
     await this.#rebalance(member, `comes back with ${member.protocols.join(', ')}`);
     const { generationId, groupInstanceId } = member;
     const old = { groupId: this.#groupId, generationId, memberId: before, groupInstanceId };
-    await this.#walk.side.ask(this.#walk.stepName(`a beat of what ${member.name} was`), heartbeatApi, 4, old);
+    await this.#walk.side.request(this.#walk.stepName(`a beat of what ${member.name} was`), heartbeatApi, 4, old);
     return true;
   }
 
   async rejoin(): Promise<boolean> {
-    const member = this.#any();
+    const member = this.#randomMember();
     if (member === undefined) return false;
     await this.#rebalance(member, 'joins again');
     return true;
   }
 
   async leave(): Promise<boolean> {
-    const member = this.#any();
+    const member = this.#randomMember();
     if (member === undefined) return false;
     const { memberId, groupInstanceId, name } = member;
     const isNamed = groupInstanceId !== null && this.#walk.chance(1, 2);
     const members = [{ memberId: isNamed ? '' : memberId, groupInstanceId }];
-    await this.#walk.side.ask(this.#walk.stepName(`${name} leaves`), leaveGroupApi, 5, {
+    await this.#walk.side.request(this.#walk.stepName(`${name} leaves`), leaveGroupApi, 5, {
       groupId: this.#groupId,
       members,
     });
-    await this.#gone(member);
+    await this.#removeMember(member);
     return true;
   }
 
   /** A member joins with a short session timeout and then sends no more heartbeats. */
-  async vanish(): Promise<boolean> {
-    if (!(await this.enter(shortSessionTimeoutMs))) return false;
+  async expireSession(): Promise<boolean> {
+    if (!(await this.addMember(shortSessionTimeoutMs))) return false;
     const [member] = this.#members.slice(-1);
     if (member?.sessionTimeoutMs !== shortSessionTimeoutMs) return true;
     this.#members.pop();
     await this.#walk.side.until(`${member.name} to be missed`, async () => {
-      const { groups } = await this.#described();
+      const { groups } = await this.#describe();
       return groups[0]?.members.every(({ memberId }) => memberId !== member.memberId) === true ? true : null;
     });
     await this.#settle(`${member.name} vanished`);
@@ -114,12 +114,12 @@ class Group {
   }
 
   async commit(): Promise<boolean> {
-    const member = this.#any();
+    const member = this.#randomMember();
     if (member === undefined) return false;
     const { name, memberId, groupInstanceId, generationId } = member;
     const off = this.#walk.pick([0, 0, 0, -1, 1]);
     const rows = [{ partitionIndex: 0, committedOffset: this.#walk.random.below(50) }];
-    await this.#walk.side.ask(
+    await this.#walk.side.request(
       this.#walk.stepName(`${name} commits${off === 0 ? '' : `, generation ${off}`}`),
       offsetCommitApi,
       9,
@@ -136,7 +136,7 @@ class Group {
 
   async recordState(): Promise<void> {
     const { side } = this.#walk;
-    const { groups } = await this.#described();
+    const { groups } = await this.#describe();
     const [group] = groups;
     const named = (memberId: string) => this.#members.find((each) => each.memberId === memberId)?.name ?? memberId;
     const members = group?.members.map((each) => ({
@@ -147,18 +147,18 @@ class Group {
       assignment: each.memberAssignment.toString(),
     }));
     const { groupState, protocolType, protocolData } = group ?? {};
-    side.note(this.#walk.stepName('what it is'), {
+    side.record(this.#walk.stepName('what it is'), {
       groupState,
       protocolType,
       protocolData,
       members: members?.sort((a, b) => a.name.localeCompare(b.name)),
     });
-    await side.ask(this.#walk.stepName('offsets'), offsetFetchApi, 9, {
+    await side.request(this.#walk.stepName('offsets'), offsetFetchApi, 9, {
       groups: [{ groupId: this.#groupId, topics: null }],
     });
   }
 
-  async #gone(member: Member): Promise<void> {
+  async #removeMember(member: Member): Promise<void> {
     this.#members.splice(this.#members.indexOf(member), 1);
     await this.#settle(`${member.name} left`);
   }
@@ -171,13 +171,13 @@ class Group {
     // Wait until the JoinGroup response arrives or the group enters PreparingRebalance.
     await this.#walk.side.until('the group to notice', async () => {
       if (answer !== null) return true;
-      return (await this.#described()).groups[0]?.groupState === 'PreparingRebalance' ? true : null;
+      return (await this.#describe()).groups[0]?.groupState === 'PreparingRebalance' ? true : null;
     });
     const others = this.#members.filter((each) => each !== member);
     const heard = await this.#sendHeartbeats(others);
     const rejoined = others.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');
     const joins = await Promise.all([joining, ...rejoined.map((each) => this.#join(each))]);
-    this.#noteJoins(step, [member, ...rejoined], joins, heard);
+    this.#recordJoins(step, [member, ...rejoined], joins, heard);
     await this.#sync([member, ...rejoined], joins, step);
   }
 
@@ -190,11 +190,11 @@ class Group {
     const rejoined = this.#members.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');
     const joins = await Promise.all(rejoined.map((each) => this.#join(each)));
     const step = this.#walk.stepName(`after ${what}`);
-    this.#noteJoins(step, rejoined, joins, heard);
+    this.#recordJoins(step, rejoined, joins, heard);
     await this.#sync(rejoined, joins, step);
   }
 
-  #noteJoins(
+  #recordJoins(
     step: string,
     members: readonly Member[],
     joins: readonly JoinGroupResponse[],
@@ -209,7 +209,7 @@ class Group {
       type: each.protocolType,
     }));
     const told = joins.filter(({ members: known }) => known.length > 0).map(({ members: known }) => known.length);
-    this.#walk.side.note(step, {
+    this.#walk.side.record(step, {
       rows: rows.sort((a, b) => `${a.name}`.localeCompare(`${b.name}`)),
       told,
       heard: Object.fromEntries([...heard].sort()),
@@ -220,7 +220,7 @@ class Group {
     const { side } = this.#walk;
     const { groupInstanceId, protocols, sessionTimeoutMs } = member;
     const ask = () =>
-      side.unrecorded(
+      side.requestUnrecorded(
         joinGroupApi,
         9,
         {
@@ -255,7 +255,7 @@ class Group {
         const assignments = leads
           ? this.#members.map((each) => ({ memberId: each.memberId, assignment: Buffer.from(`for ${each.name}`) }))
           : [];
-        const answer = await this.#walk.side.unrecorded(
+        const answer = await this.#walk.side.requestUnrecorded(
           syncGroupApi,
           5,
           {
@@ -272,28 +272,28 @@ class Group {
         return `${member.name}: ${errorName(answer.errorCode)} ${answer.assignment.toString()}`;
       }),
     );
-    this.#walk.side.note(`${step}, assignments`, answers.sort().join('; '));
+    this.#walk.side.record(`${step}, assignments`, answers.sort().join('; '));
   }
 
   async #sendHeartbeats(members: readonly Member[]): Promise<Map<string, string>> {
     const heard = new Map<string, string>();
     for (const { name, memberId, generationId, groupInstanceId } of members) {
       const beat = { groupId: this.#groupId, memberId, generationId, groupInstanceId };
-      const { errorCode } = await this.#walk.side.unrecorded(heartbeatApi, 4, beat);
+      const { errorCode } = await this.#walk.side.requestUnrecorded(heartbeatApi, 4, beat);
       heard.set(name, errorName(errorCode));
     }
     return heard;
   }
 
-  #described() {
-    return this.#walk.side.unrecorded(describeGroupsApi, 5, { groups: [this.#groupId] });
+  #describe() {
+    return this.#walk.side.requestUnrecorded(describeGroupsApi, 5, { groups: [this.#groupId] });
   }
 
-  #any(): Member | undefined {
+  #randomMember(): Member | undefined {
     return this.#members[this.#walk.random.below(Math.max(1, this.#members.length))];
   }
 
-  #anyStatic(): Member | undefined {
+  #randomStaticMember(): Member | undefined {
     const known = this.#members.filter(({ groupInstanceId }) => groupInstanceId !== null);
     return known[this.#walk.random.below(Math.max(1, known.length))];
   }
@@ -303,13 +303,13 @@ export const classicGroupRequestSequence = defineRandomRequestSequence('Classic 
   await walk.side.createTopic(walk.mark);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, walk.mark);
-  await group.enter();
-  await walk.take(40, [
-    [4, () => group.enter()],
+  await group.addMember();
+  await walk.runActions(40, [
+    [4, () => group.addMember()],
     [4, () => group.restart()],
     [2, () => group.rejoin()],
     [3, () => group.leave()],
-    [1, () => group.vanish()],
+    [1, () => group.expireSession()],
     [3, () => group.commit()],
     [3, () => group.recordState()],
   ]);

@@ -49,7 +49,7 @@ class Group {
     this.#topicId = topicId;
   }
 
-  async enter(): Promise<boolean> {
+  async addMember(): Promise<boolean> {
     if (this.#members.length >= 4) return false;
     this.#count += 1;
     const isStatic = this.#walk.chance(1, 2);
@@ -72,8 +72,8 @@ class Group {
     if (answer) this.#members.push(member);
   }
 
-  async beat(): Promise<boolean> {
-    const member = this.#any();
+  async heartbeat(): Promise<boolean> {
+    const member = this.#randomMember();
     if (member === undefined) return false;
     await this.#sendHeartbeat(member, 'beats', { topicPartitions: this.#ownedPartitions(member) });
     return true;
@@ -88,8 +88,8 @@ class Group {
     }
   }
 
-  async stale(): Promise<boolean> {
-    const member = this.#any();
+  async heartbeatWithWrongEpoch(): Promise<boolean> {
+    const member = this.#randomMember();
     if (member === undefined) return false;
     const memberEpoch = member.epoch + this.#walk.pick([-1, 1]);
     await this.#sendHeartbeat(
@@ -102,7 +102,7 @@ class Group {
   }
 
   async leave(): Promise<boolean> {
-    const member = this.#any();
+    const member = this.#randomMember();
     if (member === undefined) return false;
     this.#members.splice(this.#members.indexOf(member), 1);
     const isAway = member.instanceId !== null && this.#walk.chance(3, 4);
@@ -117,7 +117,7 @@ class Group {
   }
 
   /** A static member returns as a new process with a new member id. */
-  async comeBack(): Promise<boolean> {
+  async rejoinStaticMember(): Promise<boolean> {
     const before = this.#away.pop();
     if (before === undefined) return false;
     this.#count += 1;
@@ -132,7 +132,7 @@ class Group {
   }
 
   /** A second process joins with an instance id that is already in use. */
-  async intrude(): Promise<boolean> {
+  async joinWithDuplicateInstanceId(): Promise<boolean> {
     const member = this.#members.find(({ instanceId }) => instanceId !== null);
     if (member === undefined) return false;
     this.#count += 1;
@@ -144,7 +144,7 @@ class Group {
   }
 
   async subscribe(): Promise<boolean> {
-    const member = this.#any();
+    const member = this.#randomMember();
     if (member === undefined) return false;
     const subscribedTopicNames = this.#walk.pick([[], [this.#topic], [this.#topic, 'nowhere']]);
     const what = `wants ${subscribedTopicNames.length} topics`;
@@ -152,22 +152,22 @@ class Group {
     return true;
   }
 
-  async grow(): Promise<boolean> {
+  async addPartitions(): Promise<boolean> {
     if (this.#partitions > initialPartitionCount) return false;
     this.#partitions += initialPartitionCount;
     const topics = [{ name: this.#topic, count: this.#partitions, assignments: null }];
-    await this.#walk.side.unrecorded(createPartitionsApi, 3, { topics, timeoutMs: 10_000, validateOnly: false });
+    await this.#walk.side.requestUnrecorded(createPartitionsApi, 3, { topics, timeoutMs: 10_000, validateOnly: false });
     await this.#walk.side.untilServed(this.#topic, this.#partitions);
     return true;
   }
 
   async commit(): Promise<boolean> {
-    const member = this.#any();
+    const member = this.#randomMember();
     if (member === undefined) return false;
     const off = this.#walk.pick([0, 0, 0, -1, 1]);
     const rows = [{ partitionIndex: this.#walk.random.below(3), committedOffset: this.#walk.random.below(50) }];
     const step = this.#walk.stepName(`${member.name} commits, epoch ${off}`);
-    await this.#walk.side.ask(step, offsetCommitApi, 9, {
+    await this.#walk.side.request(step, offsetCommitApi, 9, {
       groupId: this.#topic,
       memberId: member.memberId,
       generationIdOrMemberEpoch: member.epoch + off,
@@ -178,7 +178,7 @@ class Group {
 
   async recordState(): Promise<void> {
     const { side } = this.#walk;
-    const { groups } = await side.unrecorded(consumerGroupDescribeApi, 1, { groupIds: [this.#topic] });
+    const { groups } = await side.requestUnrecorded(consumerGroupDescribeApi, 1, { groupIds: [this.#topic] });
     const count = (rows: readonly { readonly partitions: readonly number[] }[]) =>
       rows.reduce((sum, { partitions }) => sum + partitions.length, 0);
     const told = groups.map(({ members, ...group }) => ({
@@ -190,8 +190,8 @@ class Group {
         target: count(targetAssignment.topicPartitions),
       })),
     }));
-    side.note(this.#walk.stepName('what it is'), told);
-    await side.ask(this.#walk.stepName('offsets'), offsetFetchApi, 9, {
+    side.record(this.#walk.stepName('what it is'), told);
+    await side.request(this.#walk.stepName('offsets'), offsetFetchApi, 9, {
       groups: [{ groupId: this.#topic, topics: null }],
     });
   }
@@ -203,7 +203,7 @@ class Group {
     body: Encodable<ConsumerGroupHeartbeatRequest>,
     appliesResponse = true,
   ): Promise<boolean> {
-    const answer = await this.#walk.side.unrecorded(consumerGroupHeartbeatApi, 1, {
+    const answer = await this.#walk.side.requestUnrecorded(consumerGroupHeartbeatApi, 1, {
       groupId: this.#topic,
       memberId: member.memberId,
       memberEpoch: member.epoch,
@@ -213,7 +213,7 @@ class Group {
     const { assignment, errorCode, ...others } = answer;
     const given = assignment?.topicPartitions.flatMap(({ partitions }) => partitions);
     const step = this.#walk.stepName(`${member.name} ${what}`);
-    this.#walk.side.note(step, { ...others, errorCode: errorName(errorCode) });
+    this.#walk.side.record(step, { ...others, errorCode: errorName(errorCode) });
     if (errorCode !== 0) {
       // Stop tracking a member whose heartbeat was rejected, since a real client would have to join again. Callers that
       // send a deliberately stale heartbeat pass `appliesResponse = false` to prevent this.
@@ -230,7 +230,7 @@ class Group {
     return owned.length === 0 ? [] : [{ topicId: this.#topicId, partitions: owned }];
   }
 
-  #any(): Member | undefined {
+  #randomMember(): Member | undefined {
     return this.#members[this.#walk.random.below(Math.max(1, this.#members.length))];
   }
 }
@@ -239,16 +239,16 @@ export const consumerGroupRequestSequence = defineRandomRequestSequence('Consume
   const topicId = await walk.side.createTopic(walk.mark, initialPartitionCount);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);
-  await walk.take(50, [
-    [5, () => group.enter()],
-    [8, () => group.beat()],
+  await walk.runActions(50, [
+    [5, () => group.addMember()],
+    [8, () => group.heartbeat()],
     [4, () => group.settle()],
-    [2, () => group.stale()],
+    [2, () => group.heartbeatWithWrongEpoch()],
     [4, () => group.leave()],
-    [3, () => group.comeBack()],
-    [1, () => group.intrude()],
+    [3, () => group.rejoinStaticMember()],
+    [1, () => group.joinWithDuplicateInstanceId()],
     [2, () => group.subscribe()],
-    [1, () => group.grow()],
+    [1, () => group.addPartitions()],
     [3, () => group.commit()],
     [2, () => group.recordState()],
   ]);

@@ -32,7 +32,7 @@ export const offsetExpiryRequestSequence = defineRandomRequestSequence(
     const leaving = await joinClassic(side, left, read);
     const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
     const subscribed = { rebalanceTimeoutMs: 60_000, subscribedTopicNames: [read], topicPartitions: [] };
-    const joined = await side.unrecorded(consumerGroupHeartbeatApi, 1, {
+    const joined = await side.requestUnrecorded(consumerGroupHeartbeatApi, 1, {
       groupId: newer,
       memberId,
       memberEpoch: 0,
@@ -50,7 +50,7 @@ export const offsetExpiryRequestSequence = defineRandomRequestSequence(
           const step = walk.stepName(`${groupId} commits ${name}, kept for ${retentionTimeMs} ms`);
           // Use OffsetCommit version 4, the last one with a retention time. The KIP-848 group is the exception, because
           // its members must use version 9.
-          await side.ask(step, offsetCommitApi, groupId === newer ? 9 : 4, {
+          await side.request(step, offsetCommitApi, groupId === newer ? 9 : 4, {
             groupId,
             ...members.get(groupId),
             retentionTimeMs,
@@ -59,11 +59,11 @@ export const offsetExpiryRequestSequence = defineRandomRequestSequence(
         }
       }
     }
-    await side.unrecorded(leaveGroupApi, 5, { groupId: left, members: [{ memberId: leaving }] });
+    await side.requestUnrecorded(leaveGroupApi, 5, { groupId: left, members: [{ memberId: leaving }] });
     await recordOffsetsAndGroups(walk, groups);
     await pause(3 * briefMs);
     await recordOffsetsAndGroups(walk, groups);
-    await side.ask(walk.stepName('one commits again'), offsetCommitApi, 9, {
+    await side.request(walk.stepName('one commits again'), offsetCommitApi, 9, {
       groupId: nobodys,
       topics: [{ name: read, partitions: [{ partitionIndex: 0, committedOffset: 8 }] }],
     });
@@ -85,9 +85,9 @@ async function joinClassic(side: ScenarioClient, groupId: string, topic: string)
     protocolType: 'consumer',
     protocols: [{ name: 'range', metadata }],
   };
-  const { memberId } = await side.unrecorded(joinGroupApi, 5, body);
-  const { generationId } = await side.unrecorded(joinGroupApi, 5, { ...body, memberId });
-  await side.unrecorded(syncGroupApi, 3, {
+  const { memberId } = await side.requestUnrecorded(joinGroupApi, 5, body);
+  const { generationId } = await side.requestUnrecorded(joinGroupApi, 5, { ...body, memberId });
+  await side.requestUnrecorded(syncGroupApi, 3, {
     groupId,
     memberId,
     generationId,
@@ -99,9 +99,9 @@ async function joinClassic(side: ScenarioClient, groupId: string, topic: string)
 async function recordOffsetsAndGroups(walk: RandomRequestSequence, groupIds: readonly string[]): Promise<void> {
   const { side, mark } = walk;
   const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
-  await side.ask(walk.stepName('what is kept'), offsetFetchApi, 9, { groups });
-  const listed = await side.unrecorded(listGroupsApi, 5, {});
-  side.note(
+  await side.request(walk.stepName('what is kept'), offsetFetchApi, 9, { groups });
+  const listed = await side.requestUnrecorded(listGroupsApi, 5, {});
+  side.record(
     walk.stepName('groups'),
     listed.groups.filter(({ groupId }) => groupId.startsWith(mark)),
   );

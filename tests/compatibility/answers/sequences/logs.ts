@@ -84,7 +84,7 @@ class Log {
       timestamp: this.#clockMs + index,
     }));
     const kind = transactionalId !== null ? 'in a transaction' : options.producerId === undefined ? '' : 'once';
-    const answer = await this.#walk.side.ask(
+    const answer = await this.#walk.side.request(
       this.#walk.stepName(`${count} written ${kind} (${compression})`),
       produceApi,
       11,
@@ -106,7 +106,7 @@ class Log {
     return count;
   }
 
-  async writeOnce(): Promise<void> {
+  async writeIdempotent(): Promise<void> {
     const baseSequence = Math.max(
       0,
       this.#idempotentSequence + (this.#walk.chance(1, 8) ? this.#walk.pick([-1, 2]) : 0),
@@ -119,7 +119,7 @@ class Log {
   async transact(): Promise<void> {
     const { side } = this.#walk;
     const { transactionalId, producerId, producerEpoch } = this.#transactional;
-    await side.unrecorded(addPartitionsToTxnApi, 3, {
+    await side.requestUnrecorded(addPartitionsToTxnApi, 3, {
       v3AndBelowTransactionalId: transactionalId,
       v3AndBelowProducerId: producerId,
       v3AndBelowProducerEpoch: producerEpoch,
@@ -131,14 +131,14 @@ class Log {
     }
     if (this.#walk.chance(1, 3)) await this.read();
     const committed = this.#walk.chance(1, 2);
-    await side.ask(this.#walk.stepName(committed ? 'committed' : 'aborted'), endTxnApi, 3, {
+    await side.request(this.#walk.stepName(committed ? 'committed' : 'aborted'), endTxnApi, 3, {
       ...this.#transactional,
       committed,
     });
     await untilMarkersWritten(side, this.#transactional);
   }
 
-  async set(): Promise<void> {
+  async alterRandomConfig(): Promise<void> {
     const name = this.#walk.pick(Object.keys(settings));
     const [usual = ''] = settings[name] ?? [];
     const value = this.#walk.pick(settings[name] ?? []);
@@ -151,7 +151,7 @@ class Log {
     const configs = Object.entries(values).map(([name, value]) => ({ name, value }));
     const resources = [{ resourceType: 2, resourceName: this.#partitionRef.name, configs }];
     const step = this.#walk.stepName(Object.entries(values).join(' and ').replaceAll(',', ' is '));
-    await this.#walk.side.ask(step, incrementalAlterConfigsApi, 1, { resources });
+    await this.#walk.side.request(step, incrementalAlterConfigsApi, 1, { resources });
     await untilConfigsApplied(this.#walk.side, this.#partitionRef.name, values);
   }
 
@@ -162,7 +162,7 @@ class Log {
       topics: [{ name: this.#partitionRef.name, partitions: [{ partitionIndex: 0, offset }] }],
       timeoutMs: 5000,
     };
-    await this.#walk.side.ask(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
+    await this.#walk.side.request(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
     await this.read();
   }
 
@@ -172,7 +172,7 @@ class Log {
     const isolationLevel = random.below(2);
     const partitionMaxBytes = this.#walk.pick([1, 150, 400, 100_000]);
     const step = `read from ${fetchOffset}, ${partitionMaxBytes} bytes${isolationLevel === 1 ? ', committed ones' : ''}`;
-    const { responses } = await side.unrecorded(fetchApi, 17, {
+    const { responses } = await side.requestUnrecorded(fetchApi, 17, {
       maxWaitMs: 0,
       isolationLevel,
       topics: [{ topicId: this.#partitionRef.topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes }] }],
@@ -181,10 +181,10 @@ class Log {
     // Compare only the first fetched batch, because the number of batches in a response depends on segment boundaries.
     const [first] = iterateBatches(records ?? Buffer.alloc(0));
     const told = { errorCode, highWatermark, lastStableOffset, logStartOffset };
-    side.note(this.#walk.stepName(step), { ...told, first: first === undefined ? null : describeBatch(first) });
+    side.record(this.#walk.stepName(step), { ...told, first: first === undefined ? null : describeBatch(first) });
   }
 
-  async find(): Promise<void> {
+  async listOffsets(): Promise<void> {
     const { side, random } = this.#walk;
     const timestamp = this.#walk.pick([
       -1,
@@ -196,13 +196,13 @@ class Log {
     ]);
     const partitions = [{ partitionIndex: 0, timestamp }];
     const what = timestamp < 0 ? String(timestamp) : `the time ${timestamp - pastTimestampMs}`;
-    await side.ask(this.#walk.stepName(`where ${what} is`), listOffsetsApi, 7, {
+    await side.request(this.#walk.stepName(`where ${what} is`), listOffsetsApi, 7, {
       replicaId: -1,
       isolationLevel: random.below(2),
       topics: [{ name: this.#partitionRef.name, partitions }],
     });
     const leaderEpoch = random.below(2);
-    await side.ask(this.#walk.stepName(`where epoch ${leaderEpoch} ends`), offsetForLeaderEpochApi, 4, {
+    await side.request(this.#walk.stepName(`where epoch ${leaderEpoch} ends`), offsetForLeaderEpochApi, 4, {
       topics: [{ topic: this.#partitionRef.name, partitions: [{ partition: 0, leaderEpoch }] }],
     });
   }
@@ -235,7 +235,7 @@ class Log {
       timestamp += hourMs / 5;
       const records = buildBatch({}, [{ key: Buffer.from(key), value: Buffer.from('end'), timestamp }]);
       const topicData = [{ name: this.#partitionRef.name, partitionData: [{ index: 0, records }] }];
-      await side.unrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData });
+      await side.requestUnrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData });
     };
     // Write the same key twice. When the first copy has disappeared, the cleaner has run.
     await last('last');
@@ -260,7 +260,7 @@ async function untilConfigsApplied(
 ): Promise<void> {
   await side.until('the settings', async () => {
     const resources = [{ resourceType: 2, resourceName: topic, configurationKeys: Object.keys(values) }];
-    const { results } = await side.unrecorded(describeConfigsApi, 4, { resources });
+    const { results } = await side.requestUnrecorded(describeConfigsApi, 4, { resources });
     return results[0]?.configs.every(({ name, value }) => value === values[name]) === true ? true : null;
   });
   await pause(100);
@@ -273,19 +273,22 @@ export const partitionRequestSequence = defineRandomRequestSequence('Logs', asyn
   const topicId = await side.createTopic(walk.mark, 1, { 'min.compaction.lag.ms': String(2n ** 63n - 1n) });
   const transactional = await initProducer(side, walk.mark);
   const idempotent = await side.until('an id', async () => {
-    const answer = await side.unrecorded(initProducerIdApi, 4, { transactionalId: null, transactionTimeoutMs: 1000 });
+    const answer = await side.requestUnrecorded(initProducerIdApi, 4, {
+      transactionalId: null,
+      transactionTimeoutMs: 1000,
+    });
     return answer.errorCode === ErrorCode.NONE ? answer : null;
   });
   const { producerId, producerEpoch } = idempotent;
   const log = new Log(walk, { name: walk.mark, topicId }, transactional, { producerId, producerEpoch });
-  await walk.take(60, [
+  await walk.runActions(60, [
     [8, async () => void (await log.write())],
-    [5, () => log.writeOnce()],
+    [5, () => log.writeIdempotent()],
     [6, () => log.transact()],
-    [4, () => log.set()],
+    [4, () => log.alterRandomConfig()],
     [2, () => log.deleteRecords()],
     [6, () => log.read()],
-    [3, () => log.find()],
+    [3, () => log.listOffsets()],
     [2, () => log.recordState()],
   ]);
   await log.recordState();

@@ -53,7 +53,7 @@ export const quotaRequestSequence = defineRandomRequestSequence('Quotas', async 
     );
     const what = entity.map((each) => Object.values(each).join(' ')).join(', ');
     const told = ops.map(({ value, remove }) => (remove ? 'none' : value)).join(' and ');
-    await side.ask(walk.stepName(`${what}: ${told}`), alterClientQuotasApi, 1, {
+    await side.request(walk.stepName(`${what}: ${told}`), alterClientQuotasApi, 1, {
       entries: [{ entity, ops }],
       validateOnly: false,
     });
@@ -63,34 +63,34 @@ export const quotaRequestSequence = defineRandomRequestSequence('Quotas', async 
   const write = async (): Promise<void> => {
     const topicData = [{ name: mark, partitionData: [{ index: 0, records: buildSmallBatch({}, 1, valueBytes) }] }];
     const step = walk.stepName('written');
-    const answer = await side.unrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData }, { on: step });
-    side.note(step, answer.throttleTimeMs > 0);
+    const answer = await side.requestUnrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData }, { on: step });
+    side.record(step, answer.throttleTimeMs > 0);
   };
   const read = async (): Promise<void> => {
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: valueBytes }];
     const step = walk.stepName('read');
-    const answer = await side.unrecorded(
+    const answer = await side.requestUnrecorded(
       fetchApi,
       17,
       { maxWaitMs: 0, topics: [{ topicId, partitions }] },
       { on: step },
     );
-    side.note(step, {
+    side.record(step, {
       isThrottled: answer.throttleTimeMs > 0,
       bytes: answer.responses[0]?.partitions[0]?.records?.length,
     });
   };
   await write();
-  await walk.take(30, [
+  await walk.runActions(30, [
     [4, set],
     [3, write],
     [3, read],
   ]);
-  await side.ask(walk.stepName('quotas'), describeClientQuotasApi, 1, { components: [], strict: false });
+  await side.request(walk.stepName('quotas'), describeClientQuotasApi, 1, { components: [], strict: false });
   // Remove the quotas so that they do not throttle later scenarios on this cluster.
   for (const entity of entities) {
     const ops = keys.map((key) => ({ key, value: 0, remove: true }));
     const named = entity.map(([entityType, entityName]) => ({ entityType, entityName }));
-    await side.unrecorded(alterClientQuotasApi, 1, { entries: [{ entity: named, ops }], validateOnly: false });
+    await side.requestUnrecorded(alterClientQuotasApi, 1, { entries: [{ entity: named, ops }], validateOnly: false });
   }
 });

@@ -25,7 +25,7 @@ export async function saveLogContentsForComparison(
 ): Promise<void> {
   const everything = await read(side, place, all);
   const { aborted, ...committed } = await read(side, place, committedOnly);
-  side.note(step, { everything: everything.lines, ...committed, aborted: [...aborted].sort((a, b) => a - b) });
+  side.record(step, { everything: everything.lines, ...committed, aborted: [...aborted].sort((a, b) => a - b) });
 }
 
 /**
@@ -37,14 +37,14 @@ export async function saveActiveProducersForComparison(
   step: string,
   asked: { readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] },
 ): Promise<void> {
-  const { topics } = await side.unrecorded(describeProducersApi, 0, asked);
+  const { topics } = await side.requestUnrecorded(describeProducersApi, 0, asked);
   const told = topics.flatMap(({ partitions }) =>
     partitions.map(({ partitionIndex, activeProducers }) => {
       const rows = activeProducers.map(({ producerId: _, lastTimestamp: __, ...row }) => JSON.stringify(row));
       return `${partitionIndex}: ${rows.sort().join(' ')}`;
     }),
   );
-  side.note(step, told.sort());
+  side.record(step, told.sort());
 }
 
 export async function readLogAsLines(side: ScenarioClient, place: PartitionRef): Promise<readonly string[]> {
@@ -53,12 +53,12 @@ export async function readLogAsLines(side: ScenarioClient, place: PartitionRef):
 
 async function read(side: ScenarioClient, { name, topicId, partition = 0 }: PartitionRef, isolationLevel: number) {
   const partitions = [{ partitionIndex: partition, timestamp: -2 }];
-  const starts = await side.unrecorded(listOffsetsApi, 7, { replicaId: -1, topics: [{ name, partitions }] });
+  const starts = await side.requestUnrecorded(listOffsetsApi, 7, { replicaId: -1, topics: [{ name, partitions }] });
   let fetchOffset = starts.topics[0]?.partitions[0]?.offset ?? 0;
   const lines: string[] = [];
   const aborted = new Set<number>();
   for (;;) {
-    const { responses } = await side.unrecorded(fetchApi, 17, {
+    const { responses } = await side.requestUnrecorded(fetchApi, 17, {
       maxWaitMs: 0,
       isolationLevel,
       topics: [{ topicId, partitions: [{ partition, fetchOffset, partitionMaxBytes: 10_000_000 }] }],

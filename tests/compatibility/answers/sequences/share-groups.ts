@@ -44,7 +44,7 @@ class Group {
     await this.#set({ 'share.auto.offset.reset': 'earliest' });
     for (const { memberId } of this.#members) {
       const body = { groupId: this.#groupId, memberId, memberEpoch: 0, subscribedTopicNames: [this.#walk.mark] };
-      await side.unrecorded(shareGroupHeartbeatApi, 1, body);
+      await side.requestUnrecorded(shareGroupHeartbeatApi, 1, body);
     }
     await this.write();
     const [first] = this.#members;
@@ -56,13 +56,13 @@ class Group {
   async #set(values: Readonly<Record<string, string>>): Promise<void> {
     const configs = Object.entries(values).map(([name, value]) => ({ name, value }));
     const resources = [{ resourceType: 32, resourceName: this.#groupId, configs }];
-    await this.#walk.side.unrecorded(incrementalAlterConfigsApi, 1, { resources });
+    await this.#walk.side.requestUnrecorded(incrementalAlterConfigsApi, 1, { resources });
   }
 
   async write(): Promise<void> {
     const count = 1 + this.#walk.random.below(6);
     const topicData = [{ name: this.#walk.mark, partitionData: [{ index: 0, records: buildSmallBatch({}, count) }] }];
-    await this.#walk.side.ask(this.#walk.stepName(`${count} written`), produceApi, 11, {
+    await this.#walk.side.request(this.#walk.stepName(`${count} written`), produceApi, 11, {
       acks: -1,
       timeoutMs: 5000,
       topicData,
@@ -104,7 +104,9 @@ class Group {
     };
     const { side } = this.#walk;
     const answer =
-      step === null ? await side.unrecorded(shareFetchApi, 2, body) : await side.ask(step, shareFetchApi, 2, body);
+      step === null
+        ? await side.requestUnrecorded(shareFetchApi, 2, body)
+        : await side.request(step, shareFetchApi, 2, body);
     if (answer?.errorCode !== 0) {
       member.session = 0;
       return 0;
@@ -122,7 +124,7 @@ class Group {
     const rows = this.#pickAcknowledgements(member);
     if (rows.length === 0 || member.session === 0) return false;
     const isRenewAck = rows.some(({ acknowledgeTypes }) => acknowledgeTypes.includes(renew));
-    await this.#walk.side.ask(
+    await this.#walk.side.request(
       this.#walk.stepName(`${member.name}${formatAcknowledgements(rows)}`),
       shareAcknowledgeApi,
       2,
@@ -173,7 +175,7 @@ class Group {
   async #lockFor(member: Member, lockMs: number): Promise<void> {
     await this.#set({ 'share.record.lock.duration.ms': String(lockMs) });
     await this.#walk.side.until(`locks of ${lockMs} ms`, async () => {
-      const { errorCode, acquisitionLockTimeoutMs } = await this.#walk.side.unrecorded(shareAcknowledgeApi, 2, {
+      const { errorCode, acquisitionLockTimeoutMs } = await this.#walk.side.requestUnrecorded(shareAcknowledgeApi, 2, {
         groupId: this.#groupId,
         memberId: member.memberId,
         shareSessionEpoch: member.session,
@@ -189,7 +191,7 @@ class Group {
   async endSession(): Promise<boolean> {
     const member = this.#walk.pick(this.#members);
     if (member.session === 0) return false;
-    await this.#walk.side.ask(this.#walk.stepName(`${member.name} ends its session`), shareAcknowledgeApi, 2, {
+    await this.#walk.side.request(this.#walk.stepName(`${member.name} ends its session`), shareAcknowledgeApi, 2, {
       groupId: this.#groupId,
       memberId: member.memberId,
       shareSessionEpoch: -1,
@@ -208,12 +210,12 @@ class Group {
     const offset = held.length === 0 ? 1 : (held[random.below(held.length)] ?? 0) + random.below(2);
     const partitions = [{ partitionIndex: 0, offset }];
     const body = { topics: [{ name: this.#walk.mark, partitions }], timeoutMs: 5000 };
-    await side.ask(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
+    await side.request(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
   }
 
   async recordState(): Promise<void> {
     const groups = [{ groupId: this.#groupId, topics: null }];
-    await this.#walk.side.ask(this.#walk.stepName('offsets'), describeShareGroupOffsetsApi, 1, { groups });
+    await this.#walk.side.request(this.#walk.stepName('offsets'), describeShareGroupOffsetsApi, 1, { groups });
   }
 }
 
@@ -225,7 +227,7 @@ export const shareGroupRequestSequence = defineRandomRequestSequence('Share grou
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);
   await group.begin();
-  await walk.take(60, [
+  await walk.runActions(60, [
     [6, () => group.write()],
     [14, () => group.fetch()],
     [12, () => group.acknowledge()],

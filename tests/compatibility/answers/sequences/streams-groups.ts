@@ -38,7 +38,7 @@ class Group {
     this.#groupId = walk.mark;
   }
 
-  async enter(): Promise<boolean> {
+  async addMember(): Promise<boolean> {
     if (this.#members.length >= 3) return false;
     this.#count += 1;
     const memberId = `bWVtYmVyLXN0cmVhbXM${String(this.#count).padStart(3, '0')}`;
@@ -63,7 +63,7 @@ class Group {
         },
       ],
     };
-    const joined = await this.#beat(member, 'joins', {
+    const joined = await this.#sendHeartbeat(member, 'joins', {
       rebalanceTimeoutMs: 60_000,
       topology,
       processId: member.processId,
@@ -73,33 +73,33 @@ class Group {
     return true;
   }
 
-  async beat(): Promise<boolean> {
-    const member = this.#any();
+  async heartbeat(): Promise<boolean> {
+    const member = this.#randomMember();
     if (member === undefined) return false;
-    await this.#beat(member, 'beats', {});
+    await this.#sendHeartbeat(member, 'beats', {});
     return true;
   }
 
   async settle(): Promise<void> {
     for (let round = 1; round <= 3; round++) {
-      for (const member of [...this.#members]) await this.#beat(member, `settles, ${round}.`, {});
+      for (const member of [...this.#members]) await this.#sendHeartbeat(member, `settles, ${round}.`, {});
     }
   }
 
-  async stale(): Promise<boolean> {
-    const member = this.#any();
+  async heartbeatWithWrongEpoch(): Promise<boolean> {
+    const member = this.#randomMember();
     if (member === undefined) return false;
     const off = this.#walk.pick([-1, 1]);
-    await this.#beat({ ...member, epoch: member.epoch + off }, `beats with epoch ${off}`, {});
+    await this.#sendHeartbeat({ ...member, epoch: member.epoch + off }, `beats with epoch ${off}`, {});
     return true;
   }
 
   async leave(): Promise<boolean> {
-    const member = this.#any();
+    const member = this.#randomMember();
     if (member === undefined) return false;
     this.#members.splice(this.#members.indexOf(member), 1);
     const memberEpoch = this.#walk.pick([-1, -1, -2]);
-    await this.#beat({ ...member }, `leaves with ${memberEpoch}`, {
+    await this.#sendHeartbeat({ ...member }, `leaves with ${memberEpoch}`, {
       memberEpoch,
       activeTasks: null,
       standbyTasks: null,
@@ -108,18 +108,20 @@ class Group {
     return true;
   }
 
-  async standbys(): Promise<void> {
+  async setStandbyReplicas(): Promise<void> {
     const value = this.#walk.pick(['0', '1']);
     const configs = [{ name: 'streams.num.standby.replicas', value }];
     const resources = [{ resourceType: 32, resourceName: this.#groupId, configs }];
-    await this.#walk.side.ask(this.#walk.stepName(`${value} standbys`), incrementalAlterConfigsApi, 1, { resources });
+    await this.#walk.side.request(this.#walk.stepName(`${value} standbys`), incrementalAlterConfigsApi, 1, {
+      resources,
+    });
   }
 
   async commit(): Promise<boolean> {
-    const member = this.#any();
+    const member = this.#randomMember();
     if (member === undefined) return false;
     const off = this.#walk.pick([0, 0, -1, 1]);
-    await this.#walk.side.ask(this.#walk.stepName(`${member.name} commits, epoch ${off}`), offsetCommitApi, 9, {
+    await this.#walk.side.request(this.#walk.stepName(`${member.name} commits, epoch ${off}`), offsetCommitApi, 9, {
       groupId: this.#groupId,
       memberId: member.memberId,
       generationIdOrMemberEpoch: member.epoch + off,
@@ -129,7 +131,9 @@ class Group {
   }
 
   async recordState(): Promise<void> {
-    const { groups } = await this.#walk.side.unrecorded(streamsGroupDescribeApi, 0, { groupIds: [this.#groupId] });
+    const { groups } = await this.#walk.side.requestUnrecorded(streamsGroupDescribeApi, 0, {
+      groupIds: [this.#groupId],
+    });
     const told = groups.map(({ members, topology, ...group }) => ({
       ...group,
       subtopologies: topology?.subtopologies?.map((each) => ({ ...each })),
@@ -139,11 +143,11 @@ class Group {
         target: [targetAssignment.activeTasks, targetAssignment.standbyTasks, targetAssignment.warmupTasks].map(count),
       })),
     }));
-    this.#walk.side.note(this.#walk.stepName('what it is'), told);
+    this.#walk.side.record(this.#walk.stepName('what it is'), told);
   }
 
-  async #beat(member: Member, what: string, body: Encodable<StreamsGroupHeartbeatRequest>): Promise<boolean> {
-    const answer = await this.#walk.side.unrecorded(streamsGroupHeartbeatApi, 0, {
+  async #sendHeartbeat(member: Member, what: string, body: Encodable<StreamsGroupHeartbeatRequest>): Promise<boolean> {
+    const answer = await this.#walk.side.requestUnrecorded(streamsGroupHeartbeatApi, 0, {
       groupId: this.#groupId,
       memberId: member.memberId,
       memberEpoch: member.epoch,
@@ -154,7 +158,7 @@ class Group {
     });
     const { activeTasks, standbyTasks, warmupTasks, errorCode, ...others } = answer;
     const given = [activeTasks, standbyTasks, warmupTasks].map(count);
-    this.#walk.side.note(this.#walk.stepName(`${member.name} ${what}`), {
+    this.#walk.side.record(this.#walk.stepName(`${member.name} ${what}`), {
       ...others,
       errorCode: errorName(errorCode),
       given,
@@ -170,7 +174,7 @@ class Group {
     return true;
   }
 
-  #any(): Member | undefined {
+  #randomMember(): Member | undefined {
     return this.#members[this.#walk.random.below(Math.max(1, this.#members.length))];
   }
 }
@@ -179,13 +183,13 @@ export const streamsGroupRequestSequence = defineRandomRequestSequence('Streams 
   await walk.side.createTopic(walk.mark, 6);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk);
-  await walk.take(40, [
-    [4, () => group.enter()],
-    [8, () => group.beat()],
+  await walk.runActions(40, [
+    [4, () => group.addMember()],
+    [8, () => group.heartbeat()],
     [5, () => group.settle()],
-    [2, () => group.stale()],
+    [2, () => group.heartbeatWithWrongEpoch()],
     [3, () => group.leave()],
-    [1, () => group.standbys()],
+    [1, () => group.setStandbyReplicas()],
     [2, () => group.commit()],
     [2, () => group.recordState()],
   ]);

@@ -30,7 +30,7 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
 
     const recordTokens = async (): Promise<void> => {
       const owners = walk.pick([null, [{ principalType: 'User', principalName: guestCredentials.name }]]);
-      const { errorCode, tokens: found } = await side.unrecorded(describeDelegationTokenApi, 3, { owners }, as);
+      const { errorCode, tokens: found } = await side.requestUnrecorded(describeDelegationTokenApi, 3, { owners }, as);
       const own = found.filter((token) => known.some(({ tokenId }) => tokenId === token.tokenId));
       const rows = own.map((token) => ({
         name: known.find(({ tokenId }) => tokenId === token.tokenId)?.name,
@@ -38,13 +38,13 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
         ends: fromNow(token.maxTimestamp),
         renewers: token.renewers.map(({ principalName }) => principalName),
       }));
-      side.note(walk.stepName('tokens'), { errorCode: errorName(errorCode), rows });
+      side.record(walk.stepName('tokens'), { errorCode: errorName(errorCode), rows });
     };
 
     const make = async (): Promise<void> => {
       const maxLifetimeMs = walk.pick([-1, 0, 600_000, 864_000_000, briefMs]);
       const renewers = walk.pick([[], [{ principalType: 'User', principalName: 'ann' }]]);
-      const made = await side.unrecorded(
+      const made = await side.requestUnrecorded(
         createDelegationTokenApi,
         3,
         { ownerPrincipalType: null, ownerPrincipalName: null, renewers, maxLifetimeMs },
@@ -53,10 +53,10 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
       const name = `token ${known.length + 1}`;
       known.push({ name, tokenId: made.tokenId, hmac: made.hmac });
       const times = { expires: fromNow(made.expiryTimestampMs), ends: fromNow(made.maxTimestampMs) };
-      side.note(walk.stepName(`${name} for ${maxLifetimeMs} ms`), { errorCode: errorName(made.errorCode), ...times });
+      side.record(walk.stepName(`${name} for ${maxLifetimeMs} ms`), { errorCode: errorName(made.errorCode), ...times });
       // The broker learns of a new token with a short delay, so wait until it lists the token.
       await side.until('the token to be known', async () => {
-        const told = await side.unrecorded(describeDelegationTokenApi, 3, { owners: null }, as);
+        const told = await side.requestUnrecorded(describeDelegationTokenApi, 3, { owners: null }, as);
         return told.tokens.some(({ tokenId }) => tokenId === made.tokenId) ? true : null;
       });
       if (maxLifetimeMs === briefMs) await pause(2 * briefMs);
@@ -66,9 +66,9 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
       const token = any();
       if (token === undefined) return false;
       const renewPeriodMs = walk.pick([-1, 0, 300_000, 9_000_000_000]);
-      const answer = await side.unrecorded(renewDelegationTokenApi, 2, { hmac: token.hmac, renewPeriodMs }, as);
+      const answer = await side.requestUnrecorded(renewDelegationTokenApi, 2, { hmac: token.hmac, renewPeriodMs }, as);
       const expires = answer.errorCode === 0 ? fromNow(answer.expiryTimestampMs) : answer.expiryTimestampMs;
-      side.note(walk.stepName(`${token.name} renewed for ${renewPeriodMs} ms`), {
+      side.record(walk.stepName(`${token.name} renewed for ${renewPeriodMs} ms`), {
         errorCode: errorName(answer.errorCode),
         expires,
       });
@@ -79,9 +79,14 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
       const token = any();
       if (token === undefined) return false;
       const expiryTimePeriodMs = walk.pick([-1, 0, 120_000, 9_000_000_000]);
-      const answer = await side.unrecorded(expireDelegationTokenApi, 2, { hmac: token.hmac, expiryTimePeriodMs }, as);
+      const answer = await side.requestUnrecorded(
+        expireDelegationTokenApi,
+        2,
+        { hmac: token.hmac, expiryTimePeriodMs },
+        as,
+      );
       const expires = answer.errorCode === 0 ? fromNow(answer.expiryTimestampMs) : answer.expiryTimestampMs;
-      side.note(walk.stepName(`${token.name} ends in ${expiryTimePeriodMs} ms`), {
+      side.record(walk.stepName(`${token.name} ends in ${expiryTimePeriodMs} ms`), {
         errorCode: errorName(answer.errorCode),
         expires,
       });
@@ -89,7 +94,7 @@ export const delegationTokenRequestSequence = defineRandomRequestSequence(
       return true;
     };
 
-    await walk.take(30, [
+    await walk.runActions(30, [
       [3, make],
       [4, renew],
       [3, expire],

@@ -63,11 +63,11 @@ class Producers {
     const { side, random } = this.#walk;
     const isNew = random.below(2) === 0;
     const name = `${transactionalId.slice(-1)}${this.#producers.length}${isNew ? ' (new)' : ' (old)'}`;
-    await this.settled();
+    await this.untilSettled();
     const body = { transactionalId, transactionTimeoutMs };
-    const answer = await this.#retryWhileBusy(() => side.unrecorded(initProducerIdApi, isNew ? 5 : 4, body));
+    const answer = await this.#retryWhileBusy(() => side.requestUnrecorded(initProducerIdApi, isNew ? 5 : 4, body));
     const { errorCode, producerId, producerEpoch } = answer;
-    side.note(this.#walk.stepName(`${name} begins`), { errorCode, producerEpoch });
+    side.record(this.#walk.stepName(`${name} begins`), { errorCode, producerEpoch });
     const producer = { name, transactionalId, producerId, producerEpoch, isNew, sequences: new Map() };
     this.#producers.push(producer);
     return producer;
@@ -77,7 +77,7 @@ class Producers {
    * Picks a random producer. It usually picks the newest producer of a transactional id, because the older ones are
    * fenced.
    */
-  any(): Producer | undefined {
+  randomProducer(): Producer | undefined {
     const { random } = this.#walk;
     const live = this.#ids.flatMap((id) => this.#producers.filter((each) => each.transactionalId === id).slice(-1));
     return random.below(5) === 0
@@ -89,8 +89,8 @@ class Producers {
     const { transactionalId, producerId, producerEpoch } = producer;
     const body = { transactionalId, transactionTimeoutMs: longTransactionTimeoutMs, producerId, producerEpoch };
     const step = this.#walk.stepName(`${producer.name} asks for its next epoch`);
-    const answer = await this.#retryWhileBusy(() => this.#walk.side.unrecorded(initProducerIdApi, 5, body));
-    this.#walk.side.note(step, { errorCode: answer.errorCode, producerEpoch: answer.producerEpoch });
+    const answer = await this.#retryWhileBusy(() => this.#walk.side.requestUnrecorded(initProducerIdApi, 5, body));
+    this.#walk.side.record(step, { errorCode: answer.errorCode, producerEpoch: answer.producerEpoch });
     if (answer.errorCode === 0) this.#renew(producer, answer);
   }
 
@@ -105,7 +105,7 @@ class Producers {
     const partition = this.#walk.pick(partitions);
     const { transactionalId, producerId, producerEpoch, isNew, name } = producer;
     if (!isNew && random.below(8) > 0) {
-      await side.ask(this.#walk.stepName(`${name} adds ${partition}`), addPartitionsToTxnApi, 3, {
+      await side.request(this.#walk.stepName(`${name} adds ${partition}`), addPartitionsToTxnApi, 3, {
         v3AndBelowTransactionalId: transactionalId,
         v3AndBelowProducerId: producerId,
         v3AndBelowProducerEpoch: producerEpoch,
@@ -115,7 +115,7 @@ class Producers {
     const baseSequence = Math.max(0, (producer.sequences.get(partition) ?? 0) + skipped);
     const count = 1 + random.below(3);
     const records = buildSmallBatch({ producerId, producerEpoch, baseSequence, isTransactional: true }, count);
-    const answer = await side.ask(
+    const answer = await side.request(
       this.#walk.stepName(`${name} writes ${count} to ${partition}${skipped === 0 ? '' : `, ${skipped} on`}`),
       produceApi,
       isNew ? 12 : 11,
@@ -134,10 +134,10 @@ class Producers {
     const { side, random } = this.#walk;
     const { transactionalId, producerId, producerEpoch, isNew, name } = producer;
     const identity = { transactionalId, producerId, producerEpoch, groupId: this.#group };
-    if (!isNew) await side.ask(this.#walk.stepName(`${name} adds its group`), addOffsetsToTxnApi, 4, identity);
+    if (!isNew) await side.request(this.#walk.stepName(`${name} adds its group`), addOffsetsToTxnApi, 4, identity);
     const rows = [{ partitionIndex: this.#walk.pick(partitions), committedOffset: random.below(100) }];
     const body = { ...identity, topics: [{ name: this.#topic, partitions: rows }] };
-    await side.ask(this.#walk.stepName(`${name} sends offsets`), txnOffsetCommitApi, isNew ? 5 : 4, body);
+    await side.request(this.#walk.stepName(`${name} sends offsets`), txnOffsetCommitApi, isNew ? 5 : 4, body);
   }
 
   async end(producer: Producer): Promise<void> {
@@ -147,8 +147,8 @@ class Producers {
     const times = this.#walk.chance(1, 5) ? 2 : 1;
     for (let time = 1; time <= times; time++) {
       const step = this.#walk.stepName(`${name} ${committed ? 'commits' : 'aborts'}${time === 1 ? '' : ' again'}`);
-      const answer = await this.#walk.side.ask(step, endTxnApi, isNew ? 5 : 4, body);
-      await this.settled();
+      const answer = await this.#walk.side.request(step, endTxnApi, isNew ? 5 : 4, body);
+      await this.untilSettled();
       if (isNew && answer?.errorCode === 0) this.#renew(producer, answer);
     }
   }
@@ -158,7 +158,7 @@ class Producers {
     const { side } = this.#walk;
     const partition = this.#walk.pick(partitions);
     const asked = { topics: [{ name: this.#topic, partitionIndexes: [partition] }] };
-    const { topics } = await side.unrecorded(describeProducersApi, 0, asked);
+    const { topics } = await side.requestUnrecorded(describeProducersApi, 0, asked);
     const open = topics[0]?.partitions[0]?.activeProducers.filter((each) => each.currentTxnStartOffset >= 0) ?? [];
     const [found] = open.sort((a, b) => a.currentTxnStartOffset - b.currentTxnStartOffset);
     if (found === undefined) return false;
@@ -169,7 +169,7 @@ class Producers {
       coordinatorEpoch: Math.max(coordinatorEpoch, 0),
       transactionResult: false,
     };
-    await side.ask(this.#walk.stepName(`an administrator aborts on ${partition}`), writeTxnMarkersApi, 1, {
+    await side.request(this.#walk.stepName(`an administrator aborts on ${partition}`), writeTxnMarkersApi, 1, {
       markers: [{ ...marker, topics: [{ name: this.#topic, partitionIndexes: [partition] }] }],
     });
     return true;
@@ -184,7 +184,7 @@ class Producers {
     const producer = await this.begin(undefined, shortTransactionTimeoutMs);
     await this.write(producer);
     const transactionalIds = [producer.transactionalId];
-    await side.askUntil(
+    await side.requestUntil(
       this.#walk.stepName(`${producer.name} is too slow`),
       describeTransactionsApi,
       0,
@@ -202,21 +202,23 @@ class Producers {
 
   async recordState(): Promise<void> {
     const { side } = this.#walk;
-    await this.settled();
+    await this.untilSettled();
     for (const partition of partitions) {
       const place = { name: this.#topic, topicId: this.#topicId, partition };
       await saveLogContentsForComparison(side, this.#walk.stepName(`what ${partition} holds`), place);
     }
     const asked = { topics: [{ name: this.#topic, partitionIndexes: partitions }] };
     await saveActiveProducersForComparison(side, this.#walk.stepName('who writes'), asked);
-    await side.ask(this.#walk.stepName('transactions'), describeTransactionsApi, 0, { transactionalIds: this.#ids });
+    await side.request(this.#walk.stepName('transactions'), describeTransactionsApi, 0, {
+      transactionalIds: this.#ids,
+    });
     for (const requireStable of [false, true]) {
       const groups = [{ groupId: this.#group, topics: null }];
-      await side.ask(this.#walk.stepName('offsets'), offsetFetchApi, 9, { groups, requireStable });
+      await side.request(this.#walk.stepName('offsets'), offsetFetchApi, 9, { groups, requireStable });
     }
   }
 
-  async settled(): Promise<void> {
+  async untilSettled(): Promise<void> {
     for (const transactionalId of this.#ids) {
       await untilMarkersWritten(this.#walk.side, { transactionalId, producerId: 0, producerEpoch: 0 });
     }
@@ -238,12 +240,12 @@ export const transactionRequestSequence = defineRandomRequestSequence('Transacti
   const producers = new Producers(walk, walk.mark, topicId);
   await producers.begin();
   const by = (act: (producer: Producer) => Promise<void>) => async () => {
-    const producer = producers.any();
+    const producer = producers.randomProducer();
     if (producer === undefined) return false;
     await act(producer);
     return true;
   };
-  await walk.take(60, [
+  await walk.runActions(60, [
     [4, async () => void (await producers.begin())],
     [2, by((producer) => producers.resume(producer))],
     [12, by((producer) => producers.write(producer))],

@@ -42,7 +42,10 @@ export class RandomRequestSequence {
   }
 
   /** Performs `count` actions, each chosen at random from `moves` according to its weight. */
-  async take(count: number, moves: readonly (readonly [often: number, move: RandomClientAction])[]): Promise<void> {
+  async runActions(
+    count: number,
+    moves: readonly (readonly [often: number, move: RandomClientAction])[],
+  ): Promise<void> {
     const bag = moves.flatMap(([often, move]) => Array.from({ length: often }, () => move));
     for (let taken = 0; taken < count;) if ((await this.pick(bag)()) !== false) taken += 1;
   }

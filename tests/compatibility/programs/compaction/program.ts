@@ -51,14 +51,14 @@ function crashOfTheCleaner(classPath: string, around: ProgramTestContext, tools:
       const right = new RegExp(`^\\d+ records, ${keyCount} keys, 0 wrong$`);
       const configs = ['segment.bytes=2097152', 'min.cleanable.dirty.ratio=0.01', 'delete.retention.ms=0'];
       const options = configs.flatMap((each) => ['--config', each]);
-      await tools.ok('topics', ['--create', '--topic', topic, '--replica-assignment', '1:2:3', ...options]);
+      await tools.runOk('topics', ['--create', '--topic', topic, '--replica-assignment', '1:2:3', ...options]);
       expectEqual(await updates('write'), '0 failed', 'the producer');
       expectEqual(await updates('read'), `${updateCount} records, ${keyCount} keys, 0 wrong`, 'before');
 
       const directory = await directoryOf(tools);
       // Throttle the cleaner so that the broker can be killed while it is compacting.
       await throttleCleaner(tools, '2000000');
-      await tools.ok(
+      await tools.runOk(
         'configs',
         `--alter --entity-type topics --entity-name ${topic} --add-config cleanup.policy=compact`,
       );
@@ -71,9 +71,9 @@ function crashOfTheCleaner(classPath: string, around: ProgramTestContext, tools:
       await throttleCleaner(tools, '1.7976931348623157E308');
       await cluster.start(broker);
       await pollUntil('the broker to be in sync again', patienceMs, async () =>
-        (await tools.ok('topics', `--describe --topic ${topic} --under-replicated-partitions`)) === '' ? true : null,
+        (await tools.runOk('topics', `--describe --topic ${topic} --under-replicated-partitions`)) === '' ? true : null,
       );
-      await tools.any('leader-election', `--election-type preferred --topic ${topic} --partition 0`);
+      await tools.runWithExitCode('leader-election', `--election-type preferred --topic ${topic} --partition 0`);
       expectMatch(await updates('read'), right);
 
       await pollUntil('every replica to be cleaned', patienceMs, async () =>
@@ -88,7 +88,7 @@ function crashOfTheCleaner(classPath: string, around: ProgramTestContext, tools:
 
 async function throttleCleaner(tools: KafkaCliTools, bytesPerSecond: string): Promise<void> {
   const config = `log.cleaner.io.max.bytes.per.second=${bytesPerSecond}`;
-  await tools.ok('configs', `--alter --entity-type brokers --entity-default --add-config ${config}`);
+  await tools.runOk('configs', `--alter --entity-type brokers --entity-default --add-config ${config}`);
 }
 
 const isCleaning = (directory: string): boolean => readdirSync(directory).some((file) => file.endsWith('.cleaned'));
@@ -101,8 +101,8 @@ type LogDirs = {
 };
 
 async function logDirs(tools: KafkaCliTools): Promise<LogDirs> {
-  const args = ['--bootstrap-server', tools.around.bootstrap, '--describe', '--topic-list', topic];
-  const { out } = await tools.bare('log-dirs', args);
+  const args = ['--bootstrap-server', tools.context.bootstrap, '--describe', '--topic-list', topic];
+  const { out } = await tools.runRaw('log-dirs', args);
   return JSON.parse(keepMatchingLines(out, /^\{/)) as LogDirs;
 }
 
@@ -126,7 +126,7 @@ async function checkDumpedSegments(tools: KafkaCliTools, directory: string): Pro
       .filter((file) => file.endsWith(suffix))
       .map((file) => join(directory, file))
       .join(',');
-  const dumped = await tools.bare('dump-log', ['--print-data-log', '--files', paths('.log')]);
+  const dumped = await tools.runRaw('dump-log', ['--print-data-log', '--files', paths('.log')]);
   expectThat(dumped.code === 0, 'kafka-dump-log to end with 0', dumped.out.slice(-2000));
   const last = new Map<string, string>();
   for (const [, key = '', payload = ''] of dumped.out.matchAll(/ key: (\S+) payload: (\S+)/g)) last.set(key, payload);
@@ -136,6 +136,6 @@ async function checkDumpedSegments(tools: KafkaCliTools, directory: string): Pro
     'the last value of each key',
     `${last.size} keys, wrong: ${wrong.join(' ')}`,
   );
-  const checked = await tools.bare('dump-log', ['--index-sanity-check', '--files', paths('.index')]);
+  const checked = await tools.runRaw('dump-log', ['--index-sanity-check', '--files', paths('.index')]);
   expectThat(checked.code === 0 && !/mismatch|Found/i.test(checked.out), 'sound indexes', checked.out.slice(-2000));
 }

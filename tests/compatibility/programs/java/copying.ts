@@ -63,7 +63,7 @@ async function copyUnderKills(
   });
   for (const each of copiers) {
     each.closeInput();
-    const { out } = await each.ended();
+    const { out } = await each.waitForExit();
     expectThat(out.endsWith('closed\n'), 'to close', out);
   }
   const copiedKeys = new Set(copied);

@@ -83,7 +83,7 @@ class Movers {
   readonly #bootstrap: string;
   readonly #admin: Admin;
   readonly #members = new Map<string, GroupMemberProcess>();
-  readonly #gone: GroupMemberProcess[] = [];
+  readonly #formerMembers: GroupMemberProcess[] = [];
 
   constructor(classPath: string, bootstrap: string, admin: Admin) {
     this.#classPath = classPath;
@@ -94,16 +94,16 @@ class Movers {
   async join(name: string, protocol: 'classic' | 'consumer'): Promise<void> {
     const args = [`GROUP_PROTOCOL=${protocol}`, 'java', '-Xmx256m', '-cp', this.#classPath, 'Client'];
     this.#members.set(name, new GroupMemberProcess({ command: 'env', args }, this.#bootstrap, topic, group));
-    await this.#settled(`${name} (${protocol}) joined`);
+    await this.#untilStable(`${name} (${protocol}) joined`);
   }
 
   async leave(name: string): Promise<void> {
     const member = this.#members.get(name);
     if (member === undefined) return;
     this.#members.delete(name);
-    this.#gone.push(member);
+    this.#formerMembers.push(member);
     await member.end();
-    await this.#settled(`${name} left`);
+    await this.#untilStable(`${name} left`);
   }
 
   abandon(): void {
@@ -111,7 +111,7 @@ class Movers {
   }
 
   /** Waits until every partition is assigned exactly once and every member has partitions and keeps reading. */
-  async #settled(change: string): Promise<void> {
+  async #untilStable(change: string): Promise<void> {
     const members = [...this.#members.values()];
     await pollUntil(`${change}: each partition to be held once`, patienceMs, () => {
       for (const member of members) member.check();
@@ -133,7 +133,7 @@ class Movers {
 
   async untilRead(count: number): Promise<void> {
     const keys = (): string[] =>
-      [...this.#gone, ...this.#members.values()].flatMap(({ records }) => records.map(({ key }) => key));
+      [...this.#formerMembers, ...this.#members.values()].flatMap(({ records }) => records.map(({ key }) => key));
     await pollUntil(`${count} records to be read`, patienceMs, () =>
       Promise.resolve(new Set(keys()).size >= count || null),
     );

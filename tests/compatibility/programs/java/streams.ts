@@ -61,7 +61,7 @@ async function countKilled(
       : null;
   });
   again.closeInput();
-  const { code, out } = await again.ended();
+  const { code, out } = await again.waitForExit();
   expectThat(code === 0 && out.includes('closed'), 'to close', out);
   checkCounts(await counts(classPath, around, output));
   return `${wordCount} words counted once each`;

@@ -5,7 +5,7 @@ import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
 export function createAclToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
-  const ok = tools.ok.bind(tools);
+  const ok = tools.runOk.bind(tools);
   return [
     {
       name: 'acls: add, list, remove',

@@ -12,8 +12,8 @@ import type { KafkaCliTools } from './kafka-tools.ts';
 const firstMs = Date.UTC(2026, 0, 1);
 
 export function createGroupCliTestCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
-  const ok = tools.ok.bind(tools);
-  const any = tools.any.bind(tools);
+  const ok = tools.runOk.bind(tools);
+  const any = tools.runWithExitCode.bind(tools);
   return [
     {
       name: 'verifiable producer: 100 records with their times',
@@ -103,14 +103,14 @@ async function resets(tools: KafkaCliTools): Promise<string> {
     '--to-offset 100000',
   ]) {
     const dry = sortedRows(
-      await tools.any('consumer-groups', `--reset-offsets --group readers --topic timed ${how} --dry-run`),
+      await tools.runWithExitCode('consumer-groups', `--reset-offsets --group readers --topic timed ${how} --dry-run`),
     );
     const done = sortedRows(
-      await tools.any('consumer-groups', `--reset-offsets --group readers --topic timed ${how} --execute`),
+      await tools.runWithExitCode('consumer-groups', `--reset-offsets --group readers --topic timed ${how} --execute`),
     );
     expectThat(dry === done, `${how} to do what it said it would, ${dry}`, done);
     const now = sortedRows(
-      keepMatchingLines(await tools.ok('consumer-groups', '--describe --group readers --offsets'), /^readers /),
+      keepMatchingLines(await tools.runOk('consumer-groups', '--describe --group readers --offsets'), /^readers /),
     );
     const said = [...done.matchAll(/^readers timed (\d) (\d+)$/gm)].map(
       ([, partition, offset]) => `${partition}:${offset}`,
@@ -121,19 +121,19 @@ async function resets(tools: KafkaCliTools): Promise<string> {
     expectThat(said.join(' ') === is.join(' '), `${how} to set ${said.join(' ')}`, now);
     answers.push(`${how}\n${done}`);
   }
-  const one = await tools.any(
+  const one = await tools.runWithExitCode(
     'consumer-groups',
     '--reset-offsets --group readers --topic timed:1 --to-earliest --execute',
   );
-  const unknown = await tools.any(
+  const unknown = await tools.runWithExitCode(
     'consumer-groups',
     '--reset-offsets --group readers --topic missing --to-earliest --execute',
   );
-  const fresh = await tools.any(
+  const fresh = await tools.runWithExitCode(
     'consumer-groups',
     '--reset-offsets --group made-by-reset --all-topics --to-latest --execute',
   );
-  const made = await tools.any(
+  const made = await tools.runWithExitCode(
     'consumer-groups',
     '--reset-offsets --group made-by-reset --topic timed --to-latest --execute',
   );
@@ -141,8 +141,8 @@ async function resets(tools: KafkaCliTools): Promise<string> {
 }
 
 async function resetFromFile(tools: KafkaCliTools): Promise<string> {
-  const file = join(tools.around.directory, 'offsets.csv');
-  const exported = await tools.ok(
+  const file = join(tools.context.directory, 'offsets.csv');
+  const exported = await tools.runOk(
     'consumer-groups',
     '--reset-offsets --group readers --topic timed --to-latest --dry-run --export',
   );
@@ -150,7 +150,7 @@ async function resetFromFile(tools: KafkaCliTools): Promise<string> {
   expectMatch(lines, /^"?timed"?,0,\d+$/m, /^"?timed"?,1,\d+$/m);
   writeFileSync(file, 'timed,0,1\ntimed,1,2\n');
   const done = sortedRows(
-    await tools.ok('consumer-groups', `--reset-offsets --group readers --from-file ${file} --execute`),
+    await tools.runOk('consumer-groups', `--reset-offsets --group readers --from-file ${file} --execute`),
   );
   expectMatch(done, /^readers timed 0 1$/m, /^readers timed 1 2$/m);
   return `${lines}\n${done}`;
@@ -163,13 +163,13 @@ async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consum
   try {
     await pollUntil(`${group} to be stable`, 60_000, async () =>
       / Stable 1$/m.test(
-        maskCoordinatorInOutput(await tools.any('consumer-groups', `--describe --group ${group} --state`)),
+        maskCoordinatorInOutput(await tools.runWithExitCode('consumer-groups', `--describe --group ${group} --state`)),
       )
         ? true
         : null,
     );
     const describe = (what: string): Promise<string> =>
-      tools.ok('consumer-groups', `--describe --group ${group} ${what}`);
+      tools.runOk('consumer-groups', `--describe --group ${group} ${what}`);
     const anonymous = (text: string): string =>
       text
         .replaceAll(/console-consumer-UUID|(?<= )[\w-]{22}(?= )/g, 'MEMBER')
@@ -177,18 +177,21 @@ async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consum
     const members = anonymous(await describe('--members --verbose'));
     const offsets = anonymous(sortedRows(await describe('--offsets --verbose')));
     expectMatch(members, new RegExp(`^${group} `, 'm'));
-    const reset = await tools.any(
+    const reset = await tools.runWithExitCode(
       'consumer-groups',
       `--reset-offsets --group ${group} --topic timed --to-earliest --execute`,
     );
     expectMatch(reset, /Assignments can only be reset if the group '.*' is inactive/);
-    const remove = await tools.any('consumer-groups', `--delete --group ${group}`);
+    const remove = await tools.runWithExitCode('consumer-groups', `--delete --group ${group}`);
     expectMatch(remove, /GroupNotEmptyException/);
-    const deleteOffsets = await tools.any('consumer-groups', `--delete-offsets --group ${group} --topic timed`);
+    const deleteOffsets = await tools.runWithExitCode(
+      'consumer-groups',
+      `--delete-offsets --group ${group} --topic timed`,
+    );
     expectMatch(deleteOffsets, /GroupSubscribedToTopicException|subscribed/i);
     const state = maskCoordinatorInOutput(await describe('--state --verbose'));
     const list = keepMatchingLines(
-      await tools.ok('consumer-groups', '--list --state stable'),
+      await tools.runOk('consumer-groups', '--list --state stable'),
       new RegExp(`^${group} `),
     );
     return [members, withoutProgress(offsets), reset, remove, deleteOffsets, state, list].join('\n');
@@ -199,25 +202,28 @@ async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consum
 
 async function shareGroups(tools: KafkaCliTools): Promise<string> {
   const config = '--alter --entity-type groups --entity-name sharers --add-config share.auto.offset.reset=earliest';
-  await tools.ok('configs', config);
-  const read = await tools.ok(
+  await tools.runOk('configs', config);
+  const read = await tools.runOk(
     'console-share-consumer',
     '--topic timed --group sharers --max-messages 100 --timeout-ms 30000',
   );
   const values = new Set(read.split('\n').filter((line) => /^\d+$/.test(line)));
   expectThat(values.size === 100, '100 values', `${values.size}: ${read}`);
-  const list = keepMatchingLines(await tools.ok('share-groups', '--list --state'), /^(?:GROUP|sharers)/);
+  const list = keepMatchingLines(await tools.runOk('share-groups', '--list --state'), /^(?:GROUP|sharers)/);
   const offsets = await pollUntil('no lag', 30_000, async () => {
-    const described = await tools.ok('share-groups', '--describe --group sharers --offsets');
+    const described = await tools.runOk('share-groups', '--describe --group sharers --offsets');
     return [...described.matchAll(/^sharers timed \d \d+ 0$/gm)].length === 2 ? described : null;
   });
-  const state = maskCoordinatorInOutput(await tools.ok('share-groups', '--describe --group sharers --state'));
-  const members = await tools.any('share-groups', '--describe --group sharers --members');
-  const reset = await tools.ok('share-groups', '--reset-offsets --group sharers --topic timed --to-earliest --execute');
-  const late = await tools.ok('share-groups', '--reset-offsets --group sharers --topic timed --to-latest --dry-run');
-  const deleted = await tools.any('share-groups', '--delete-offsets --group sharers --topic timed');
-  const gone = await tools.ok('share-groups', '--delete --group sharers');
-  const missing = await tools.any('share-groups', '--describe --group sharers');
+  const state = maskCoordinatorInOutput(await tools.runOk('share-groups', '--describe --group sharers --state'));
+  const members = await tools.runWithExitCode('share-groups', '--describe --group sharers --members');
+  const reset = await tools.runOk(
+    'share-groups',
+    '--reset-offsets --group sharers --topic timed --to-earliest --execute',
+  );
+  const late = await tools.runOk('share-groups', '--reset-offsets --group sharers --topic timed --to-latest --dry-run');
+  const deleted = await tools.runWithExitCode('share-groups', '--delete-offsets --group sharers --topic timed');
+  const gone = await tools.runOk('share-groups', '--delete --group sharers');
+  const missing = await tools.runWithExitCode('share-groups', '--describe --group sharers');
   return [list, sortedRows(offsets), state, members, sortedRows(reset), sortedRows(late), deleted, gone, missing].join(
     '\n',
   );

@@ -48,43 +48,43 @@ const listOf = (args: ToolArguments): readonly string[] =>
   typeof args === 'string' ? args.split(' ').filter(Boolean) : args;
 
 export class KafkaCliTools {
-  readonly around: ProgramTestContext;
+  readonly context: ProgramTestContext;
   readonly #classPath: string;
 
   constructor(classPath: string, around: ProgramTestContext) {
     this.#classPath = classPath;
-    this.around = around;
+    this.context = around;
   }
 
   /** Runs a tool, expects exit code 0, and returns its normalized output. */
-  async ok(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<string> {
-    const { code, out } = await this.bare(
+  async runOk(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<string> {
+    const { code, out } = await this.runRaw(
       name,
-      ['--bootstrap-server', this.around.bootstrap, ...listOf(args)],
+      ['--bootstrap-server', this.context.bootstrap, ...listOf(args)],
       options,
     );
     expectThat(code === 0, `kafka-${name} to end with 0`, `${code}: ${out}`);
-    return normalizeOutput(out, this.around);
+    return normalizeOutput(out, this.context);
   }
 
   /** Runs a tool and returns its normalized output followed by its exit code, whether or not it succeeded. */
-  async any(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<string> {
-    const { code, out } = await this.bare(
+  async runWithExitCode(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<string> {
+    const { code, out } = await this.runRaw(
       name,
-      ['--bootstrap-server', this.around.bootstrap, ...listOf(args)],
+      ['--bootstrap-server', this.context.bootstrap, ...listOf(args)],
       options,
     );
-    return `${normalizeOutput(out, this.around)}\nexit code ${code}`;
+    return `${normalizeOutput(out, this.context)}\nexit code ${code}`;
   }
 
   /** Runs a tool without adding --bootstrap-server or normalizing the output. */
-  bare(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<JvmExit> {
+  runRaw(name: ToolName, args: ToolArguments, options?: JavaOptions): Promise<JvmExit> {
     return runJava(this.#classPath, classes[name], listOf(args), options);
   }
 
   /** Starts a tool in the background. The caller must stop it. */
   start(name: ToolName, args: ToolArguments, options?: JavaOptions): JvmProcess {
-    const all = ['--bootstrap-server', this.around.bootstrap, ...listOf(args)];
+    const all = ['--bootstrap-server', this.context.bootstrap, ...listOf(args)];
     return new JvmProcess(this.#classPath, classes[name], all, options);
   }
 }

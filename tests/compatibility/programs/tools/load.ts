@@ -7,8 +7,8 @@ import { maskCoordinatorInOutput } from './groups.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
 export function createPerformanceToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
-  const ok = tools.ok.bind(tools);
-  const any = tools.any.bind(tools);
+  const ok = tools.runOk.bind(tools);
+  const any = tools.runWithExitCode.bind(tools);
   return [
     {
       name: 'producer-perf-test: plain, idempotent, transactional',

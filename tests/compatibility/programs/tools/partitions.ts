@@ -9,8 +9,8 @@ import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
 export function createPartitionCliTestCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
-  const ok = tools.ok.bind(tools);
-  const any = tools.any.bind(tools);
+  const ok = tools.runOk.bind(tools);
+  const any = tools.runWithExitCode.bind(tools);
   return [
     { name: 'reassign: generate, execute, verify, list, cancel', run: () => reassign(tools) },
     { name: 'leader election: preferred, unclean, not needed', run: () => elect(tools) },
@@ -56,10 +56,10 @@ export function createPartitionCliTestCases(tools: KafkaCliTools): readonly Prog
     {
       name: 'cluster: id, endpoints',
       run: async () => {
-        const address = tools.around.bootstrap;
-        const id = await tools.bare('cluster', `cluster-id --bootstrap-server ${address}`);
+        const address = tools.context.bootstrap;
+        const id = await tools.runRaw('cluster', `cluster-id --bootstrap-server ${address}`);
         expectMatch(id.out, /Cluster ID: [\w-]{22}/);
-        const list = await tools.bare('cluster', `list-endpoints --bootstrap-server ${address}`);
+        const list = await tools.runRaw('cluster', `list-endpoints --bootstrap-server ${address}`);
         expectThat([...list.out.matchAll(/127\.0\.0\.1/g)].length === 3, 'three endpoints', list.out);
         return list.out.replaceAll(/[ \t]+/g, ' ').replaceAll(/\b\d{4,5}\b/g, 'PORT');
       },
@@ -92,15 +92,15 @@ type LogDirs = {
 };
 
 async function reassign(tools: KafkaCliTools): Promise<string> {
-  await tools.ok('topics', '--create --topic moved --replica-assignment 1:2,2:3');
-  await tools.ok('verifiable-producer', '--topic moved --max-messages 1000 --acks -1');
+  await tools.runOk('topics', '--create --topic moved --replica-assignment 1:2,2:3');
+  await tools.runOk('verifiable-producer', '--topic moved --max-messages 1000 --acks -1');
   const file = (name: string, content: unknown): string => {
-    const path = join(tools.around.directory, name);
+    const path = join(tools.context.directory, name);
     writeFileSync(path, JSON.stringify(content));
     return path;
   };
   const topics = file('topics.json', { version: 1, topics: [{ topic: 'moved' }] });
-  const generated = await tools.ok(
+  const generated = await tools.runOk(
     'reassign-partitions',
     `--generate --topics-to-move-json-file ${topics} --broker-list 1,2,3`,
   );
@@ -111,53 +111,59 @@ async function reassign(tools: KafkaCliTools): Promise<string> {
       { topic: 'moved', partition: 1, replicas: [1, 2, 3] },
     ],
   });
-  const executed = await tools.ok(
+  const executed = await tools.runOk(
     'reassign-partitions',
     `--execute --reassignment-json-file ${plan} --throttle 100000000`,
   );
   expectMatch(executed, /Successfully started partition reassignments for moved-0,moved-1/);
   const verified = await pollUntil('the reassignment to be complete', 30_000, async () => {
-    const out = await tools.ok('reassign-partitions', `--verify --reassignment-json-file ${plan}`);
+    const out = await tools.runOk('reassign-partitions', `--verify --reassignment-json-file ${plan}`);
     return /Reassignment of partition moved-0 is completed/.test(out) &&
       /Reassignment of partition moved-1 is completed/.test(out)
       ? out
       : null;
   });
-  const described = await tools.ok('topics', '--describe --topic moved');
+  const described = await tools.runOk('topics', '--describe --topic moved');
   expectMatch(
     described,
     /Partition: 0 Leader: \d Replicas: 3,1 Isr: [13],[13]\b/,
     /Partition: 1 Leader: \d Replicas: 1,2,3/,
   );
-  const list = await tools.ok('reassign-partitions', '--list');
-  const cancelled = await tools.ok('reassign-partitions', `--cancel --reassignment-json-file ${plan}`);
+  const list = await tools.runOk('reassign-partitions', '--list');
+  const cancelled = await tools.runOk('reassign-partitions', `--cancel --reassignment-json-file ${plan}`);
   const bad = file('bad.json', { version: 1, partitions: [{ topic: 'moved', partition: 0, replicas: [1, 9] }] });
-  const refused = await tools.any('reassign-partitions', `--execute --reassignment-json-file ${bad}`);
+  const refused = await tools.runWithExitCode('reassign-partitions', `--execute --reassignment-json-file ${bad}`);
   const leaders = (text: string): string =>
     text.replaceAll(/Leader: \d/g, 'Leader: ANY').replaceAll(/Isr: [\d,]+/g, 'Isr: ANY');
   return [generated.split('Proposed')[0], executed, verified, leaders(described), list, cancelled, refused].join('\n');
 }
 
 async function elect(tools: KafkaCliTools): Promise<string> {
-  const { cluster } = tools.around;
+  const { cluster } = tools.context;
   const preferred = '--election-type preferred --topic orders --partition 1';
-  const notNeeded = await tools.any('leader-election', preferred);
+  const notNeeded = await tools.runWithExitCode('leader-election', preferred);
   await cluster.kill(2);
   const leaderOf = async (partition: number): Promise<string> => {
-    const out = await tools.ok('topics', '--describe --topic orders');
+    const out = await tools.runOk('topics', '--describe --topic orders');
     return new RegExp(`Partition: ${partition} Leader: (\\w+)`).exec(out)?.[1] ?? '';
   };
   await pollUntil('another leader than 2', 60_000, async () => ((await leaderOf(1)) === '2' ? null : true));
-  const without = await tools.ok('topics', '--describe --topic orders --under-replicated-partitions');
-  const gone = await tools.any('leader-election', preferred);
-  const unclean = await tools.any('leader-election', '--election-type unclean --topic orders --partition 1');
+  const without = await tools.runOk('topics', '--describe --topic orders --under-replicated-partitions');
+  const gone = await tools.runWithExitCode('leader-election', preferred);
+  const unclean = await tools.runWithExitCode(
+    'leader-election',
+    '--election-type unclean --topic orders --partition 1',
+  );
   await cluster.start(2);
   await pollUntil('broker 2 to be in sync', 90_000, async () =>
-    (await tools.ok('topics', '--describe --topic orders --under-replicated-partitions')) === '' ? true : null,
+    (await tools.runOk('topics', '--describe --topic orders --under-replicated-partitions')) === '' ? true : null,
   );
-  const done = await tools.any('leader-election', preferred);
+  const done = await tools.runWithExitCode('leader-election', preferred);
   expectThat((await leaderOf(1)) === '2', 'broker 2 to lead again', done);
-  const all = await tools.ok('leader-election', '--election-type preferred --all-topic-partitions');
-  const missing = await tools.any('leader-election', '--election-type preferred --topic missing --partition 0');
+  const all = await tools.runOk('leader-election', '--election-type preferred --all-topic-partitions');
+  const missing = await tools.runWithExitCode(
+    'leader-election',
+    '--election-type preferred --topic missing --partition 0',
+  );
   return [notNeeded, without, gone, unclean, keepMatchingLines(all, /rror/), missing].join('\n');
 }

@@ -9,7 +9,7 @@ import type { KafkaCliTools } from './kafka-tools.ts';
 const stranger = '--controller-id 9 --controller-directory-id mBqxs8cdQJCZ9Yk5Gq6f2w';
 
 export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
-  const any = tools.any.bind(tools);
+  const any = tools.runWithExitCode.bind(tools);
   return [
     {
       name: 'metadata-quorum and features at kraft.version 0: what is refused',

@@ -11,8 +11,8 @@ export const sampleWords = ['alpha', 'beta', 'gamma', 'delta', 'epsilon', 'zeta'
 const keyed = sampleWords.map((word, n) => `${word}:${n}\n`).join('');
 
 export function createTopicCliTestCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
-  const ok = tools.ok.bind(tools);
-  const any = tools.any.bind(tools);
+  const ok = tools.runOk.bind(tools);
+  const any = tools.runWithExitCode.bind(tools);
   return [
     {
       name: 'topics: create by assignment, describe',
@@ -144,72 +144,72 @@ async function impossibleTopics(tools: KafkaCliTools): Promise<string> {
     '--topic nobody --replica-assignment 7',
   ])
     answers.push(
-      `${args}\n${keepMatchingLines(await tools.any('topics', `--create ${args}`), /^(?:Error|org\.|\(|exit|WARN|Created)/)}`,
+      `${args}\n${keepMatchingLines(await tools.runWithExitCode('topics', `--create ${args}`), /^(?:Error|org\.|\(|exit|WARN|Created)/)}`,
     );
   return answers.join('\n');
 }
 
 async function topicConfigs(tools: KafkaCliTools): Promise<string> {
   const of = '--entity-type topics --entity-name orders';
-  await tools.ok(
+  await tools.runOk(
     'configs',
     `--alter ${of} --add-config segment.bytes=1048576,cleanup.policy=[compact,delete],min.insync.replicas=2`,
   );
-  await tools.ok('configs', `--alter ${of} --delete-config retention.ms`);
-  const described = await tools.ok('configs', `--describe ${of}`);
+  await tools.runOk('configs', `--alter ${of} --delete-config retention.ms`);
+  const described = await tools.runOk('configs', `--describe ${of}`);
   expectMatch(described, /cleanup\.policy=compact,delete/, /segment\.bytes=1048576/);
   expectThat(!/retention\.ms=86400000/.test(described), 'no retention.ms', described);
-  const all = sortLines(await tools.ok('configs', `--describe --all ${of}`));
-  const wrong = await tools.any('configs', `--alter ${of} --add-config segment.bytes=-1`);
+  const all = sortLines(await tools.runOk('configs', `--describe --all ${of}`));
+  const wrong = await tools.runWithExitCode('configs', `--alter ${of} --add-config segment.bytes=-1`);
   expectMatch(wrong, /Invalid value -1 for configuration segment\.bytes/);
-  const unknown = await tools.any(
+  const unknown = await tools.runWithExitCode(
     'configs',
     '--alter --entity-type topics --entity-name missing --add-config segment.bytes=1048576',
   );
-  await tools.ok('configs', `--alter ${of} --delete-config cleanup.policy,segment.bytes`);
+  await tools.runOk('configs', `--alter ${of} --delete-config cleanup.policy,segment.bytes`);
   return [described, all, wrong, unknown].join('\n');
 }
 
 async function brokerConfigs(tools: KafkaCliTools): Promise<string> {
   const of = '--entity-type brokers';
-  await tools.ok('configs', `--alter ${of} --entity-default --add-config log.cleaner.threads=2`);
-  await tools.ok('configs', `--alter ${of} --entity-name 2 --add-config log.cleaner.threads=3`);
-  const everywhere = await tools.ok('configs', `--describe ${of} --entity-default`);
-  const two = await tools.ok('configs', `--describe ${of} --entity-name 2`);
+  await tools.runOk('configs', `--alter ${of} --entity-default --add-config log.cleaner.threads=2`);
+  await tools.runOk('configs', `--alter ${of} --entity-name 2 --add-config log.cleaner.threads=3`);
+  const everywhere = await tools.runOk('configs', `--describe ${of} --entity-default`);
+  const two = await tools.runOk('configs', `--describe ${of} --entity-name 2`);
   expectMatch(everywhere, /log\.cleaner\.threads=2/);
   expectMatch(
     two,
     /log\.cleaner\.threads=3 sensitive=false synonyms=\{DYNAMIC_BROKER_CONFIG:log\.cleaner\.threads=3, DYNAMIC_DEFAULT_BROKER_CONFIG:log\.cleaner\.threads=2/,
   );
-  const readOnly = await tools.any('configs', `--alter ${of} --entity-name 2 --add-config node.id=9`);
-  await tools.ok('configs', `--alter ${of} --entity-default --delete-config log.cleaner.threads`);
-  await tools.ok('configs', `--alter ${of} --entity-name 2 --delete-config log.cleaner.threads`);
-  return [everywhere, two, readOnly, await tools.ok('configs', `--describe ${of} --entity-name 2`)].join('\n');
+  const readOnly = await tools.runWithExitCode('configs', `--alter ${of} --entity-name 2 --add-config node.id=9`);
+  await tools.runOk('configs', `--alter ${of} --entity-default --delete-config log.cleaner.threads`);
+  await tools.runOk('configs', `--alter ${of} --entity-name 2 --delete-config log.cleaner.threads`);
+  return [everywhere, two, readOnly, await tools.runOk('configs', `--describe ${of} --entity-name 2`)].join('\n');
 }
 
 async function groupConfigs(tools: KafkaCliTools): Promise<string> {
   const group = '--entity-type groups --entity-name a-group';
-  await tools.ok(
+  await tools.runOk(
     'configs',
     `--alter ${group} --add-config share.auto.offset.reset=earliest,consumer.session.timeout.ms=46000`,
   );
-  const described = await tools.ok('configs', `--describe ${group}`);
+  const described = await tools.runOk('configs', `--describe ${group}`);
   expectMatch(described, /share\.auto\.offset\.reset=earliest/);
-  const wrong = await tools.any('configs', `--alter ${group} --add-config consumer.session.timeout.ms=1`);
-  const all = sortLines(await tools.ok('configs', `--describe --all ${group}`));
-  await tools.ok(
+  const wrong = await tools.runWithExitCode('configs', `--alter ${group} --add-config consumer.session.timeout.ms=1`);
+  const all = sortLines(await tools.runOk('configs', `--describe --all ${group}`));
+  await tools.runOk(
     'client-metrics',
     '--alter --name slow --metrics org.apache.kafka. --interval 10000 --match client_id=x',
   );
-  const metrics = await tools.ok('client-metrics', '--describe --name slow');
-  const list = await tools.ok('client-metrics', '--list');
-  await tools.ok('client-metrics', '--delete --name slow');
+  const metrics = await tools.runOk('client-metrics', '--describe --name slow');
+  const list = await tools.runOk('client-metrics', '--list');
+  await tools.runOk('client-metrics', '--delete --name slow');
   expectMatch(metrics, /interval\.ms=10000/);
   return [described, wrong, all, sortLines(metrics), list].join('\n');
 }
 
 async function quotas(tools: KafkaCliTools): Promise<string> {
-  const alter = (args: string): Promise<string> => tools.ok('configs', `--alter ${args}`);
+  const alter = (args: string): Promise<string> => tools.runOk('configs', `--alter ${args}`);
   await alter(
     '--add-config producer_byte_rate=1048576,consumer_byte_rate=2097152 --entity-type users --entity-name alice',
   );
@@ -220,9 +220,9 @@ async function quotas(tools: KafkaCliTools): Promise<string> {
   await alter('--add-config connection_creation_rate=100 --entity-type ips --entity-name 127.0.0.2');
   const described = [];
   for (const of of ['users', 'clients', 'ips', 'users --entity-type clients'])
-    described.push(sortLines(await tools.ok('configs', `--describe --entity-type ${of}`)));
+    described.push(sortLines(await tools.runOk('configs', `--describe --entity-type ${of}`)));
   expectMatch(described.join('\n'), /user-principal 'alice' are .*producer_byte_rate=1048576/);
-  const wrong = await tools.any(
+  const wrong = await tools.runWithExitCode(
     'configs',
     '--alter --add-config no_such_rate=1 --entity-type users --entity-name alice',
   );
@@ -232,24 +232,24 @@ async function quotas(tools: KafkaCliTools): Promise<string> {
   );
   await alter('--delete-config controller_mutation_rate --entity-type clients --entity-default');
   await alter('--delete-config connection_creation_rate --entity-type ips --entity-name 127.0.0.2');
-  const after = await tools.ok('configs', '--describe --entity-type users');
+  const after = await tools.runOk('configs', '--describe --entity-type users');
   return [...described, wrong, after].join('\n');
 }
 
 async function deleteRecords(tools: KafkaCliTools): Promise<string> {
-  await tools.ok('topics', '--create --topic trimmed --replica-assignment 1:2:3');
-  await tools.ok('console-producer', '--topic trimmed', { stdin: sampleWords.map((word) => `${word}\n`).join('') });
-  const file = join(tools.around.directory, 'delete-records.json');
+  await tools.runOk('topics', '--create --topic trimmed --replica-assignment 1:2:3');
+  await tools.runOk('console-producer', '--topic trimmed', { stdin: sampleWords.map((word) => `${word}\n`).join('') });
+  const file = join(tools.context.directory, 'delete-records.json');
   const ask = (offset: number): Promise<string> => {
     const partitions = [{ topic: 'trimmed', partition: 0, offset }];
     writeFileSync(file, JSON.stringify({ version: 1, partitions }));
-    return tools.any('delete-records', `--offset-json-file ${file}`);
+    return tools.runWithExitCode('delete-records', `--offset-json-file ${file}`);
   };
   const deleted = await ask(4);
   expectMatch(deleted, /partition: trimmed-0 low_watermark: 4/);
   const beyond = await ask(11);
   const all = await ask(-1);
-  const earliest = await tools.ok('get-offsets', '--topic trimmed --time -2');
+  const earliest = await tools.runOk('get-offsets', '--topic trimmed --time -2');
   expectEqual(earliest, 'trimmed:0:10', 'the earliest offset');
   return [deleted, beyond, all, earliest].join('\n');
 }

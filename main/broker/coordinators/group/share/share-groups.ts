@@ -113,9 +113,10 @@ export class ShareGroupService {
 
   async #recordInitializationResults(groupId: string, results: PartitionResults): Promise<void> {
     const { done, failed } = splitByOutcome(results);
-    if (done.size > 0) await this.#write(groupId, (machine) => machine.shareOffsets.initialized(groupId, done));
+    if (done.size > 0)
+      await this.#write(groupId, (machine) => machine.shareOffsets.completeInitialization(groupId, done));
     if (failed.size > 0)
-      await this.#write(groupId, (machine) => machine.shareOffsets.initializationFailed(groupId, failed));
+      await this.#write(groupId, (machine) => machine.shareOffsets.abortInitialization(groupId, failed));
   }
 
   async describe(groupId: string): Promise<DescribedGroup> {
@@ -254,7 +255,7 @@ export class ShareGroupService {
       results.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map((each) => each.topicId),
     );
     if (deleted.size > 0) {
-      const noted = await this.#write(groupId, (machine) => machine.shareOffsets.deleted(groupId, deleted));
+      const noted = await this.#write(groupId, (machine) => machine.shareOffsets.completeDeletion(groupId, deleted));
       if (noted.value === null && noted.errorCode !== ErrorCode.NONE) return errorOf(noted);
     }
     const { byId } = this.#options.image().topics;

@@ -155,16 +155,16 @@ export class ShareHeartbeatHandler {
     const records: GroupCoordinatorRecord[] = [];
     const isNew = memberEpoch === 0;
     const group = isNew ? this.#getOrCreateGroup(groupId, records) : this.#requireGroup(groupId);
-    this.#membership.refuseIfFull(group, memberId);
+    this.#membership.throwIfGroupFull(group, memberId);
     const before = isNew ? (group.members.get(memberId) ?? newShareGroupMember(memberId)) : group.member(memberId);
     refuseWrongEpoch(before, memberEpoch);
     const after = updated(before, client, request);
     const progress: MemberUpdate = { group, before, after, records };
     const isChanged = this.#recordSubscription(progress) || this.#isInitializedUnassigned(group);
-    const { epoch, isNewEpoch, subscription } = this.#newEpochIfDue(progress, isChanged);
-    const target = this.#targetIfDue(progress, epoch, subscription);
+    const { epoch, isNewEpoch, subscription } = this.#maybeBumpGroupEpoch(progress, isChanged);
+    const target = this.#maybeUpdateTargetAssignment(progress, epoch, subscription);
     const member = this.#applyTarget(progress, target, isChanged || isNewEpoch);
-    this.#membership.touch(groupId, memberId);
+    this.#membership.scheduleSessionTimeout(groupId, memberId);
     const includesAssignment =
       isNew || request.subscribedTopicNames !== null || !isSameTargetAssignment(before.assigned, member.assigned);
     const { heartbeatIntervalMs } = resolveShareGroupSettings(config.share, this.#context.image(), groupId);
@@ -204,7 +204,7 @@ export class ShareHeartbeatHandler {
     return false;
   }
 
-  #newEpochIfDue({ group, before, after, records }: MemberUpdate, isDue: boolean) {
+  #maybeBumpGroupEpoch({ group, before, after, records }: MemberUpdate, isDue: boolean) {
     const { clock, image } = this.#context;
     const members = membersAfter(group, before, after);
     const subscription = computeGroupSubscription(members.map(toMemberSubscription), new Map());
@@ -227,7 +227,7 @@ export class ShareHeartbeatHandler {
    * Returns the member's target assignment, after computing a new one if the group epoch is ahead and the assignment
    * interval has passed.
    */
-  #targetIfDue(
+  #maybeUpdateTargetAssignment(
     { group, before, after, records }: MemberUpdate,
     epoch: number,
     { isHomogeneous }: ConsumerGroupSubscription,

@@ -20,7 +20,7 @@ export class ShareMembership {
     this.#hashes = hashes;
   }
 
-  refuseIfFull(group: ShareGroup, memberId: string): void {
+  throwIfGroupFull(group: ShareGroup, memberId: string): void {
     const { maxSize } = this.#context.config.share;
     if (group.members.size < maxSize || group.members.has(memberId)) return;
     throw new CoordinatorError(
@@ -53,21 +53,21 @@ export class ShareMembership {
   }
 
   /** Restarts the member's session timer. */
-  touch(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
-    this.#timers.session(groupId, memberId, timeoutMs, () => this.#removeLater(groupId, memberId, timeoutMs));
+  scheduleSessionTimeout(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
+    this.#timers.session(groupId, memberId, timeoutMs, () => this.#scheduleRemoval(groupId, memberId, timeoutMs));
   }
 
   #sessionTimeoutMs(groupId: string): number {
     return resolveShareGroupSettings(this.#context.config.share, this.#context.image(), groupId).sessionTimeoutMs;
   }
 
-  #removeLater(groupId: string, memberId: string, timeoutMs: number): void {
+  #scheduleRemoval(groupId: string, memberId: string, timeoutMs: number): void {
     this.#context.run(() => {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof ShareGroup ? group.members.get(memberId) : undefined;
       if (!(group instanceof ShareGroup) || member === undefined) return noOpResult;
       const removal = this.remove(group, member, `no heartbeat within ${timeoutMs} ms`);
-      return withRetryOnFailedRemoval(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
+      return withRetryOnFailedRemoval(removal, (delayMs) => this.scheduleSessionTimeout(groupId, memberId, delayMs));
     });
   }
 
@@ -75,12 +75,12 @@ export class ShareMembership {
    * Starts the members' timers after the group is loaded or restored by a rollback. Each member gets a full session
    * timeout to contact this coordinator.
    */
-  loaded(group: ShareGroup): void {
-    for (const memberId of group.members.keys()) this.touch(group.groupId, memberId);
+  startMemberTimers(group: ShareGroup): void {
+    for (const memberId of group.members.keys()) this.scheduleSessionTimeout(group.groupId, memberId);
   }
 
   /** Cancels the members' timers when the group is unloaded. */
-  unloaded(group: ShareGroup): void {
+  cancelMemberTimers(group: ShareGroup): void {
     for (const memberId of group.members.keys()) this.#timers.cancelAll(group.groupId, memberId);
   }
 }

@@ -51,14 +51,14 @@ export class ShareStateOperations {
     this.#context = context;
   }
 
-  initialized(groupId: string, done: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
+  completeInitialization(groupId: string, done: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null || done.size === 0) return { records: [], response: null };
     const topics = markPartitionsInitialized(group.topics, done, this.#image, this.#context.clock.monotonicMs());
     return { records: [this.#record(groupId, topics)], response: null };
   }
 
-  initializationFailed(groupId: string, failed: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
+  abortInitialization(groupId: string, failed: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null || group.topics.initializing.size === 0) return { records: [], response: null };
     return { records: [this.#record(groupId, clearInitializingPartitions(group.topics, failed))], response: null };
@@ -69,7 +69,7 @@ export class ShareStateOperations {
     topics: AlterShareGroupOffsetsRequest['topics'],
   ): GroupCoordinatorResult<PendingOffsetAlteration> {
     const known = this.#context.groups.get(groupId);
-    const group = known === null ? new ShareGroup(groupId) : this.#share(groupId);
+    const group = known === null ? new ShareGroup(groupId) : this.#requireShareGroup(groupId);
     requireEmptyGroup(group);
     const nowMs = this.#context.clock.monotonicMs();
     const initializing = new Map<string, ShareGroupTopicPartitions>();
@@ -89,7 +89,7 @@ export class ShareStateOperations {
   }
 
   beginDeletion(groupId: string, topicNames: readonly string[]): GroupCoordinatorResult<PendingShareStateDeletion> {
-    const group = this.#share(groupId);
+    const group = this.#requireShareGroup(groupId);
     requireEmptyGroup(group);
     const { topics } = group;
     const partitions = new Map<string, ReadonlySet<number>>();
@@ -109,7 +109,7 @@ export class ShareStateOperations {
     return { records: [this.#record(groupId, { ...topics, initialized, deleting })], response };
   }
 
-  deleted(groupId: string, topicIds: ReadonlySet<string>): GroupCoordinatorResult<null> {
+  completeDeletion(groupId: string, topicIds: ReadonlySet<string>): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null) return { records: [], response: null };
     const deleting = new Set([...group.topics.deleting].filter((topicId) => !topicIds.has(topicId)));
@@ -133,7 +133,7 @@ export class ShareStateOperations {
    * Returns the records that remove deleted topics from all share groups. The share coordinators delete their own state
    * for those topics.
    */
-  withoutDeletedTopics(topicIds: ReadonlySet<string>): GroupCoordinatorRecord[] {
+  topicRemovalRecords(topicIds: ReadonlySet<string>): GroupCoordinatorRecord[] {
     const records: GroupCoordinatorRecord[] = [];
     for (const group of this.#context.groups.values()) {
       if (!(group instanceof ShareGroup) || !hasAnyTopic(group.topics, topicIds)) continue;
@@ -155,7 +155,7 @@ export class ShareStateOperations {
     return group instanceof ShareGroup ? group : null;
   }
 
-  #share(groupId: string): ShareGroup {
+  #requireShareGroup(groupId: string): ShareGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ShareGroup) return group;
     const why = group === null ? `Group ${groupId} not found.` : `Group ${groupId} is not a share group.`;

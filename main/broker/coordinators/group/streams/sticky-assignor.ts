@@ -118,7 +118,7 @@ class Quota {
     this.#tasks = tasks;
     this.#members = members;
     this.#perMember = 0;
-    this.#spread();
+    this.#recomputePerMember();
   }
 
   hasRoom(count: number): boolean {
@@ -129,14 +129,14 @@ class Quota {
    * Call this with a member's new task count. If the member has reached the per-member target, the target is recomputed
    * for the remaining members.
    */
-  taken(count: number): void {
+  onTaskAssigned(count: number): void {
     if (count !== this.#perMember) return;
     this.#members--;
     this.#tasks -= count;
-    this.#spread();
+    this.#recomputePerMember();
   }
 
-  #spread(): void {
+  #recomputePerMember(): void {
     this.#perMember = this.#members <= 0 ? 0 : Math.ceil(this.#tasks / this.#members);
   }
 }
@@ -146,7 +146,7 @@ function assignActive(tasks: readonly Task[], shares: readonly MemberAllocation[
   const give = (share: MemberAllocation, task: Task): void => {
     share.active.push(task);
     share.process.tasks.add(keyOf(task));
-    quota.taken(share.active.length);
+    quota.onTaskAssigned(share.active.length);
   };
   /**
    * Assigns each task to the member that `holderOf` returns, if that member is below its quota. Returns the tasks that
@@ -177,11 +177,11 @@ function assignStandbys(
   before: Previous,
 ): void {
   const quota = new Quota(activeCount + tasks.length * replicas, shares.length);
-  for (const share of shares) quota.taken(share.active.length);
+  for (const share of shares) quota.onTaskAssigned(share.active.length);
   const give = (share: MemberAllocation, task: Task): void => {
     share.standby.push(task);
     share.process.tasks.add(keyOf(task));
-    quota.taken(countOf(share));
+    quota.onTaskAssigned(countOf(share));
   };
   const left: { readonly task: Task; readonly replicas: number }[] = [];
   for (const task of [...tasks].reverse()) {

@@ -111,7 +111,7 @@ export class StreamsHeartbeatHandler {
     const records: GroupCoordinatorRecord[] = [];
     const isJoining = memberEpoch === 0;
     const group = isJoining ? this.#getOrCreateGroup(groupId, records) : this.#requireGroup(groupId);
-    if (isJoining) this.#membership.refuseIfFull(group);
+    if (isJoining) this.#membership.throwIfGroupFull(group);
     const before = isJoining
       ? (group.members.get(memberId) ?? newStreamsGroupMember(memberId))
       : group.member(memberId);
@@ -125,11 +125,11 @@ export class StreamsHeartbeatHandler {
       status: [],
     };
     const configs = this.#targets.assignmentConfigs(groupId);
-    const { epoch, configured } = this.#newEpochIfDue(progress, request.topology, reported, configs);
+    const { epoch, configured } = this.#maybeBumpGroupEpoch(progress, request.topology, reported, configs);
     this.#targets.startInitialDelay(group);
-    const target = this.#targets.ofMember(progress, epoch, configured, configs);
+    const target = this.#targets.maybeUpdateTargetAssignment(progress, epoch, configured, configs);
     const member = this.#reconcile(progress, target, reported);
-    this.#membership.touch(groupId, memberId);
+    this.#membership.scheduleSessionTimeout(groupId, memberId);
     if (request.shutdownApplication) group.shutdownRequestedBy = memberId;
     const response = this.#buildResponse(progress, member, configured, request);
     return { records, response: { response, missingTopics: configured.missingTopics } };
@@ -137,7 +137,7 @@ export class StreamsHeartbeatHandler {
 
   // ── heartbeat steps ──
 
-  #newEpochIfDue(
+  #maybeBumpGroupEpoch(
     progress: StreamsMemberUpdate,
     requested: StreamsTopology | null,
     reported: TasksByRole | null,
@@ -219,8 +219,8 @@ export class StreamsHeartbeatHandler {
     const member = reconcileTasks(input);
     if (isSameProgress(member, after)) return after;
     records.push(streamsAssignmentRecord(groupId, member));
-    if (member.state === 'unrevoked') this.#membership.awaitRevocation(groupId, member);
-    else this.#membership.endRevocation(groupId, member.memberId);
+    if (member.state === 'unrevoked') this.#membership.scheduleRebalanceTimeout(groupId, member);
+    else this.#membership.cancelRebalanceTimeout(groupId, member.memberId);
     return member;
   }
 

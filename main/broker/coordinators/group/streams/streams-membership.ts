@@ -18,7 +18,7 @@ export class StreamsMembership {
     this.#context = context;
   }
 
-  refuseIfFull(group: StreamsGroup): void {
+  throwIfGroupFull(group: StreamsGroup): void {
     const { maxSize } = this.#context.config.streams;
     if (group.members.size < maxSize) return;
     throw new CoordinatorError(
@@ -57,9 +57,9 @@ export class StreamsMembership {
   }
 
   /** Restarts the member's session timer. */
-  touch(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
+  scheduleSessionTimeout(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
     this.#timers.session(groupId, memberId, timeoutMs, () =>
-      this.#removeLater(groupId, memberId, `no heartbeat within ${timeoutMs} ms`),
+      this.#scheduleRemoval(groupId, memberId, `no heartbeat within ${timeoutMs} ms`),
     );
   }
 
@@ -68,26 +68,26 @@ export class StreamsMembership {
   }
 
   /** Starts a timer that removes the member unless it revokes its tasks within its rebalance timeout. */
-  awaitRevocation(groupId: string, { memberId, memberEpoch, rebalanceTimeoutMs }: StreamsGroupMember): void {
+  scheduleRebalanceTimeout(groupId: string, { memberId, memberEpoch, rebalanceTimeoutMs }: StreamsGroupMember): void {
     this.#timers.rebalance(groupId, memberId, rebalanceTimeoutMs, () => {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof StreamsGroup ? group.members.get(memberId) : undefined;
       if (member?.memberEpoch !== memberEpoch) return;
-      this.#removeLater(groupId, memberId, `did not revoke its tasks within ${rebalanceTimeoutMs} ms`);
+      this.#scheduleRemoval(groupId, memberId, `did not revoke its tasks within ${rebalanceTimeoutMs} ms`);
     });
   }
 
-  endRevocation(groupId: string, memberId: string): void {
+  cancelRebalanceTimeout(groupId: string, memberId: string): void {
     this.#timers.cancelRebalance(groupId, memberId);
   }
 
-  #removeLater(groupId: string, memberId: string, reason: string): void {
+  #scheduleRemoval(groupId: string, memberId: string, reason: string): void {
     this.#context.run(() => {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof StreamsGroup ? group.members.get(memberId) : undefined;
       if (!(group instanceof StreamsGroup) || member === undefined) return noOpResult;
       const removal = this.remove(group, member, reason);
-      return withRetryOnFailedRemoval(removal, (delayMs) => this.touch(groupId, memberId, delayMs));
+      return withRetryOnFailedRemoval(removal, (delayMs) => this.scheduleSessionTimeout(groupId, memberId, delayMs));
     });
   }
 
@@ -95,15 +95,15 @@ export class StreamsMembership {
    * Starts the members' timers after the group is loaded or restored by a rollback. Each member gets a full session
    * timeout to contact this coordinator.
    */
-  loaded(group: StreamsGroup): void {
+  startMemberTimers(group: StreamsGroup): void {
     for (const member of group.members.values()) {
-      this.touch(group.groupId, member.memberId);
-      if (member.state === 'unrevoked') this.awaitRevocation(group.groupId, member);
+      this.scheduleSessionTimeout(group.groupId, member.memberId);
+      if (member.state === 'unrevoked') this.scheduleRebalanceTimeout(group.groupId, member);
     }
   }
 
   /** Cancels the members' timers when the group is unloaded. */
-  unloaded(group: StreamsGroup): void {
+  cancelMemberTimers(group: StreamsGroup): void {
     for (const memberId of group.members.keys()) this.#timers.cancelAll(group.groupId, memberId);
   }
 }

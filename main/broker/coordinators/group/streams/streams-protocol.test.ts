@@ -334,7 +334,7 @@ describe('heartbeat validation', () => {
   it('returns GROUP_ID_NOT_FOUND if the id belongs to a group of another type', async () => {
     const harness = await withWords(4);
     harness.createTopics({ orders: 1 });
-    await harness.enter('c', { groupId: 'app' });
+    await harness.joinConsumerGroup('c', { groupId: 'app' });
     expect(await new Member(harness, 'a').join()).toEqual({
       errorCode: ErrorCode.GROUP_ID_NOT_FOUND,
       errorMessage: 'Group app is not a streams group.',

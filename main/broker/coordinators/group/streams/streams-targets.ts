@@ -49,14 +49,14 @@ export class StreamsTargetAssignmentManager {
     const { initialRebalanceDelayMs } = this.settingsOf(groupId);
     const key = delayKey(groupId);
     if (!isEmpty || initialRebalanceDelayMs <= 0 || timers.has(key)) return;
-    timers.schedule(key, initialRebalanceDelayMs, () => run(() => this.#delayedTarget(groupId)));
+    timers.schedule(key, initialRebalanceDelayMs, () => run(() => this.#computeDelayedTarget(groupId)));
   }
 
-  #delayedTarget(groupId: string): GroupCoordinatorResult<null> {
+  #computeDelayedTarget(groupId: string): GroupCoordinatorResult<null> {
     const group = this.#context.groups.get(groupId);
     if (!(group instanceof StreamsGroup) || group.isEmpty || group.configured === null) return noOpResult;
     // Skip the computation if the target assignment is up to date or the assignment interval has not passed.
-    if (group.epoch <= group.assignmentEpoch || this.#isTooSoon(group)) return noOpResult;
+    if (group.epoch <= group.assignmentEpoch || this.#isWithinAssignmentInterval(group)) return noOpResult;
     const members = [...group.members.values()];
     const { records } = this.#compute(group, members, group.epoch, group.configured, group.assignmentConfigs);
     return { records, response: null };
@@ -66,7 +66,7 @@ export class StreamsTargetAssignmentManager {
    * Returns the member's target assignment, first recomputing the group's assignment if needed. Adds ASSIGNMENT_DELAYED
    * to `status` while the initial rebalance delay or the assignment interval postpones the computation.
    */
-  ofMember(
+  maybeUpdateTargetAssignment(
     { group, after, records, status }: StreamsMemberUpdate,
     epoch: number,
     configured: ConfiguredTopology,
@@ -79,7 +79,7 @@ export class StreamsTargetAssignmentManager {
     }
     const last = { epoch: assignmentEpoch, tasks: group.targetOf(after.memberId) };
     if (assignmentEpoch >= epoch) return last;
-    if (this.#isTooSoon(group)) {
+    if (this.#isWithinAssignmentInterval(group)) {
       status.push(isTooSoon);
       return last;
     }
@@ -89,7 +89,7 @@ export class StreamsTargetAssignmentManager {
     return { epoch, tasks: computed.targets.get(after.memberId) ?? noTasks };
   }
 
-  #isTooSoon({ groupId, assignmentTimestampMs }: StreamsGroup): boolean {
+  #isWithinAssignmentInterval({ groupId, assignmentTimestampMs }: StreamsGroup): boolean {
     const { assignmentIntervalMs } = this.settingsOf(groupId);
     if (assignmentTimestampMs === 0 || assignmentIntervalMs <= 0) return false;
     return this.#context.clock.wallMs() < assignmentTimestampMs + assignmentIntervalMs;
