@@ -26,12 +26,10 @@ import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
- * Builds the options for starting a local cluster from the command line and the project file given with --file. The
- * data directory is the first of these that applies:
- * - the value of --data
- * - with --ephemeral, a new temporary directory
- * - if the project file has a `name`, $HIGHWATER_DATA or else a directory with that name
- * - `persistentDir`
+ * Builds the options for starting a local cluster from the command line and the project file given with --file.
+ *
+ * `persistentDir` is the default data directory. It is not used with --data or --ephemeral, or if the project file has
+ * a `name`.
  */
 export function parseEngineOptions(
   parsed: ParsedArguments,

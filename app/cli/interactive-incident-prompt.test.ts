@@ -21,7 +21,7 @@ function desk() {
   return { terminal, onCall, printed, done };
 }
 
-test('the cause command records the suspected fault and its broker or client, and rejects an unknown client', async () => {
+test('records a diagnosis such as "cause slow-disk broker 1", and rejects an unknown client', async () => {
   const { terminal, onCall, printed } = desk();
   await terminal.handleLine('cause slow-disk broker 1');
   await terminal.handleLine('cause quota checkout');

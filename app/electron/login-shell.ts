@@ -14,10 +14,11 @@ const defaultTimeoutMs = 10_000;
 const outputCharactersMax = 4_000_000;
 
 /**
- * The command that prints the environment by running this executable as plain Node. It goes through /bin/sh and takes
- * its arguments from variables, so that its quoting is valid in any login shell.
+ * The command that prints the environment by running this executable as plain Node. It uses /bin/sh and takes its
+ * arguments from variables, so that the quoting is valid in any login shell.
  *
- * ELECTRON_RUN_AS_NODE is set only here, so that it does not affect programs that files such as .zshrc start.
+ * ELECTRON_RUN_AS_NODE is set only for this command. Setting it for the whole shell would affect any program launched
+ * from .zshrc.
  */
 const printCommand = `/bin/sh -c 'ELECTRON_RUN_AS_NODE=1 exec "$HIGHWATER_ENV_EXECUTABLE" -p "$HIGHWATER_ENV_SCRIPT"'`;
 
@@ -61,8 +62,8 @@ function printEnvironment(shell: string, env: NodeJS.ProcessEnv, timeoutMs: numb
     env: {
       ...env,
       HIGHWATER_ENV_EXECUTABLE: process.execPath,
-      // This script prints the environment between two copies of `marker`. It first removes itself from the
-      // environment, because its text contains `marker` and would break the parsing of the output.
+      // The script in this variable prints `process.env` between two markers. It deletes the variable first, because
+      // otherwise the printed JSON would contain the marker too.
       HIGHWATER_ENV_SCRIPT: `delete process.env.HIGHWATER_ENV_SCRIPT; '${marker}' + JSON.stringify(process.env) + '${marker}'`,
     },
     // Give the shell no input and no controlling terminal, so that a prompt in a file such as .zshrc fails instead of

@@ -51,8 +51,8 @@ export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promi
       return {
         handlers: {
           ...cluster.handlers,
-          // Call `api.cluster` again, because the cluster may have stopped while `delayed` was waiting for the
-          // environment.
+          // Look up the cluster when the handler runs, because it may have stopped while the login shell's variables
+          // were loading.
           'drill.run': delayed((input) => api.cluster(workspace).handlers['drill.run'](input)),
           'probe.start': delayed((input) => api.cluster(workspace).handlers['probe.start'](input)),
         },

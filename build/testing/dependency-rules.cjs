@@ -158,8 +158,8 @@ module.exports = {
           '^main/wire/protocol/topic-regex\\.ts$',
           // legacy.ts is exempt because it only uses node:zlib to compute a checksum.
           '^main/wire/records/legacy\\.ts$',
-          // These files may import Node's built-in modules, because their cryptography is deterministic. They generate
-          // no random values, such as salts or nonces, themselves.
+          // The files below may import node:crypto, because they use only deterministic functions such as hashes, never
+          // random numbers.
           '^main/wire/net/sasl/(scram-keys|web-token)\\.ts$',
           '^main/wire/net/tls/key-stores/',
         ],

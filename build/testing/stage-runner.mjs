@@ -101,10 +101,10 @@ export function runPlaywright(title, reportName, args) {
 }
 
 /**
- * Runs the stages in the order given by `steps`, prints the summary and exits. For example, with `[[['a', 'b'], ['c']],
- * [['d']]]`, stage a and then b run in parallel with c, and d starts once all three have finished.
- * @param {Record<string, () => Promise<unknown>>} stages
- * @param {string[][][]} steps
+ * Runs the test stages, prints the summary and exits.
+ * @param {Record<string, () => Promise<unknown>>} stages The function that runs each stage, by name.
+ * @param {string[][][]} steps The order of the stages. `[[['a', 'b'], ['c']], [['d']]]` means: run a followed by b, run
+ * c at the same time, and run d when all three have finished.
  */
 export async function runStages(stages, steps) {
   rmSync(results, { recursive: true, force: true });

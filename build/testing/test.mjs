@@ -9,11 +9,8 @@ const isExtended = process.argv.includes('--extended');
 if (!isExtended) process.env['HIGHWATER_QUICK_TESTS'] = '1';
 const requested = process.argv.slice(2).filter((argument) => argument !== '--extended');
 /**
- * The Playwright arguments for each group of UI tests:
- * - `page`: tests that use sample data
- * - `browser`: tests that use real clusters, including the Electron tests
- *
- * `npm test -- NAME` runs one group. The stage named `pages` runs both.
+ * The Playwright arguments for the two groups of UI tests. `npm test -- page` runs the tests that use sample data, and
+ * `npm test -- browser` runs those that use real clusters.
  */
 const pageProjects = { page: ['--project=page'], browser: ['--project=browser', '--project=electron*'] };
 const isRequested = (name) =>

@@ -22,10 +22,8 @@ import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts
 
 const stopPollIntervalMs = 250;
 /**
- * The codes of connection and login errors, which never quote a connector's config and are not redacted.
- *
- * Redaction could garble these messages. When the worker cannot be asked which settings are passwords, most values are
- * treated as secrets, so a value of `1` would turn `127.0.0.1` into `127.0.0.[hidden]`.
+ * Errors with these codes cannot contain config secrets, so their messages are not redacted. Redaction could garble
+ * them: hiding a config value of `1` would turn `127.0.0.1` into `127.0.0.[hidden]`.
  */
 const connectionErrorCodes = new Set(['CONNECT_UNREACHABLE', 'NOT_CONNECT', 'CONNECT_LOGIN', 'CONNECT_401']);
 

@@ -25,8 +25,8 @@ export class ConnectorReader {
     const deadlineMs = this.#client.deadline();
     const { cluster, connectors } = await this.#read(deadlineMs);
     const views = Array.from(connectors, async ([name, connector]): Promise<ConnectorView> => {
-      // `secretKeysOf` requests the definitions of every plugin that a config names. They are needed here only to
-      // redact stack traces, so skip those requests by passing an empty config if there is no trace.
+      // The config is needed only to redact its secrets from stack traces. Without a trace, use an empty config, which
+      // saves the requests that identify secret keys.
       const config = tracesOf(connector).length === 0 ? {} : (connector.info?.config ?? {});
       const { isSecret } = await this.#definitions.secretKeysOf(config, deadlineMs);
       return buildConnectorView(name, connector, cluster.workers, createSecretRedactor(config, isSecret));

@@ -41,11 +41,9 @@ export class PluginDefinitions {
     const plugins = Object.entries(config).flatMap(([key, className]) => {
       if (key === 'connector.class') return [{ prefix: '', className }];
       const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
-      // A key such as `transforms.a.type` always names a plugin class, even if `a` is no longer listed in `transforms`:
-      // the config may still hold passwords for `a` that must be masked.
-      //
-      // A key such as `transforms.a.target.type` may just be a setting of `a`. Treat its value as a plugin class only
-      // if `a.target` is listed in `transforms`. The same rules apply to `predicates`.
+      // Decide whether this key names a plugin class, whose password settings must then be masked. `transforms.a.type`
+      // always does, even if `a` is not listed in `transforms`. `transforms.a.b.type` does only if `a.b` is listed,
+      // because it may just be a setting of `a`. The same applies to `predicates`.
       const [list = '', ...alias] = transform?.split('.') ?? [];
       const isListed = config[list]?.split(',').some((each) => each.trim() === alias.join('.')) === true;
       const prefix = isListed || alias.length === 1 ? transform : converter;

@@ -30,8 +30,8 @@ export type AclEntrySpec = {
   /** Empty if the producer does not use transactions. */
   readonly transactionalId: string;
   /**
-   * The custom ACL entry to create when `purpose` is `single`. The resource name is taken from the `topic` field, even
-   * for a group or another resource type. Only the cluster resource has a fixed name, `kafka-cluster`.
+   * Used only when `purpose` is `single`, which creates one ACL entry instead of a preset list. The `topic` field then
+   * doubles as the resource name: for a group ACL, it holds the group id.
    */
   readonly single: Pick<AclView, 'operation' | 'resourceType' | 'permission'>;
 };

@@ -89,10 +89,7 @@ export function buildTestTopic(
   };
 }
 
-/**
- * Builds a one-member group with no lag on `topics`. Its coordinator matches the three-partition `__consumer_offsets`
- * that `buildTestClusterShape` adds by default.
- */
+/** Builds a stable consumer group with one member and no lag on `topics`. */
 export function buildTestGroup(
   groupId: string,
   topics: readonly ClusterShapeTopic[],

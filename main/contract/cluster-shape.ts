@@ -150,7 +150,6 @@ export type ClusterShapeGroupOffset = { readonly topic: string; readonly partiti
  * others are present.
  */
 export type ClusterDataKind =
-  /** The list of topics. If a ClusterShape's `gaps` has an entry of this kind, its `topics` may be incomplete. */
   | 'topics'
   | 'topic-settings'
   | 'broker-settings'
@@ -160,7 +159,6 @@ export type ClusterDataKind =
   | 'moves'
   | 'log-dirs'
   | 'offsets'
-  /** The list of groups. If a ClusterShape's `gaps` has an entry of this kind, its `groups` may be incomplete. */
   | 'groups'
   | 'group-members'
   | 'group-offsets';

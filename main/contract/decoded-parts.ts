@@ -3,8 +3,8 @@
 import type { DecodedKeyOrValue, MessageView } from './endpoints/messages.ts';
 
 /**
- * Returns the decoded key and value to export next to the raw bytes. Each is null if it needs no decoding or could not
- * be decoded reliably. A guessed format, such as eight bytes read as a number, counts as reliable only if it is JSON.
+ * Returns the decoded key and value as text, to export next to the raw bytes. Each is null if it needed no decoding or
+ * decoding failed. If the format was only guessed, the text is returned only when it is JSON.
  */
 export function decodedKeyAndValueText({ decoded }: Pick<MessageView, 'decoded'>): {
   key: string | null;

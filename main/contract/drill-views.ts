@@ -217,8 +217,8 @@ export type ProducerVerdict = {
 export type GroupVerdict = {
   readonly group: string;
   /**
-   * The group's id in the cluster: `group`, its name in the drill file, with the run's prefix. Absent in runs saved by
-   * earlier Highwater versions.
+   * The group id used in Kafka, which is `group` with a prefix added. Absent in runs saved by earlier Highwater
+   * versions.
    */
   readonly groupId?: string;
   readonly assignor: string;
@@ -250,12 +250,11 @@ export type LostRecord = {
 };
 
 /**
- * A record's final state:
- * - `once`: it is in the log exactly once
- * - `twice`: it is in the log more than once
- * - `lost`: it is not in the log, and the write was acknowledged or rejected. Only an acknowledged write is real data
- *   loss.
- * - `unknown`: it is not in the log, and the producer never learned the outcome of the write
+ * Classifies a sent record by its copies in the final log:
+ * - `once`: one copy
+ * - `twice`: two or more copies
+ * - `lost`: no copy. This includes writes that the broker rejected, so it does not always mean data loss.
+ * - `unknown`: no copy, and the producer never learned whether the write succeeded
  */
 export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
 
@@ -285,10 +284,7 @@ export type LedgerRecord = {
   readonly readBy: readonly { readonly reader: string; readonly atMs: number; readonly offset: number }[];
 };
 
-/**
- * Counts how many of the records that a client sent ended up in the log once, more than once (`twice`) or not at all
- * (`lost` or `unknown`). The four counts add up to `sent`.
- */
+/** The number of one client's records with each `LedgerOutcome`. `sent` equals `once + twice + lost + unknown`. */
 export type LedgerCounts = {
   readonly client: string;
   readonly sent: number;
@@ -317,7 +313,7 @@ export type ExpectationResult = {
 };
 
 export type AnsweredQuestion = DrillQuestion & {
-  /** The correct answer to the question, according to what the drill measured. */
+  /** The answer that turned out to be correct when the drill ran, or "not measured". */
   readonly actual: string;
   readonly because: string;
   /** The user's prediction, or null if none was made. */

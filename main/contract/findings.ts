@@ -105,7 +105,10 @@ export type HealthCheckDataGap = {
   readonly reason: string;
   /** The topics, groups or brokers whose data could not be read. Empty if the failure applies to the whole cluster. */
   readonly subjects: readonly string[];
-  /** The severity of the worst problem that could go undetected without this data. */
+  /**
+   * The severity of the worst problem that the health checks could miss because the data named in `what` could not be
+   * read.
+   */
   readonly level: HealthFindingSeverity;
 };
 

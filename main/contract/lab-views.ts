@@ -10,8 +10,8 @@ export type KeyDistribution =
    */
   | { readonly kind: 'zipf'; readonly keys: number; readonly exponent: number }
   /**
-   * Each key in `hot` gets its given share of the traffic. The rest is spread evenly over other keys, whose number is
-   * `keys`.
+   * Each key in `hot` gets a fixed share of the traffic. `keys` is the number of other keys, which split the remaining
+   * traffic evenly.
    */
   | { readonly kind: 'hot'; readonly keys: number; readonly hot: readonly KeyTrafficShare[] }
   /** User-defined keys with arbitrary weights. */
@@ -37,10 +37,7 @@ export type KeySkewLabSetup = {
   readonly recordBytes: number;
   /** A member's processing time per record. */
   readonly workMs: number;
-  /**
-   * The initial partition count, consumer count and key strategy. This partition count also defines which keys are hot:
-   * those with more than half of an average partition's traffic, such as over 5% with 10 partitions.
-   */
+  /** The partition count, consumer count and key strategy that the lab starts with. */
   readonly layout: KeySkewLabTuning;
   /**
    * Places the topic on specific brokers and limits their bandwidth to clients. If absent, the controller places the

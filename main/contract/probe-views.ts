@@ -23,8 +23,9 @@ export const probeFaultKinds = [
 export type Disturbance = (typeof probeFaultKinds)[number];
 
 /**
- * Specifies a fault and the request of the program under test that triggers it. `when` is `before` if the broker has
- * not yet received the request, or `after` if it has, but the program has not yet received the response.
+ * A fault to inject into the program under test, and when to inject it. For example, `api: 'Produce'` with `when:
+ * 'before'` injects it before the broker receives a Produce request. With `after`, the broker has received the request,
+ * but the program has not yet received the response.
  */
 export type ProbeMoment = {
   readonly disturbance: Disturbance;
@@ -95,7 +96,7 @@ export type ProbeMomentResult = {
   readonly outcome: 'sound' | 'broken' | 'not reached' | 'undecided';
   /** A remark on the result. If `outcome` is `undecided`, it gives the reason. */
   readonly note?: string;
-  /** The number of attempts to inject this result's fault into the program under test. Absent in older reports. */
+  /** The number of times that fault injection was attempted. Absent in older reports. */
   readonly attempts?: number;
   readonly failedAttempts?: number;
   readonly elapsedMs: number;
@@ -155,9 +156,7 @@ export type ProbeReport = {
   readonly passed: boolean;
   /** Absent in older reports. Use `probeOutcome()`, which handles those too. */
   readonly outcome?: ProbeOutcome;
-  /**
-   * Why the program under test could be neither passed nor failed. Absent if an error was the reason (see `failure`).
-   */
+  /** The reason why the test run was inconclusive. Set only if `outcome` is `undecided` and `failure` is null. */
   readonly undecided?: string;
   /**
    * The value of the `--only` option, which selects by name the faults to inject. Absent if the option was not given.

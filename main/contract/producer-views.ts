@@ -55,8 +55,8 @@ export type ProducerPresetBenchmarkResult = {
   readonly latencyP99Ms: number | null;
   readonly latencyMaxMs: number | null;
   /**
-   * The results of killing a broker that leads partitions while producing 10,000 records per second. Null if that phase
-   * was not run.
+   * The results of the benchmark's failure phase, which kills a partition leader's broker under a load of 10,000
+   * records per second. Null if that phase was not run.
    */
   readonly kill: {
     readonly brokerId: number;

@@ -1,4 +1,4 @@
-// The port schema and the record id formats for the options of `highwater probe`, which tests a user's program under
+// Option definitions shared by drill files and `highwater probe`. Both can run a user's Kafka program and test it under
 // faults.
 
 import * as v from 'valibot';

@@ -194,8 +194,8 @@ export type GroupView = {
    */
   readonly totalLag: number | null;
   /**
-   * For a group without members, the number of non-empty partitions of its topics for which it has no committed offset.
-   * As in Kafka's tools, `partitions` and `totalLag` omit them. Absent instead of 0.
+   * The number of non-empty partitions in the group's topics that have no committed offset. Their records are not
+   * counted in `totalLag`. Set only if the group has no members and the number is above 0.
    */
   readonly uncommittedPartitions?: number;
   /** Null or absent if the status is unknown, for example because too few commits have been observed. */

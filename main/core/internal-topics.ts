@@ -21,8 +21,8 @@ export function isInternalTopic(topic: string): boolean {
 }
 
 /**
- * Whether Highwater's screens and commands treat the topic as internal. Brokers accept client writes to `_schemas`, so
- * it is included here to guard against accidental writes.
+ * Whether the topic is one of Kafka's internal topics or `_schemas`. Kafka treats `_schemas` as an ordinary topic, but
+ * Highwater treats it as internal because a stray write can corrupt the schema registry.
  */
 export function isInternalOrSchemasTopic(topic: string): boolean {
   return isInternalTopic(topic) || topic === schemasTopic;

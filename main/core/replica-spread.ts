@@ -90,9 +90,8 @@ export function planBrokerRemoval(
 }
 
 /**
- * Swaps a partition's preferred leader with another of its replicas if that evens out the brokers' leader counts.
- * `replicaIndex` is the position in `replicas` to rebalance. Nothing changes unless it is 0, the preferred leader's
- * position.
+ * Reorders `replicas` to make another broker the preferred leader, if that evens out the brokers' leader counts, and
+ * updates `loads`. Does nothing unless `replicaIndex` is 0: replacing a follower does not change the leader counts.
  */
 export function swapPreferredLeaderForBalance(
   replicas: readonly number[],
@@ -119,8 +118,8 @@ export function planBrokerAddition(
   const loads = new BrokerReplicaCounts(partitions);
   const brokers = [...others, joining];
   const moves: PartitionPlacement[] = [];
-  // Compute how many replicas and leaderships the new broker gets from running totals, so that the fraction lost to
-  // rounding in one topic carries over to the next.
+  // These counts accumulate across topics. Otherwise the new broker's share of each small topic would round down to
+  // zero.
   const total = { replicas: 0, preferredLeaderships: 0 };
   const given = { replicas: 0, preferredLeaderships: 0 };
   for (const ofTopic of groupBy(partitions, ({ topic }) => topic).values()) {

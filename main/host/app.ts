@@ -1,5 +1,4 @@
-// Creates Highwater's backend, which manages the cluster that it is launched with and the user's other clusters. Used
-// by both the web server and the Electron app.
+// Creates Highwater's backend for the web server and the Electron app. The backend manages all of the user's clusters.
 
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { LocalClusterSettings } from '../contract/workspace-views.ts';

@@ -85,8 +85,8 @@ export class ClusterViewPublisher {
       },
       incidentFilter: {
         over: (control) => this.#incidentFilter.over(control),
-        // Stops hiding injected faults from the user. The UI's copy of the cluster state still lacks them, so this
-        // leaves a gap in the sequence numbers of the updates. The UI reacts to a gap by fetching a full snapshot.
+        // Stops hiding injected faults from the user. Skips a delta sequence number on purpose, which makes the UI
+        // fetch a full snapshot that includes the faults.
         lift: () => {
           const wasFiltering = this.#incidentFilter.lift();
           if (wasFiltering) view.skipSequenceNumber();

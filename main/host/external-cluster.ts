@@ -54,8 +54,8 @@ export type ExternalClusterOptions = {
   /** If given, these handlers serve the `schemas.*` endpoints, and the registry in `settings` is not used. */
   readonly schemas?: SchemaHandlers | undefined;
   /**
-   * The services that test an outage on a temporary clone of this cluster. The app passes them, but one-off CLI
-   * commands do not. Without them, the `rehearsal.*` endpoints reject every request.
+   * Dependencies for outage rehearsals, which simulate an outage on a temporary clone of this cluster. If omitted, the
+   * `rehearsal.*` endpoints reject every request.
    */
   readonly rehearsals?: OutageRehearsalDependencies;
 };
@@ -126,8 +126,8 @@ export class ExternalCluster implements LocalOrExternalCluster {
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
       onPoll: () => this.#publish(),
     });
-    // Highwater saves the reassignment throttles and offset changes that it makes, so that a later session can remove
-    // or undo them. A read-only connection must not modify the cluster, so it does not load these files.
+    // This directory records Highwater's reassignment throttles and offset changes, so that a later session can revert
+    // them. A read-only connection cannot revert anything, so it does not use the directory.
     const directory = path === null || settings.readOnly ? null : new ClusterDirectory(path, runtime.disk);
     this.#topics = new TopicAdmin({
       client: this.#client,

@@ -13,7 +13,8 @@ export type TemporaryClusterDrillOptions = {
   readonly brokerScript: string;
   readonly onProgress?: (progress: DrillProgress) => void;
   /**
-   * Applies to on-call exercises. If true, the user must find and fix the injected fault. If false, the run fixes it.
+   * If true, the user must find and fix the injected fault. Otherwise it is fixed automatically. Ignored unless
+   * `plan.incident` is set.
    */
   readonly isOnCall?: boolean;
   /**

@@ -16,8 +16,8 @@ const partitionsDefault = 2;
 
 /**
  * Returns the partition count for the input and output topics of the program under test: `given` if set, and otherwise
- * the default. The default never exceeds a count that highwater.yaml declares for these topics, because Kafka cannot
- * shrink a topic to match that file.
+ * the default. If highwater.yaml declares fewer partitions for one of these topics, the default is lowered to match,
+ * because partitions cannot be removed later.
  *
  * Throws ClusterError or ProjectFileError if highwater.yaml or a schema file is invalid.
  */

@@ -127,8 +127,8 @@ export type Disk = {
    */
   markPower(path: string): void;
   /**
-   * Whether the machine has certainly not rebooted or lost power since `markPower` wrote the marker file at `path`. If
-   * true, all completed writes to the disk that holds the file are intact, even unsynced ones.
+   * True if the machine has stayed up since `markPower(path)` was called, so even unsynced writes to that disk are
+   * intact. False if it has rebooted, or if that cannot be determined.
    */
   hasKeptPower(path: string): boolean;
   /** Total and usable bytes of the volume that holds `path`. */

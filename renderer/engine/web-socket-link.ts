@@ -174,9 +174,9 @@ class WebSocketLink {
   }
 
   /**
-   * Checks whether a WebSocket attempt failed because the server refused this page's token. Browsers hide the 403
-   * status, so a refusal is assumed if the server still responds to HTTP. This must happen twice in a row, because the
-   * server may have started just after the first attempt.
+   * Detects that the server has rejected this page's token. Browsers hide the 403 status of a failed WebSocket, so
+   * probe the server over HTTP instead. If the server is up, retry once in case it has only just started, and treat a
+   * second failure as a rejection.
    */
   async #checkForRejection(): Promise<void> {
     const attempt = this.#attempt;

@@ -158,7 +158,7 @@ test('describeLatestEvent describes a second broker kill without referring to th
   ).toBe('Broker 3 was killed (SIGKILL). The controller detects this when its session expires.');
 });
 
-test("describeLatestEvent omits the write outage's duration if it equals the reported time since the broker kill", () => {
+test('describeLatestEvent adds "They were blocked for …" only if that would not repeat the same duration', () => {
   const sentenceFor = (unavailableMs: number) =>
     describeLatestEvent([
       buildTestJournalEvent(0, 0, killed),

@@ -27,7 +27,7 @@ export function eventTimeMs(event: JournalEvent): number {
 }
 
 export type EventBurst = {
-  /** The id of the first event, so that the key stays the same as more events are added. */
+  /** A stable key for rendering this group of events in a list. It is the id of `events[0]`. */
   readonly key: string;
   /** The events in time order. */
   readonly events: readonly [JournalEvent, ...JournalEvent[]];
@@ -96,8 +96,8 @@ export class BrokerFaultTracker {
   }
 
   /**
-   * Whether the entry reports a broker fault. Remembers kills and stops, so that the resulting exit is not counted
-   * again. Pass each entry once, in order, to either this method or `before`.
+   * Whether a journal entry reports a broker fault. The result depends on earlier calls, so pass each entry once, in
+   * order. The `before()` method also calls this one.
    */
   isFault(entry: JournalEntry): boolean {
     switch (entry.kind) {

@@ -27,10 +27,7 @@ export class ClusterState {
   heldBack = $state(0);
   /** The page's monotonic clock, updated ten times per second, for ages and countdowns. */
   nowMs = $state(performance.now());
-  /**
-   * The error message of the last request for the full cluster state that failed while the backend was connected. Null
-   * if none has failed, or once a request succeeds.
-   */
+  /** The error message if loading the full cluster state failed, or null. Cleared when a retry succeeds. */
   snapshotProblem = $state<string | null>(null);
 
   readonly history = new WorkloadHistory();

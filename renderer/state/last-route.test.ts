@@ -20,7 +20,7 @@ test('the remembered route omits open dialogs, message filters and oversized que
   expect(reopened(`#/topics?filter=${'x'.repeat(3_000)}`)).toBe('#/topics');
 });
 
-test('does not reopen a route if its cluster was removed or its URL now means another cluster', () => {
+test('does not reopen a route if its cluster was removed or the default cluster has changed', () => {
   expect(reopened('#/@orders-dev/topics', [home])).toBeNull();
   expect(reopened('#/topics/a', [{ ...other, isHome: true }])).toBeNull();
 });

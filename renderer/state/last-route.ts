@@ -7,9 +7,8 @@ import { parseRouteHash, type Route, formatRouteHash } from './route.ts';
 
 export const lastRoutePreferenceName = 'lastRoute';
 /**
- * The stored form of the last route. `home` is the data directory of the cluster that the app was started with. A URL
- * without a cluster id means that cluster, so such a URL is reopened only if the app starts with the same directory
- * again.
+ * The last route as it is stored. `home` is the data directory of the default cluster, which is used when a URL has no
+ * cluster id. It is saved to detect that the default cluster has changed since then.
  */
 export const lastRouteSchema = v.object({ hash: v.string(), home: v.nullable(v.string()) });
 
@@ -31,8 +30,8 @@ export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute
     !transientParameters.has(name) || (route.screen === 'events' && name === 'source');
   const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => isRemembered(name)));
   const full = formatRouteHash({ ...route, query });
-  // Remember only the screen if the URL is too long, or if it is the Messages screen, which restores its own topic and
-  // query.
+  // Drop the path and query from overlong URLs. Also drop them for the Messages screen, which restores its own topic
+  // and query.
   const hash = route.screen === 'messages' || full.length > hashLengthMax ? bare : full;
   return { hash, home: homeOf(workspaces) };
 }

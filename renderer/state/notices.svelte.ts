@@ -113,9 +113,9 @@ export class Notices {
 }
 
 /**
- * Shows the notices of one cluster's page. Once the user has left that page, a notice's action button could act on the
- * wrong cluster or wait for a dialog that is not displayed. `leave` therefore removes the notices that have a button.
- * Any later notice is prefixed with the cluster's name.
+ * Shows notifications for one cluster's page. After the user navigates away (`leave`), notifications with an action
+ * button are removed, because the action could affect the wrong cluster. New notifications then start with the
+ * cluster's name.
  */
 export class ClusterNotices implements Notifier {
   readonly #all: Notices;

@@ -62,8 +62,7 @@ test("leaving a cluster's page removes its undo notices, and later notices from 
   expect(titles(all)).toEqual(['Topic a could not be deleted (POLICY_VIOLATION)', 'Billing has stopped.']);
   shop.done('5 of 5 messages written to b.', back);
   expect(all.list.at(-1)).toMatchObject({ title: 'Shop: 5 of 5 messages written to b.', action: null });
-  // Hovering (`hold(true)`) suspends the expiry of success notices, but leaving the page has resumed it, so they now
-  // expire.
+  // `shop.leave()` cancelled the earlier `hold(true)`, so the success notices expire.
   vi.runAllTimers();
   expect(titles(all)).toHaveLength(1);
 });

@@ -55,8 +55,8 @@ export class Router {
       else query[name] = value;
     }
     this.route = { ...this.route, query };
-    // Record only the changed parameters as entered by the user. The others may have come from an untrusted link (see
-    // `isChosen`).
+    // Mark the parameters in `changes` as trusted. The URL's other parameters may come from a link that someone else
+    // wrote (see `isChosen`).
     this.#chosen = {
       ...this.#chosen,
       ...Object.fromEntries(Object.entries(changes).map(([name, to]) => [name, to ?? ''])),

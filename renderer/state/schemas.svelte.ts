@@ -22,8 +22,8 @@ export class SavedSchemas {
 
   constructor(store: PreferenceStore) {
     this.#store = store;
-    // Serialize the schemas' preference names into one string, which Svelte compares by value. Otherwise adding any
-    // unrelated preference would rebuild the schema list and every decoder.
+    // Svelte compares strings by value but arrays by identity. With an array here, adding any unrelated preference
+    // would rebuild the schema list and every decoder.
     const names = $derived(JSON.stringify(store.namesStartingWith(entryPrefix).sort()));
     this.list = $derived(
       (JSON.parse(names) as string[]).flatMap((name) => store.get<SavedSchema | null>(name, savedSchema, null) ?? []),

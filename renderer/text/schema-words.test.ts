@@ -11,7 +11,7 @@ test('parses one NAME = SUBJECT VERSION reference per line', () => {
   expect(parseSchemaReferences('customers 2')).toEqual({ problem: '“customers 2” is not NAME = SUBJECT VERSION.' });
 });
 
-test('a subject without its own compatibility level follows the global level only if it has no registry config at all', () => {
+test("reports whether the global or the built-in compatibility level applies after a subject's level is removed", () => {
   expect(describeCompatibilityLevelRemoval('orders', { level: null })).toBe('orders now uses the default.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
   expect(describeCompatibilityLevelRemoval('orders', other)).toBe(

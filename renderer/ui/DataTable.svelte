@@ -110,10 +110,7 @@
   const rowHeight = $derived(leastHeight + extraRowHeight());
   const headHeight = 28;
   const columnWidthMin = 40;
-  /**
-   * When spare table width is spread over all columns (see `isShared`), the first column grows this many times as much
-   * as another column of the same width.
-   */
+  /** Extra weight for the first column when spare width is distributed over all columns. */
   const nameShare = 1.5;
   const uid = $props.id();
 
@@ -238,8 +235,8 @@
     revealed = key;
     untrack(() => {
       const top = computeScrollTopForRow(index, scrollTop, viewHeight, rowHeight, headHeight);
-      // Scroll down by more than one row. A table that is scrolled to the top keeps showing the newest rows, which
-      // would push the selected row out of view.
+      // Scroll just past the first row, so that `keepPlace` treats the table as scrolled down and keeps the visible
+      // rows in place when new rows arrive.
       const least = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
       if (top !== null || scrollTop < least) scroller?.scrollTo({ top: Math.max(top ?? 0, least) });
     });

@@ -5,8 +5,8 @@ type Value = number | null | undefined;
 const hasValue = (value: Value): boolean => typeof value === 'number';
 
 /**
- * Returns the indexes of the values that no line connects to a neighbor. A line needs two adjacent values whose `times`
- * differ by at most `mostApart`.
+ * Returns the indexes of the values that a line chart must draw as dots, because they have a gap on both sides. A gap
+ * is a missing value, or a step in `times` greater than `mostApart`.
  */
 export function findIsolatedPointIndexes(
   values: readonly Value[],

@@ -52,8 +52,8 @@
   // In a window narrower than the app's minimum width, scroll back to the left when the screen changes.
   $effect(() => {
     void entry;
-    // Skip `scrollTo` in windows that are too wide to scroll horizontally, because it would force a layout while the
-    // new screen is still rendering.
+    // Only narrow windows scroll horizontally. Avoid `scrollTo` otherwise, because it forces a layout while the new
+    // screen is still rendering.
     if (matchMedia('(max-width: 959px)').matches) document.getElementById('app')?.scrollTo({ left: 0 });
   });
   $effect(() => {

@@ -89,8 +89,8 @@ function checkAndRehearse(bootstrap: string, without: string): Promise<CheckOutp
 }
 
 /**
- * Tests one outage and prints its row of the report. Returns whether the predicted and the rehearsed results of
- * `highwater check` both match what happens on Apache Kafka.
+ * Causes one outage on Apache Kafka and prints a report row. Returns whether `highwater check` got the result right,
+ * both in its prediction and in its trial run on a local copy of the cluster.
  */
 async function runOutage(kafka: MisconfiguredKafkaCluster, classPath: string, outage: Outage): Promise<boolean> {
   const { without, killed, downBefore } = outage;

@@ -192,8 +192,8 @@ export class MisconfiguredKafkaCluster {
       'auto.create.topics.enable': 'false',
       'offsets.topic.num.partitions': String(partitionCounts.get('__consumer_offsets')),
       'transaction.state.log.num.partitions': String(partitionCounts.get('__transaction_state')),
-      // Leaders must not move between `highwater check` and the kill that tests its prediction. Without a controller
-      // quorum no new leaders are elected, so the result depends on which brokers were the leaders.
+      // Keep leaders from moving during a test. `highwater check` predicts an outage from the current leaders, so a
+      // rebalance could invalidate the prediction.
       'auto.leader.rebalance.enable': 'false',
       // The remaining settings are tuned for running five JVMs on a small machine.
       'controller.quorum.election.timeout.ms': '2000',

@@ -135,10 +135,8 @@ test('the page cannot navigate to another origin or open windows', async () => {
   await expect.poll(() => record('asked')).toEqual([`${otherOriginUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
-  // Reload the page, because on real Electron Playwright would keep waiting for the navigation that the app just
-  // blocked.
-  //
-  // The reload is retried because the Electron mock may cancel it together with the blocked navigation.
+  // Reload the page. Otherwise Playwright keeps waiting for the blocked navigation when it runs against real Electron.
+  // Retry, because the Electron mock may cancel the reload along with that navigation.
   await expect(async () => void (await page.reload())).toPass();
   await expect(new ClusterPage(page).matrix()).toBeVisible();
 

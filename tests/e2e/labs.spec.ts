@@ -125,8 +125,8 @@ test('the compaction lab removes old updates without losing a key @extended', as
   await expect(page.getByRole('status')).toContainText('The cleaner has run since', { timeout: 60_000 });
   await expectAccessible(page, 'cleaned');
   const read = () => readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
-  // Poll until the last write is compacted too: the status above may refer to an earlier cleaner run. The limit is high
-  // because the active segment is never compacted.
+  // The cleaner may not have compacted the last write yet, so poll. Up to 1500 records are allowed because the active
+  // segment is never compacted.
   await expect.poll(async () => (await read()).length, { timeout: 60_000 }).toBeLessThan(1500);
   const left = await read();
   expect(new Set(left.map(({ key }) => key)).size).toBe(20);

@@ -1,6 +1,6 @@
-// Runs the broker's authorization checks on random requests and responses, in every version of each API that is
-// authorized before its handler runs. The user has either no ACLs or partial access. The result must be a valid
-// response of that version.
+// Fuzzes the broker's authorization layer, which can reject parts of a request and rewrite the response. Random
+// requests go to a stub handler that returns random responses, as a user with no ACLs or partial access. The final
+// response must still be encodable.
 
 import { expect, it } from 'vitest';
 import { getApiAuthorizationMode, authorizeAndServeRequest } from '../../main/broker/access/guarded-routes.ts';

@@ -79,9 +79,8 @@ async function prepare(service: ProbedService): Promise<void> {
 type Job = { readonly run: ServiceTestRun; readonly start: () => Promise<ServiceTestOutcome> };
 
 /**
- * Lists the test runs for one sample service, starting with the runs of `highwater probe`. If the service has a
- * deliberate bug and a finished run has found it, the list also includes replays of the drill (failure scenario) saved
- * by that run.
+ * Lists the test jobs for one sample service: first the `highwater probe` runs, then replays of the failure scenario
+ * (drill) that exposed the service's deliberate bug, if a probe has already found one.
  */
 function listJobs(own: ProbedServiceSetup): Job[] {
   const { name, truth, fixedBy, runsMin = 0 } = own.service;

@@ -30,8 +30,8 @@ export type ProbedService = {
   /** A pattern that the output of `highwater probe` must match. */
   readonly prints?: RegExp;
   /**
-   * Raises the number of `highwater probe` runs for this service to at least this value (`--runs 0` still skips them
-   * all). Use 2 to test that the service also starts with the files and database of an earlier run.
+   * The minimum number of `highwater probe` runs. Ignored with `--runs 0`. Set it to 2 to test that a service can start
+   * with the files and database left by an earlier run.
    */
   readonly runsMin?: number;
 };

@@ -38,7 +38,7 @@ function directory(): string {
   return temporary.path;
 }
 
-test('a drill’s record counts and kafkajs agree that acks=1 loses records and acks=all does not', async () => {
+test('a drill reports lost records with acks=1 and none with acks=all, and kafkajs confirms the counts', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -260,8 +260,8 @@ test('the program under test is stopped even if the final check of its results f
     onProgress: ({ state }) => void (state === 'settling' && writeFileSync(overFile, '')),
   });
   expect(verdict?.failure).toContain('the check command failed with exit code 1');
-  // Records must count as handled even though the fake `check` command above listed their ids before they were
-  // produced.
+  // The fake `check` command reports ids as processed before those records are even produced. They must still be
+  // counted.
   expect(verdict?.measures['handled']).toBeGreaterThan(0);
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
 });

@@ -161,7 +161,7 @@ test('the diagram shows an isolated leader being fenced, and the producer later 
   expect([targets(2500), targets(2801)]).toEqual([[2], [1]]);
 });
 
-test('after the controller crashes, the diagram shows the votes, and shows its broker session countdown only after the election', () => {
+test("the diagram shows a crashed controller's broker session timeout only after a new controller is elected", () => {
   const replay = new ReplayDiagramBuilder(load('controller-crash'));
   expect(replay.at(1400, topic)).toMatchObject({ controllerId: null, brokers: [{ session: null }, {}, {}] });
   expect(replay.at(1596, topic).brokers).toMatchObject([

@@ -376,10 +376,8 @@ export class ClientFleet {
   }
 
   /**
-   * Pauses or resumes the client that moves replicas between log directories. The recovery check waits until no move is
-   * in progress, so new moves must stop first.
-   *
-   * `setPaused(false)` also resumes the client that adds and removes quorum voters, which can pause itself.
+   * Pauses or resumes replica moves between log directories. The cluster does not count as recovered while a move is in
+   * progress. Resuming also restarts quorum voter changes if they were paused.
    */
   setPaused(isPaused: boolean): void {
     if (this.#mover !== null) this.#mover.isPaused = isPaused;
@@ -399,13 +397,12 @@ export class ClientFleet {
   }
 
   /**
-   * Whether the workloads have made progress since the snapshot `before`. All of these must hold:
-   * - Each active producer has a new acknowledgement.
-   * - A consumer group has committed an offset.
-   * - If the run deletes records or changes voters, one such request of each kind has succeeded.
-   * - The transactions that were open in the snapshot have ended.
+   * Whether the workloads have made progress since `before` was captured. Each active producer needs a new
+   * acknowledgement, a group must have committed an offset, and earlier transactions must have ended. If the run
+   * deletes records or changes voters, those requests must have succeeded too.
    *
-   * `isCopyingLost` means that a fault may have destroyed the data of those transactions, and skips the last check.
+   * Pass `isCopyingLost` to skip the transaction check if the topics of the transactional copy workload may have lost
+   * records.
    */
   hasProgressedSince(before: Progress, isCopyingLost: boolean): boolean {
     const since = this.#options.history.events.slice(before.eventCount);
@@ -464,11 +461,11 @@ export class ClientFleet {
   }
 
   /**
-   * Finds a partition that still lists the offline replica on `broker` as its leader or in its ISR. An ISR of one does
-   * not count, because Kafka may keep the last member.
+   * Checks whether a partition still uses its offline replica on `broker`, as the leader or as an ISR member. The last
+   * member of an ISR may stay in it.
    *
-   * `dependent` is the partition's name, null if there is none, or undefined if the Metadata request failed. `by` is
-   * the broker that was queried.
+   * Returns the partition's name in `dependent`: null if there is none, or undefined if the Metadata request failed.
+   * `by` identifies the source of the metadata, which can be any broker.
    */
   async findDependentPartition(
     broker: number,
@@ -513,9 +510,9 @@ export class ClientFleet {
   }
 
   /**
-   * Stops the producers and waits for the outcome of every record. Then it lets the share group, transactional and
-   * KIP-848 workloads consume their input, and stops the remaining clients. A workload whose flag is set may have lost
-   * records, so it does not have to catch up.
+   * Stops the producers, waits for the outcome of every record, lets the consuming workloads catch up, and stops the
+   * remaining clients. The `is…Lost` arguments mark workloads that may have lost records and therefore need not catch
+   * up.
    */
   async end({ isCopyingLost, isReadingLost, isSharingLost }: LostWorkloads): Promise<void> {
     this.#isEnding = true;

@@ -99,9 +99,8 @@ export type FaultPlan = {
   readonly hasSlowMoves: boolean;
   readonly voters: QuorumMembershipMode;
   /**
-   * If true, the admin client stops changing voters after a slow RemoveRaftVoter request, until the cluster has
-   * recovered. A slow request suggests that a fault hit the removal. If that left the voter set wrong, further changes
-   * could overwrite it before it is checked.
+   * If true, voter changes pause after a slow RemoveRaftVoter request until the cluster has recovered. This keeps later
+   * changes from masking a bug in that removal.
    */
   readonly isVoterAdminPatient: boolean;
   /** The optional topics (see side-topics.ts) that the planned faults need. The run may add others at random. */

@@ -82,8 +82,8 @@ export class FaultApplier {
   #trigger(broker: number, kind: PlannedFault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
-      // A power loss waits for the event to occur on `fault.broker`. Losing unsynced data on a second broker could
-      // destroy acknowledged records. Other faults hit any broker on which the event occurs.
+      // A triggered fault normally hits the broker that triggered it. A power loss must stay on its planned broker,
+      // because losing unsynced data on two brokers could destroy acknowledged records.
       if (fault.kind === 'power-loss' && fault.broker !== broker) continue;
       this.#armed = this.#armed.filter((each) => each !== fault);
       const { world } = this.#options;

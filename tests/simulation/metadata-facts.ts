@@ -73,8 +73,8 @@ export class PartitionStateHistory {
     const completedEarly: string[] = [];
     let atMs = 0;
     for (const [offset, records] of [...this.#records].sort(([a], [b]) => a - b)) {
-      // Move broker registrations to the front of their batch. The controller writes a registration after the partition
-      // changes that it causes, but the checks need the registration to have the earlier timestamp.
+      // Process broker registrations first, although the controller writes them after the partition changes that they
+      // cause. The data loss check must see a broker's unclean restart before the resulting ISR changes.
       const isRegistration = (record: MetadataRecord): boolean => record.name === 'RegisterBrokerRecord';
       const inOrder = [...records.filter(isRegistration), ...records.filter((record) => !isRegistration(record))];
       for (const record of inOrder) {

@@ -1,4 +1,4 @@
-// Inspects the bytes sent over the simulated network to detect inter-broker requests that a fault can be timed to.
+// Recognizes inter-broker requests on the simulated network, so that a fault can be injected right when one is sent.
 
 import { addPartitionsToTxnApi } from '../../main/wire/protocol/messages/add-partitions-to-txn.ts';
 import { alterPartitionApi } from '../../main/wire/protocol/messages/alter-partition.ts';

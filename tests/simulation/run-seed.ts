@@ -74,8 +74,8 @@ const episodeMs = 4000;
  */
 const triggerWaitMsMax = 3000;
 /**
- * How long to check that the replicas in a failed log directory stay out of their ISRs after leaving them. It is more
- * than twice a follower's maximum fetch wait.
+ * After the replicas in a failed log directory leave their ISRs, keep checking for this long that they do not rejoin.
+ * This spans at least two follower fetches.
  */
 const failoverWatchMs = 800;
 /**
@@ -317,8 +317,8 @@ class SeedRun {
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
-    // The brokers whose metadata has shown that the replicas in the failed log directory are out of their ISRs. These
-    // brokers must not list one of them as a leader or ISR member again. Other brokers may still have stale metadata.
+    // The brokers that have already reported the failover as complete. If one of these brokers later lists a failed
+    // replica as a leader or ISR member, stale metadata cannot explain it.
     const brokersAwareOfFailover = new Set<number>();
     for (
       let { dependent, by } = await reliedOn();

@@ -18,7 +18,7 @@ describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
     expect(ledger.isHandled({ producer: 'p', number: 8 })).toBe(false);
   });
 
-  it('allows a redelivery if its fetch began before the acknowledgement was confirmed, or its leader is stale', () => {
+  it('allows a redelivery by a stale leader, or in a fetch that began before the acknowledgement was confirmed', () => {
     ledger.recordDelivery(record, 99, 1);
     ledger.recordDelivery(record, 150, 1);
     expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([]);

@@ -11,8 +11,8 @@ type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' | 'partition.isrExpanded' }>;
 
 /**
- * The maximum age of an ISR expansion event for which the added replica's log is checked on disk. A frozen leader
- * reports its events late, and the replica's log may have changed by then.
+ * Do not check ISR expansions that are reported more than this late, for example by a frozen leader. The added
+ * replica's log may have changed in the meantime.
  */
 const eventAgeMsMax = 100;
 const compactedTopic = 'table';
@@ -47,9 +47,8 @@ export class ClusterInvariantChecks {
    */
   readonly #registered = new Set<number>();
   /**
-   * The replicas that were added to an ISR while down, unregistered or offline. This can legitimately happen once,
-   * through a delayed AlterPartition request. Each key includes the leader epoch and the broker's last start time, so a
-   * repeated key is a violation.
+   * The replicas that were added to an ISR while down, unregistered or offline. A delayed AlterPartition request can
+   * cause this once per leader epoch and broker restart, so only a repeat is a violation.
    */
   readonly #joinedWhileDown = new Set<string>();
 
@@ -151,13 +150,12 @@ export class ClusterInvariantChecks {
   }
 
   /**
-   * Checks that a replica that joins the ISR has every committed record.
+   * Checks that a replica that joins the ISR has every committed record. A replica that is down may be added by a
+   * delayed AlterPartition request, but only once per leader epoch and broker restart, because the leader has only one
+   * such request in flight.
    *
-   * A replica can also be added while it is down, if the leader sent AlterPartition when it was still up. That is
-   * allowed once. A second time is a violation, because the leader has only one such request in flight.
-   *
-   * `recreatedTopic` is skipped because its leader epochs restart each time it is recreated. `compactedTopic` is
-   * skipped because its segment files do not always show its log end offset.
+   * Skips `recreatedTopic`, whose leader epochs restart, and `compactedTopic`, whose segment files may not show the log
+   * end offset.
    */
   #onJoined({ topic, partition, leaderEpoch, changed }: IsrExpanded): void {
     const name = `${topic}-${partition}`;

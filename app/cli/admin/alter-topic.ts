@@ -63,9 +63,8 @@ export async function alterTopic(
 /** Returns the value that a setting would have without the topic's override, or null if that value is unknown. */
 function inheritedValue(config: ConfigView | undefined): string | null {
   if (config?.source !== 'topic') return config?.value ?? null;
-  // A topic setting can inherit from a broker setting with a different unit, as retention.ms does from
-  // log.retention.hours. Treat the value as unknown unless the two names end in the same word, which is usually the
-  // unit.
+  // The inherited setting may use another unit: retention.ms can inherit from log.retention.hours. Return null in that
+  // case, so that hours are not mistaken for milliseconds.
   const unitOf = (name: string): string | undefined => name.split('.').at(-1);
   const inherited = config.synonyms.find(({ source }) => source !== 'topic');
   return inherited !== undefined && unitOf(inherited.name) === unitOf(config.name) ? inherited.value : null;

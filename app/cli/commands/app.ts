@@ -50,8 +50,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
-      // `prepareClusters` has created the default cluster's engine without starting it. With --no-cluster it is not
-      // needed, so stop it to free its resources. The user can still start the cluster from the app.
+      // With --no-cluster, mark the default cluster as stopped and release the resources that were reserved for it.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       void workspaces.resume({ onlyExternal: true });
       removeRedirectFile = open('#/workspaces');

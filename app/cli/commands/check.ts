@@ -87,8 +87,7 @@ function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarge
 }
 
 async function rehearse(subject: OutageToRehearse, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  // Disconnect from the cluster as soon as the health check is done. The rehearsal needs only the report, from which it
-  // builds a temporary local clone.
+  // Only the health check connects to the real cluster. The outage is then rehearsed on a temporary local clone.
   const { name, report } = await withCluster(
     selectTarget(parsed),
     { readOnly: true, needsView: false },

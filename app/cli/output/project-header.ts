@@ -10,8 +10,9 @@ import { resolveWorkspacesDir } from '../options.ts';
 const installedSchemaPath = 'node_modules/highwater/docs/highwater.schema.json';
 
 /**
- * Builds the header for the project file at the path `out`. The project is named after the file's directory. That name
- * is made unique among the saved clusters, because it also determines the cluster's data directory.
+ * Builds the header of a new project file that will be written to `out`. The project is named after the file's
+ * directory. If a saved cluster already has that name, a number is appended so that the two do not share a data
+ * directory.
  */
 export function buildProjectFileHeader(out: string): ProjectHeader {
   const directory = dirname(resolve(out));

@@ -143,8 +143,8 @@ class History {
     const topicId = this.image.topics.byName.get('t')?.id ?? '';
     const request = { brokerId: leader, brokerEpoch: epochOf(leader), topics: [{ topicId, partitions: [requested] }] };
     const { records } = alterPartition(this.#view, request, 3);
-    // A replica that joins the ISR has all acknowledged data. Note that in the model before applying the ISR change,
-    // which may complete a reassignment and elect this replica.
+    // A replica that joins the ISR has all acknowledged records. Update the model first, because replaying the ISR
+    // change may make this replica the leader.
     if (records.length > 0 && newIsr.includes(other)) this.#models.get(index)?.holders.add(other);
     this.#replay(records);
   }

@@ -149,7 +149,7 @@ describe('reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('an offline replica that stays assigned blocks completion if the ISR would shrink below min.insync.replicas', () => {
+  it('a reassignment does not complete if that would shrink the ISR below min.insync.replicas', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],

@@ -96,7 +96,7 @@ export function buildRecordToRestoreElr(
   partitionKey: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {
-  // Restore the ELR only if the ISR is empty. Such a partition accepts no writes, so its ELR members still have all
+  // A partition with an empty ISR keeps its ELR. It accepts no writes, so the replicas in its ELR still have all
   // committed records.
   if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
   const value = { ...emptyChange(partitionKey), eligibleLeaderReplicas, lastKnownElr };

@@ -106,9 +106,8 @@ export class PeriodicTasks {
 
   #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
-    // In an idle quorum, each follower's Fetch waits at the leader until an aligned tick (see `nextAlignedTickMs`).
-    // Write the no-op record just before that tick. The Fetch then returns the record, which saves a separate empty
-    // response.
+    // In an idle quorum, the followers' Fetch requests all time out at the same instant, given by `nextAlignedTickMs`.
+    // Write the NoOpRecord just before then, so that they return it instead of an empty response.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#scheduleNoOp();

@@ -174,7 +174,7 @@ describe('a broker that stops heartbeating', () => {
     ]);
   });
 
-  it('stays in the ISRs as a follower until its leadership changes are committed', async () => {
+  it('a broker is removed from ISRs as a follower only after the partitions it led have new leaders', async () => {
     const { cluster, create } = await threeBrokers(5);
     await create(topicRequest('orders', 3600, 3));
     const countIn = (image: MetadataImage | null, isCounted: (partition: PartitionRegistration) => boolean) =>

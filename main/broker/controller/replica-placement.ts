@@ -20,9 +20,8 @@ function shuffle<T>(list: T[], random: Random): void {
 }
 
 /**
- * Picks brokers round-robin from a list. Each rack has one ring for its unfenced brokers and one for its fenced
- * brokers. `round` changes for every partition. Within a round, each broker is returned at most once, and the next
- * round starts one broker further on.
+ * Picks brokers round-robin from a list. Call `next` with a new `round` number for each partition. For example, one
+ * round returns brokers 1, 2, 3 and then null, and the next returns 2, 3, 1 and then null.
  */
 class BrokerRing {
   readonly #brokers: number[];

@@ -22,7 +22,9 @@ export type TopicReference = {
 
 export type FetchSessionPartition = { readonly topicId: string; readonly topic: string; readonly index: number };
 
-/** A request to fail on purpose, with the Kafka error to return and the helpers needed to inject it. */
+/**
+ * The input of an error injection rule: the incoming request, the Kafka error to return for it, and helper functions.
+ */
 export type ErrorInjection<Request, Response> = {
   readonly context: RequestContext;
   readonly request: Request;

@@ -89,8 +89,8 @@ const metadataRule = defineErrorInjectionRule(metadataApi, (injection) => {
   const others = named.filter((topic) => !selects(topic));
   return mapResponse(serve(isCarriedOut ? request : { ...request, topics: others }), (response) => ({
     ...response,
-    // When every requested topic gets the injected error, the handler may receive an empty topic list, which means "all
-    // topics" in Metadata version 0. Discard the topics that it returns in that case.
+    // `others` holds the topics that do not get the injected error. If there are none, ignore the handler's topics,
+    // because Metadata version 0 treats an empty list as "all topics".
     topics: [...(others.length === 0 ? [] : (response.topics ?? []).filter((topic) => !selects(topic))), ...failed],
   }));
 });

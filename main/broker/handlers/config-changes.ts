@@ -94,7 +94,7 @@ export function applyLoggerLevelChangesLocally(
 ): Route {
   if (served.api.key !== incrementalAlterConfigsApi.key) return served;
   const handler = async (context: RequestContext, body: unknown): Promise<Encodable<Response> | null> => {
-    // Logger changes bypass the wrapped route's guard, so they must wait for the ACLs here.
+    // Wait until the ACLs are loaded, because `loggerOutcome` checks them before it changes a log level.
     if (options.access?.canAuthorize(context) === false) await options.access.whenReady;
     const request = body as Request;
     const { localResults, rest } = splitLocalResults(request, (each) =>

@@ -60,7 +60,8 @@ export function createFindCoordinatorHandler(
     }
     const coordinators = request.coordinatorKeys.map((key) => {
       const found = find(dependencies, keyType, key, context);
-      // From version 4 on, the error message is empty unless the key type is unknown.
+      // From version 4 on, only an unknown key type gets an error message. An invalid share key also fails with
+      // INVALID_REQUEST, but its message stays empty.
       const isMalformed = found.errorCode === ErrorCode.INVALID_REQUEST && keyType !== shareKey;
       return { key, ...found, errorMessage: isMalformed ? (messages.get(found.errorCode) ?? '') : '' };
     });

@@ -9,8 +9,8 @@ const delayMs = 1000;
 const writesPerIteration = 16;
 const pauseMs = 20;
 /**
- * Queued file writes normally start after `delayMs`. If at least this many more arrive during that time, logs are
- * probably being created in bulk, and the delay restarts so that the writes do not slow that down.
+ * The number of writes queued within `delayMs` that counts as a burst, such as when a large topic is created. The queue
+ * postpones its writes until the burst is over.
  */
 const burstSizeMin = 500;
 
@@ -37,8 +37,7 @@ export class DeferredWriteQueue {
   }
 
   /**
-   * Starts the queued writes after `delayMs`, or waits again if a burst of new writes arrived meanwhile. The wait
-   * cannot repeat forever, because each log has at most one entry in the queue.
+   * Starts the queued writes after `delayMs`. If the queue grew by `burstSizeMin` or more in that time, waits again.
    */
   #delay(): void {
     const countBefore = this.#waiting.size;

@@ -58,8 +58,8 @@ export function choosePartitionDirectoryName(disk: Disk, parent: string, topic: 
   if (!disk.exists(joinPath(parent, plain))) return plain;
   const taken = new Set(disk.list(parent));
   for (let name = plain, digits = String(partition).length; ;) {
-    // Use the name unless it collides with a directory whose name differs only in letter case. A directory with exactly
-    // this name is reused, because it is this log's own, left behind by a crash or a disk failure.
+    // On a case-insensitive file system, `exists('orders-3')` is also true if only `Orders-3` exists, so check `taken`
+    // for the exact spelling. An exact match is this log's own leftover directory and can be reused.
     if (taken.has(name) || !disk.exists(joinPath(parent, name))) return name;
     digits += 1;
     name = `${topic}-${String(partition).padStart(digits, '0')}`;

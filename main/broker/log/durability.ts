@@ -77,12 +77,12 @@ export class RecoveryPointTracker {
   /**
    * Flushes the log if a truncation has not been synced yet. Called before each append.
    *
-   * Writes reach the disk in any order. Without this flush, a power loss could leave a truncated batch in the file,
-   * followed by newly appended ones. The old batch would still have a valid checksum, so the replica would diverge
+   * Writes reach the disk in any order. Without this flush, a power loss could bring back a batch that the truncation
+   * removed, followed by newly appended batches. Its checksum would still be valid, so the replica would diverge
    * undetected.
    *
-   * Earlier unsynced segments are flushed too. Otherwise a power loss could keep the truncated segment but lose the end
-   * of the previous one, leaving a gap.
+   * Earlier unsynced segments are flushed too. Otherwise a power loss could keep the last segment but lose the end of
+   * the previous one, leaving a gap.
    */
   syncPendingTruncation(logEndOffset: Offset): void {
     if (this.#options.marks.hasTruncation) this.flush(logEndOffset);

@@ -95,8 +95,7 @@ export class IndexFile {
   /** Extends the file with zeros to its maximum size, like Kafka's memory-mapped indexes. */
   preallocate(): void {
     if (this.#isPreallocated) return;
-    // Read `count` before extending the file. It is computed lazily from the file, which is cheaper without the zero
-    // padding.
+    // Count the entries before the file is padded with zeros, because the padding makes counting slower.
     const bytes = Math.max(this.maxEntries, this.count) * this.entryBytes;
     const file = this.#fileForWrite();
     if (file.size() < bytes) file.truncate(bytes);

@@ -49,8 +49,8 @@ function dyingDisk(disk: Disk, changesMax: number): Disk {
 }
 
 /**
- * After a kill, recovery skips rolled segments, and reads only the batch headers of a large segment, apart from its
- * tail. Seeds below 60 use large segments, and the others use small ones, to cover both shortcuts.
+ * Seeds below 60 use large segments and the rest use small ones, to cover both recovery shortcuts: verifying checksums
+ * only at the end of a large segment, and skipping rolled segments.
  */
 const settingsOf = (seed: number) => ({
   'internal.segment.bytes': seed < 60 ? '150000' : '30000',

@@ -145,9 +145,9 @@ export function logConfigFromSettings(
 }
 
 /**
- * Parses a setting and clamps it to the safe integer range, so Long.MAX_VALUE becomes `infiniteDurationMs`. The
- * `message.timestamp.*.max.ms` limits are not clamped, because that would reject extreme timestamps that Long.MAX_VALUE
- * allows.
+ * Parses a numeric setting. Values beyond the safe integer range are clamped, so Long.MAX_VALUE becomes
+ * `infiniteDurationMs`. The exception is `message.timestamp.*`, where Long.MAX_VALUE must stay large enough to allow
+ * any record timestamp.
  */
 function numberOf(name: string, value: string): number {
   const number = Number(value);

@@ -298,7 +298,7 @@ test('a new log that has been appended to keeps its topic id after a power loss'
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
 });
 
-test('several new logs that have been appended to all keep their topic ids after a power loss', () => {
+test('two new logs with unflushed records both keep their topic ids after a power loss', () => {
   const world = new SimulatedWorld({ seed: 16 });
   format(world.runtimeFor(3).disk);
   const directory = open(world.runtimeFor(3).disk);
@@ -338,7 +338,7 @@ test('a log that was empty at a clean shutdown keeps its topic id through an app
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
 });
 
-test('a new log keeps its topic id after a power loss once its log start offset was raised', () => {
+test('a new log with a nonzero log start offset keeps its topic id after a power loss', () => {
   const world = new SimulatedWorld({ seed: 13 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
@@ -410,15 +410,14 @@ test('topics that differ only in case get separate directories on a case-insensi
   expect([held('Orders'), held('orders'), held('ORDERS')]).toEqual([['0:a'], ['0:b', '1:c'], ['0:d']]);
   second.deleteLog('Orders', partition);
   expect(held('orders')).toEqual(['0:b', '1:c']);
-  // Directory names that collide by letter case get a zero-padded partition number. `Orders-0` is deleted now, so this
-  // topic needs no padding.
+  // `Orders-0` has been deleted, so `oRDERS-0` no longer collides with it on this case-insensitive file system.
   second.createLog('oRDERS', partition, toTopicId('GGGGGGGGGGGGGGGGGGGGGG'));
   expect(partitions()).toContain('oRDERS-0');
   second.close(1);
   expect(open(world.runtimeFor(3).disk).logs.size).toBe(3);
 });
 
-test('promotes a future log to orders-00 when Orders-0 already exists on a case-insensitive file system', () => {
+test('promoting a future log picks another directory name if its own collides on a case-insensitive file system', () => {
   const world = new SimulatedWorld({ seed: 22 });
   const partition = toPartitionId(0);
   world.disk(3).ignoresCase = true;

@@ -320,8 +320,8 @@ export class LogDirectory {
   }
 
   /**
-   * Removes the checkpoint entries left by a deleted log with the same name. Otherwise, after a restart, the new log's
-   * unsynced records would be trusted below the old recovery point, and hidden below the old log start offset.
+   * Removes the checkpoint entries left by a deleted log with the same name. Otherwise a restart would apply the old
+   * recovery point and log start offset to the new log.
    */
   #purgeCheckpointEntries(name: string): void {
     this.#highWatermarks.delete(name);

@@ -238,8 +238,7 @@ export class PartitionLog implements BackgroundErrorListener {
    * Appends fetched batches unchanged, stopping before the first one whose epoch is above `leaderEpoch`. Returns null
    * if no batch was appended.
    *
-   * Throws UnexpectedAppendOffsetError if the first batch starts below the log end offset, unless this log is empty and
-   * starts inside the fetched data.
+   * Throws UnexpectedAppendOffsetError if the batches overlap records that are already in the log.
    */
   appendAsFollower(records: Buffer, leaderEpoch: LeaderEpoch | null = null): AppendResult | null {
     this.#requireUsable();
@@ -379,8 +378,8 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   /**
-   * Call this before raising the recovery point. A recovery point above 0 tells the next start that partition.metadata
-   * is intact, so the file must be synced before the recovery point first leaves 0.
+   * Syncs partition.metadata if the log has never been flushed. Call this before raising the recovery point, because
+   * recovery assumes that the file is intact whenever the recovery point is above 0.
    */
   #syncMetadataIfNeverFlushed(): void {
     if (this.recoveryPoint === 0 && this.#directory.isUnsynced) this.#directory.syncNow();

@@ -299,12 +299,11 @@ class Recovery {
   }
 
   /**
-   * Returns the index of the first segment that recovery must read. If the machine has not lost power, rolled segments
-   * that were fully written are skipped.
-   *
-   * A producer snapshot at a segment's end offset proves that the segment's indexes are complete, because a roll writes
-   * the snapshot after them and recovery deletes it before rebuilding them. The segment's last batch must also agree
-   * with leader-epoch-checkpoint.
+   * Returns the index of the first segment that recovery must read. If the machine has not lost power, a rolled segment
+   * is skipped when:
+   * - A producer snapshot exists at its end offset. The snapshot is written after the indexes and is deleted before any
+   *   index rebuild, so it proves that the indexes are complete.
+   * - Its last batch agrees with leader-epoch-checkpoint.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
@@ -346,8 +345,8 @@ class Recovery {
    */
   #recoverSegment(segment: Segment): number {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
-    // If the process died but the machine kept power, only the last write can be incomplete, so most checksums can be
-    // skipped. Damage found after a clean shutdown came from outside the broker and could be anywhere.
+    // If the process died but the machine kept power, only the last write can be incomplete, so most checksums are
+    // skipped. After a clean shutdown, damage could be anywhere in the segment, so every checksum is verified.
     const hasKeptPower = !hadCleanShutdown && this.#options.hasKeptPower === true;
     const producers = this.#newProducers();
     this.#rebuild(producers, this.#options.logStartOffset, segment.baseOffset, false);

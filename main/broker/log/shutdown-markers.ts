@@ -15,8 +15,8 @@ const cleanShutdownName = '.kafka_cleanshutdown';
 /** The file that identifies the machine's current boot. The next start checks it to detect a reboot or power loss. */
 const powerMarkName = '.highwater-power-mark';
 /**
- * The file that names the logs that need recovery after a clean shutdown, one per line. To shut down faster on a slow
- * disk, the broker syncs only the records of these logs and skips their rebuildable files.
+ * On a slow disk, a clean shutdown saves time by not syncing the index files of some logs. This file lists those logs,
+ * one per line, so that the next start recovers them.
  */
 const logsToRecoverName = '.highwater-logs-to-recover';
 
@@ -68,8 +68,8 @@ export class ShutdownMarkers {
       joinPath(this.#path, cleanShutdownName),
       Buffer.from(JSON.stringify({ version: 0, brokerEpoch })),
     );
-    // Keep the record of the current boot if some logs still need recovery. Unless the machine reboots, the unsynced
-    // files stay intact in the page cache, so the next start can skip most checksums.
+    // If some logs need recovery, keep `.highwater-power-mark`. The next start uses it to confirm that the machine did
+    // not lose power, which allows a faster recovery.
     if (logsToRecover.length === 0) this.#disk.remove(this.#powerMark);
   }
 
@@ -103,8 +103,8 @@ function takeCleanShutdown(disk: Disk, path: string): number | null {
 }
 
 /**
- * Reads and deletes `.highwater-logs-to-recover`. The clean shutdown marker must already be deleted: if a crash left
- * only that marker, the next start would treat every log as fully synced.
+ * Reads and deletes `.highwater-logs-to-recover`. Call this only after deleting `.kafka_cleanshutdown`. In the opposite
+ * order, a crash between the two deletions would make the next start treat every log as fully synced.
  */
 function takeLogsToRecover(disk: Disk, path: string): Set<string> {
   const list = joinPath(path, logsToRecoverName);

@@ -108,7 +108,7 @@ test('a record that is appended between the sync and the close survives a power 
 });
 
 test.each(['', '/00000000000000000000.log'])(
-  'treats a clean shutdown on a slow disk as unclean if the path t-5%s is missing at startup',
+  'treats the shutdown as unclean if a log listed for recovery has lost files (missing path: t-5%s)',
   async (file) => {
     const { world, directory } = createDirectory(1, slowSyncMs);
     await stop(world, directory);

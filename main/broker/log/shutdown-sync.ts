@@ -15,8 +15,8 @@ import type { PartitionLog } from './partition-log.ts';
  */
 const concurrentLogsMax = 256;
 /**
- * The disk counts as slow if syncing the records takes longer than both `slowTotalMs` and `slowPerLogMs` times the
- * number of unsynced logs.
+ * The disk counts as slow if syncing the records takes longer than max(slowTotalMs, slowPerLogMs * number of unsynced
+ * logs).
  */
 const slowTotalMs = 1000;
 const slowPerLogMs = 2;

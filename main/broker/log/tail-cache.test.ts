@@ -29,7 +29,7 @@ describe('TailCache', () => {
     expect(Buffer.concat(held)).toEqual(batch(0));
   });
 
-  test("an append as follower is not cached and drops the log's earlier cache entries", () => {
+  test("appending as a follower clears the log's cache instead of caching the new batch", () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(batch(1), 1, 2, true);

@@ -53,7 +53,7 @@ test('trim removes deleted partitions from the topic id file once it has over 10
   expect(Buffer.from(disk.readFile(file)).toString()).toBe(`orders-7 ${first}\n`);
 });
 
-test("trim removes a deleted topic's id from the file even if a new topic has the same name", () => {
+test('TopicIdFile.trim keeps only the latest topic id for each partition name', () => {
   const { disk } = begin().runtimeFor(1);
   disk.writeFileAtomic(file, Buffer.from(`orders-7 ${second}\n`.repeat(10_001) + `orders-7 ${first}\n`));
   new TopicIdFile(disk, '/node').trim(() => true);

@@ -6,11 +6,11 @@ import type { Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 /**
- * The name prefix of an empty file that exists while a rolled segment is not yet synced. The rest of the name is that
- * segment's end offset.
+ * The name prefix of an empty file that exists while a rolled segment is not yet synced. The rest of the name is the
+ * segment's end offset, which lets recovery detect that the segment lost its last batches.
  *
- * A segment that falls short of this offset has lost batches in a crash, and was not merely compacted. The file is
- * created before the next segment, and a journaling file system preserves that order in a power loss.
+ * The file is created before the next segment. On a journaling file system, it therefore survives any power loss that
+ * the next segment survives.
  */
 const rollPrefix = '.highwater-unsynced-to-';
 const truncationMarkerName = '.highwater-unsynced-cut';
@@ -68,8 +68,8 @@ export class UnsyncedChangeMarkerFiles {
   }
 
   /**
-   * Deletes the marker files that flag a truncation, or a segment roll up to `endOffset`, as not yet synced. Do not
-   * call this if the log was truncated after the sync started, because that truncation is still unsynced.
+   * Call this after syncing the log up to `endOffset`. Deletes the marker files that the sync has made obsolete. Do not
+   * call it if the log was truncated during the sync, because that truncation is still unsynced.
    */
   noteSynced(endOffset: number): void {
     this.removeEnds(0, endOffset);

@@ -41,8 +41,7 @@ class MapDraft<K, V> {
   readonly changed = new Set<K>();
 
   /**
-   * `before` is the map to start from. With `startsEmpty`, which is used to load a snapshot, its entries are all
-   * dropped and their keys are marked as changed.
+   * With `startsEmpty`, the draft begins as if every key of `before` had been deleted. This is used to load a snapshot.
    */
   constructor(before: ReadonlyMap<K, V>, startsEmpty: boolean) {
     this.#before = before;

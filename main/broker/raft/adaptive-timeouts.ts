@@ -68,8 +68,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   get fetchTimeoutMs(): number {
-    // When the fetch timeout is extended for scheduling delays, it must also cover the long poll of an idle leader.
-    // Half the configured timeout is reserved for that.
+    // The last argument allows for the time that an idle leader holds a Fetch before it responds.
     return this.#adapt(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
   }
 

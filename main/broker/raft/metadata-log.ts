@@ -109,9 +109,8 @@ export class MetadataLog implements ReadonlyMetadataLog {
     if (found === null) return { offset: this.endOffset, epoch: this.lastEpoch };
     const { epoch: foundEpoch, endOffset: offset } = found;
     const earliest = this.snapshots.earliest;
-    // If `epoch` predates the log, the lookup returns `epoch` unchanged, even if no record ever had it. When the result
-    // points at the end of the earliest snapshot, return that snapshot's id, which has the true epoch of the last
-    // record.
+    // For an epoch older than the whole log, `found` just repeats the requested epoch, which may never have existed. If
+    // the log starts where the earliest snapshot ends, return the snapshot's offset and epoch instead.
     if (earliest !== null && offset === earliest.offset && foundEpoch === epoch) return earliest;
     return { offset, epoch: foundEpoch };
   }

@@ -50,8 +50,8 @@ export type RaftGroupOptions = {
   /** Called when a node stops on a fatal error. If unset, such an error fails the test. */
   readonly onFailure?: (nodeId: number, error: unknown) => void;
   /**
-   * Set if the test did not write the log that the nodes start with, e.g. one written by Kafka. `checkState` then
-   * ignores records below the snapshot that a node loaded.
+   * True if the nodes start from an existing log, such as one written by Kafka. `checkState` then ignores records below
+   * the snapshot that a node loaded.
    */
   readonly isContinued?: boolean;
 };

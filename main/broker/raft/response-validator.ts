@@ -48,8 +48,8 @@ export class RaftResponseValidator {
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // This node may have learned its leader from a corrupted response, and no successful fetch confirms that leader.
-    // Follow the newly named leader instead if it sent this response itself, or if the supposed leader did.
+    // Until this follower has fetched successfully, `role.leader` may have come from a corrupted response. Switch to
+    // `leader` if the current response was sent by either of those two nodes.
     const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;
     if (isLeaderUnconfirmed && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);

@@ -235,8 +235,8 @@ export class BrokerLifecycle {
       // The cordoned directories are a dynamic config, which is unknown until the broker has caught up.
       cordonedLogDirs: this.#isCaughtUp ? this.#options.cordonedDirectories() : null,
     };
-    // Wait for the response for half a session, so that another heartbeat can be sent before the session expires, but
-    // for at least one heartbeat interval.
+    // Time out after half a session, which leaves time to retry before the session expires. The minimum is one
+    // heartbeat interval.
     const timeoutMs = Math.max(sessionTimeoutMs / 2, heartbeatIntervalMs);
     const sentMs = this.#options.clock.monotonicMs();
     const response = await channel.send(brokerHeartbeatApi, request, { timeoutMs }).catch(() => null);

@@ -29,7 +29,7 @@ it('the lease stays valid while heartbeats are acknowledged', async () => {
   }
 });
 
-it('after a lease expires, renewing it takes effect only one session timeout later', async () => {
+it('an expired session lease stays invalid for one session timeout after it is renewed', async () => {
   const { world, lease } = await create();
   lease.renew(world.nowMs);
   await world.runFor(1500);

@@ -11,8 +11,8 @@ export class SessionLease {
   readonly #sessionTimeoutMs: number;
   #endMs: number | null = null;
   /**
-   * The end of the one-session-timeout wait that follows the renewal of an expired lease. `isHeld` is false during the
-   * wait, because leadership may have moved and the broker needs time to read that change from the metadata log.
+   * `isHeld` is false until this time. It is set one session timeout ahead when an expired lease is renewed, because
+   * leadership may have moved and the broker needs time to learn that from the metadata log.
    */
   #invalidUntilMs = 0;
 

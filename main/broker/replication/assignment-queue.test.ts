@@ -91,7 +91,7 @@ test('yields to the event loop when its time slice is used up', async () => {
   expect(await partsPerIteration(60)).toBe(1);
 });
 
-test('applies a large update of internal topics in one call, with `hasMore` set to false', () => {
+test('does not split a large batch of replica changes for an internal topic into chunks', () => {
   const { hasMoreFlags, queue } = setUp();
   queue.enqueue({ removed: [], changed: many('__consumer_offsets', replicaChangesPerLoopIteration + 2) });
   expect(hasMoreFlags).toEqual([false]);

@@ -376,7 +376,7 @@ describe('a fetch with an unauthorized topic', () => {
     expect(codesOf(reply)).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
-  test('returns the error of the access check for a hosted partition that is already in the session', async () => {
+  test('an incremental fetch rechecks access to the topics in its session and returns the error', async () => {
     const cluster = await twoTopics();
     const opening = { ...request([], { sessionEpoch: 0 }), topics: both.slice(1) };
     const { sessionId } = await cluster.world.settle(guardedFetch(cluster, opening, () => ErrorCode.NONE));

@@ -207,9 +207,9 @@ export class FetchSession {
 
   private detachEntry(entry: FetchSessionEntry): void {
     entry.unwatch();
-    // All partitions of a session share one `contact` object, which holds the time of the last fetch. The leaving
-    // partition gets a copy, so that later fetches do not count for it. Its follower may have gone offline, so it must
-    // fetch the partition again before it can join the ISR.
+    // Fetches in this session must stop counting as fetches of this partition, so give the partition its own copy of
+    // the last fetch time. Also require a new fetch before the follower can join the ISR, because the follower's
+    // replica may have gone offline.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

@@ -28,8 +28,8 @@ export type FollowerProgress = {
   brokerEpoch: number;
   contact: FollowerLastFetchTime | null;
   /**
-   * The periodic ISR check tries to add this follower only if it has fetched after this time. This keeps an old fetch
-   * from putting a removed follower straight back into the ISR.
+   * Time of the last fetch that has already been considered for ISR membership. The periodic ISR check adds this
+   * follower only after a newer fetch, so an old fetch cannot undo the follower's removal.
    */
   isrCheckedFetchMs: number;
 };
@@ -115,8 +115,8 @@ export function isCaughtUp(
 }
 
 /**
- * Whether the leader should check if this follower can join the ISR: its last fetch is newer than `isrCheckedFetchMs`
- * and at most `pollAgeMaxMs` old.
+ * Whether the follower has fetched within the last `pollAgeMaxMs`, and that fetch has not yet been considered for ISR
+ * membership.
  */
 export function needsIsrExpansionCheck(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
@@ -128,8 +128,8 @@ export function postponeIsrExpansionUntilFetch(follower: FollowerProgress): void
 }
 
 /**
- * Makes each ISR member need a new fetch to rejoin, should it be removed. Otherwise a fetch from before its removal
- * could add it back at once.
+ * Call before the ISR may shrink. A follower that is then removed must fetch again to rejoin, so an old fetch cannot
+ * undo the removal.
  */
 export function postponeIsrRejoinUntilFetch(followers: readonly FollowerProgress[], state: IsrState): void {
   for (const follower of followers)

@@ -367,8 +367,8 @@ export class Partition {
     for (const follower of role.followers) {
       const isMember = role.inSync.inSync.includes(follower.brokerId);
       if (isMember && follower.logEndOffset === end) continue;
-      // Check again soon if a follower outside the ISR has fetched recently. Its incremental fetches skip idle
-      // partitions, so for those only this check can add it to the ISR.
+      // Check again soon if a follower outside the ISR is still fetching. Incremental fetches omit idle partitions, so
+      // the fetches alone would not bring the follower back into the ISR.
       const isPolling = follower.contact !== null && nowMs - follower.contact.lastFetchMs <= pollAgeMaxMs;
       againMs = Math.min(againMs, isPolling && !isMember ? replicaFetchWaitMaxMs : lagMaxMs / 2);
     }
@@ -449,8 +449,8 @@ export class Partition {
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isIsrChangePending(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // Return before marking the follower's last fetch as checked. The periodic ISR check then tries again, so a fenced
-    // follower can join as soon as it is unfenced.
+    // Return before the ISR expansion is postponed, so that the periodic ISR check can add a fenced follower once it is
+    // unfenced.
     if (!this.isEligible(follower)) return;
     postponeIsrExpansionUntilFetch(follower);
     const hasCaughtUp =

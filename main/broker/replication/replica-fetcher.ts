@@ -141,9 +141,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Sends a fetch if none is in flight and the fetcher is not backing off. If partitions were added or removed, also
-   * interrupts the current long poll with a new fetch. Until the leader learns of a removal, it treats this broker as
-   * still replicating that partition.
+   * Sends a fetch if none is in flight and the fetcher is not backing off. May also interrupt a long poll, so that the
+   * leader learns of added or removed partitions without delay.
    */
   fetchIfNeeded(): void {
     if (this.isClosed || this.pause !== null || this.readyCount === 0) return;

@@ -247,8 +247,8 @@ describe('replication', () => {
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runUntil(() => !cluster.values(1).includes('stale'), 30_000);
-    // The follower must still be waiting for its 3 s fsync, and so lack the new record. The simulated disk delays only
-    // asynchronous syncs, so a follower that synced synchronously would fail this check.
+    // After 2 s, the follower is still waiting for the 3 s fsync of its truncated log, so it has not fetched the new
+    // record.
     await cluster.world.runFor(2000);
     expect(cluster.values(1)).toEqual(['first']);
     await cluster.world.runUntil(() => cluster.values(1).length === 2, 30_000);

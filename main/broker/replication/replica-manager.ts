@@ -605,10 +605,7 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     return this.reports.take(max);
   }
 
-  /**
-   * Calls `listener` when a replica changes and no earlier change is still waiting for `takeReports`. Removing a
-   * replica does not call it.
-   */
+  /** Calls `listener` when the set of changed replicas, which `takeReports` drains, becomes non-empty. */
   watchReports(listener: () => void): void {
     this.reports.watch(listener);
   }

@@ -11,10 +11,7 @@ export class ReplicaChangeTracker {
   private onFirstChange: (() => void) | null = null;
   private readonly removedNames = new Set<string>();
 
-  /**
-   * Calls `listener` when a replica changes and no earlier change is still waiting for `take`. Removals do not trigger
-   * the listener.
-   */
+  /** Calls `listener` when the set of changed replicas becomes non-empty. */
   watch(listener: () => void): void {
     this.onFirstChange = listener;
   }

@@ -10,8 +10,8 @@ import type { CapturedBytes } from '../contract.ts';
 import { captureFrame } from './frame-capture.ts';
 
 /**
- * Captures a Fetch response frame. Returns null if the frame cannot be decoded, because it might then contain secrets
- * from the metadata log.
+ * Captures a Fetch response frame. Returns null if the frame cannot be decoded, because decoding is needed to redact
+ * metadata log records, which contain secrets.
  */
 export function captureFetchResponse(frame: Buffer, apiVersion: number): CapturedBytes | null {
   try {

@@ -26,7 +26,6 @@ function captureHeldFrame({ request, message, frame, frameBytes }: InterceptedMe
   if (message === 'request')
     return apisWithSensitiveRequests.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
   if (apisWithSensitiveResponses.has(apiKey)) return null;
-  // A fault can pause a request before all its bytes have arrived. A paused response is always complete, so a Fetch
-  // response can be decoded.
+  // `captureFetchResponse` needs a complete frame. A held response is always complete, unlike a held request.
   return apiKey === ApiKey.Fetch ? captureFetchResponse(frame, apiVersion) : capturePartialFrame(frame, frameBytes);
 }

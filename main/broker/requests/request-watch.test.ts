@@ -186,7 +186,7 @@ test('still counts unsupported requests after the limit on detailed error report
   expect(connections.get('one')).toMatchObject({ requests: 21, errors: 21, unreported: 1 });
 });
 
-test('when too many requests arrive to report each one, still counts them all and reports the failed one', async () => {
+test('under heavy load, counts every request and still reports a failed request individually', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });

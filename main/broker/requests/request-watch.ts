@@ -1,7 +1,6 @@
-// Reports client requests to the supervisor (the process that manages the brokers), for display in the UI's request
-// inspector. All are counted per connection, but only a limited number per interval are reported individually, so that
-// neither clients nor the supervisor are slowed down. Beyond that limit, a few more are reported if they fail.
-// Reporting stops unless the supervisor keeps calling `watch`.
+// Reports client requests to the supervisor (the process that manages the brokers), for the UI's request inspector.
+// Every request is counted, but individual reports are rate-limited so that they do not slow the broker down. Reporting
+// stops unless the supervisor keeps calling `watch`.
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { RequestTap, RequestProgressCallbacks } from '../../wire/net/request-tap.ts';

@@ -69,8 +69,8 @@ export type AcquireRequest = {
   readonly batches: readonly { readonly firstOffset: number; readonly lastOffset: number }[];
   readonly recordsMax: number;
   /**
-   * The ShareFetch request's BatchSize: the target number of records per acquired range in the response. As in Kafka,
-   * ranges are split only at batch boundaries. It applies only to first deliveries without a strict record limit.
+   * The ShareFetch request's BatchSize. Records delivered for the first time are split, at batch boundaries, into
+   * ranges of about this many records. Ignored if `isStrict` is true.
    */
   readonly recordsPerRange: number;
   /** If true, never acquire more than `recordsMax`. Otherwise the limit may be exceeded to complete a batch. */
@@ -188,8 +188,8 @@ export class InFlightRecords {
   }
 
   /**
-   * Acquires available records below `nextOffset`. Returns true if it reached records whose deliveries keep failing.
-   * The caller must then acquire no new records, because failing records are not delivered together with others.
+   * Acquires available records below `nextOffset`. Returns true if redelivery is throttled because some records keep
+   * failing. In that case the caller must not acquire any more records.
    */
   #acquireInFlight(
     { memberId, lockedUntilMs, batches, isStrict }: AcquireRequest,

@@ -100,8 +100,7 @@ test('error faults can be injected into every advertised API except the SASL and
   ).toEqual([]);
 });
 
-// The APIs matched below reach per-topic errors only with a share session or an existing group. The test sets up
-// neither, so it injects only faults that fail the whole request.
+// Per-topic faults are not tested for these APIs, because that would need a share session or an existing group.
 const needsSession = /^Share(Fetch|Acknowledge)$/;
 const needsGroup = /^(OffsetFetch|DescribeShareGroupOffsets)$/;
 
@@ -139,8 +138,7 @@ test('a fault that fails only the response does not prevent the record from bein
 test('a fault ends after failing the configured number of requests, and the topic’s next fault takes over', async () => {
   const added = inject({ topic: 'orders', count: 2 }, { topic: 'orders', count: 1, errorCode: 7 });
   const codes = [await produce(['audit']), await produce(['orders'])];
-  // Apply the same faults again with `failed` still 0, as the supervisor may do when any fault changes. The broker must
-  // keep its own count of the requests that each fault has failed.
+  // Applying the same faults a second time must not reset the broker's count of failed requests.
   faults.apply(added);
   for (let index = 0; index < 3; index++) codes.push(await produce(['orders']));
   expect(codes.flatMap((each) => Object.values(each))).toEqual([0, errorCode, errorCode, 7, 0]);

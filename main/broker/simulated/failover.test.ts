@@ -59,7 +59,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
   });
 
-  it('when the active controller’s node freezes, leadership moves, and its broker rejoins the ISRs after resuming', async () => {
+  it('a frozen active controller node loses its partition leaderships and rejoins the ISRs after resuming', async () => {
     const cluster = await clusterWithTopic(seed);
     const victim = cluster.controllerId;
     const [witness = 1] = others(cluster, victim);

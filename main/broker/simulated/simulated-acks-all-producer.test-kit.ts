@@ -1,5 +1,5 @@
-// A simulated acks=all producer for tests. It writes consecutive numbers to every partition and remembers the
-// acknowledged ones. A failed write is retried until the writer is stopped.
+// A simulated acks=all producer for tests. It writes consecutive numbers to every partition, retries failed writes, and
+// remembers which numbers were acknowledged.
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -394,8 +394,8 @@ export class ClusterClient {
   }
 
   /**
-   * Throws ClusterError if the latest Metadata response has a different cluster id than earlier ones. Call it before
-   * using another client with the same bootstrap servers, which could otherwise reach the wrong cluster unnoticed.
+   * Throws ClusterError if the cluster id in the latest Metadata response differs from the original one, which means
+   * that the broker addresses now belong to a different cluster.
    */
   requireSameCluster(): void {
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;

@@ -100,8 +100,8 @@ export function reconcileTopicWithTarget(state: TopicCopyState, targetEnds: Read
     const [after, end = 0] = [pending.get(before.partition), targetEnds.get(before.partition)];
     if (end === after?.targetEnd) return after;
     if (end === before.targetEnd) return before;
-    // With no write pending, a higher end offset can only come from another producer, so continue after its records.
-    // With a write pending, it is an error, because there is no way to tell whether that write succeeded.
+    // The copy had no write in flight to this partition, so the extra records came from another producer. Continue
+    // after them.
     if (after === undefined && end > before.targetEnd) return { ...before, targetEnd: end };
     throw new ClusterError(
       'CANNOT_RESUME',

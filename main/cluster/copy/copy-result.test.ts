@@ -19,7 +19,7 @@ test('warns about a topic’s unmasked values even if the keys were masked', () 
   ]);
 });
 
-test('does not warn about a topic’s unmasked values if no mask path targets those values', () => {
+test('does not warn about a topic whose keys were masked if all value masks are for other topics', () => {
   const topics = [copiedTopic('users', ['key', 'users:value.email']), copiedTopic('orders', ['key'])];
   expect(warningsOf(['key', 'users:value.email'], ...topics)).toEqual([]);
 });

@@ -53,7 +53,6 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   if (unmasked.length > 0) {
     warnings.push(`No mask path matched in ${namesOf(unmasked)}, so those records were copied unmasked.`);
   }
-  // Also warn if the rules name fields in a topic's values, but matched only in its keys or headers.
   const partlyMasked = copied.filter((topic) => topic.matchedPaths.length > 0 && missesAllValuePaths(topic, rules));
   if (partlyMasked.length > 0) {
     warnings.push(`No mask path matched a value in ${namesOf(partlyMasked)}, so those values were copied unmasked.`);
@@ -61,7 +60,7 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   return warnings;
 }
 
-/** Whether the masking rules name fields in this topic's record values, but none of those fields was found. */
+/** Whether this topic has mask paths under `value`, such as `value.email`, and none of them matched. */
 function missesAllValuePaths({ topic, matchedPaths }: CopiedTopic, rules: MaskRules): boolean {
   const paths = findMaskPathsForTopic(rules, topic).filter(
     ({ segments: [root] }) => root?.kind === 'name' && root.name === 'value',

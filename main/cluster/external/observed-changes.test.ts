@@ -96,7 +96,7 @@ test('emits an event when a member joins or leaves a group', () => {
   });
 });
 
-test('broker telemetry lists every replica after the first poll, but only the leader after new records arrive', () => {
+test("broker reports list every replica at first, and a write then changes only the leader's report", () => {
   const counted = new Map<number, number>();
   const first = buildBrokerReports(null, buildObservation(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([

@@ -28,8 +28,8 @@ type Listed = ListGroupsResponse['groups'][number];
 type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
 /**
- * How many polls of the cluster a group stays listed for after its coordinator has left. This gives another broker time
- * to become the coordinator.
+ * The number of polls to keep showing a group whose coordinator has left the cluster. This gives another broker time to
+ * become the coordinator.
  */
 const orphanPollsMax = 15;
 

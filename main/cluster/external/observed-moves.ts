@@ -67,9 +67,8 @@ export class ReassignmentObserver {
 }
 
 function withMove(partition: Partition, reported: Move | undefined, earlier: Move | undefined): Partition {
-  // The broker's metadata can lag behind the controller, and still contain the extra replicas of a reassignment that
-  // has ended. Fall back on the previous poll's reassignment while one of its added replicas is outside the ISR, so
-  // that the extra replicas are not shown as permanent.
+  // A broker's metadata can still show a reassignment's temporary replicas after the controller has ended it. Keep
+  // showing the reassignment in that case, so that those replicas do not look permanent.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
   const move = [reported, unfinished].find(
     (each) => each !== undefined && haveSameIds(each.replicas, partition.replicas),

@@ -39,8 +39,8 @@ export function buildBrokerReports(
       }
     }
   }
-  // Also build telemetry for brokers that have left since the previous poll. A group's removal is listed in the
-  // telemetry of its last coordinator, which may be such a broker.
+  // Include brokers that have just left the cluster. Otherwise the removal of a group that one of them coordinated
+  // would never be reported.
   const ids = [...new Set([...after.brokers.keys(), ...(before?.brokers.keys() ?? [])])];
   const registrations = [...after.brokers.values()].map(({ id, fenced }) => ({
     brokerId: id,

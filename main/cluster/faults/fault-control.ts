@@ -145,10 +145,7 @@ export class FaultControl {
     this.#recordMessageEvent('message.held', faultId, fault, held, faultId);
   }
 
-  /**
-   * Handles a broker's report that a client or peer broker closed its connection while a `hold` fault was pausing its
-   * request or response.
-   */
+  /** Records that the connection was closed while a `hold` fault was pausing a request or response on it. */
   onSenderDisconnected(faultId: string): void {
     const held = this.#active.find(faultId)?.held;
     if (held === undefined) return;

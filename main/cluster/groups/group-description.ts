@@ -62,7 +62,7 @@ function decodeEmbedded<T>(schema: Embedded<T>, bytes: Buffer): T | null {
   try {
     return schema.decode(new WireReader(bytes.subarray(2)), Math.min(bytes.readInt16BE(0), schema.versions.max));
   } catch {
-    // The client presumably uses a custom format. The member is then shown without this subscription or assignment.
+    // Clients may encode these bytes in a custom format, so a decoding failure is not an error.
     return null;
   }
 }

@@ -28,7 +28,7 @@ it('out-of-range offsets are clamped to the log, as in kafka-consumer-groups', (
   expect(plan({ to: 'duration', durationMs: 5 }, { atTime: null })).toEqual([80, 30, 0]);
 });
 
-it('an offset reset does not count already deleted records as skipped or consumed again', () => {
+it('a reset plan excludes deleted records from its counts of skipped and reconsumed records', () => {
   expect(plan({ to: 'latest' }, { committed: 4 })).toEqual([80, 70, 0]);
   expect(plan({ to: 'earliest' }, { committed: 4 })).toEqual([10, 0, 0]);
 });

@@ -92,8 +92,8 @@ export class OffsetUndoHistory {
   }
 
   /**
-   * Returns the group's newest offset change that can be undone, or else the newest one younger than
-   * `blockedChangeShownMs`, with the reason it cannot be undone in `problem`. Returns null if there is neither.
+   * Returns the group's newest offset change that can be undone. Falls back to a recent change whose undo is blocked,
+   * with the reason in `problem`. Returns null if there is neither.
    */
   async describeLastChange(groupId: string): Promise<OffsetChangeView | null> {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;

@@ -101,7 +101,7 @@ class TreeReader {
     }
   }
 
-  /** The current position in the frame as it was sent, counting the bytes omitted from the broker's partial copy. */
+  /** The current byte position in the original frame, including any bytes that were not captured. */
   get #position(): number {
     return this.#reader.position + this.#omittedBytes;
   }
@@ -183,8 +183,8 @@ class TreeReader {
   }
 
   /**
-   * Returns the record batch at the current position, or null unless its header is available, is in format v2 and
-   * describes a batch that ends by `end`.
+   * Returns the record batch at the current position. Returns null if its header was not captured, or if the bytes
+   * before `end` do not hold a complete v2 batch.
    */
   #batchBefore(end: number): RecordBatch | null {
     const isMissing = this.#omittedBytesBetween(this.#position, this.#position + 1) > 0;
@@ -240,10 +240,7 @@ class TreeReader {
     return missing;
   }
 
-  /**
-   * Advances to `position` in the frame as it was sent. The skipped range may include bytes that the broker omitted
-   * from its copy of the frame.
-   */
+  /** Advances to byte `position` of the original frame. Bytes that were not captured count toward that position. */
   #skipTo(position: number): void {
     const from = this.#position;
     const missing = this.#omittedBytesBetween(from, position);

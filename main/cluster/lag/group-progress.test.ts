@@ -64,7 +64,7 @@ test('a lagging group is reported as caught up once its lag is known to be only 
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();
 });
 
-test('a group that missed deleted records has no status until its next commit', () => {
+test("when unread records were deleted, the group's status is null until its next commit", () => {
   const statuses = observe(90, (second) => [[second < 90 ? 100 : 1000, 1000, 1000]], { hasUnreadRecord: false });
   expect(new Set(statuses.slice(0, 90))).toEqual(new Set([null]));
   expect(statuses[90]).toBe('caught-up');

@@ -155,8 +155,8 @@ export class GroupStatusTracker {
   }
 
   /**
-   * Updates each partition's position, and records when its unread records began waiting for the next commit. Returns
-   * whether any position advanced.
+   * Records the group's offset in each partition, and how long a lagging partition has been at that offset. Returns
+   * whether any offset advanced.
    */
   #trackPositions({ partitions, members }: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): boolean {
     const next = new Map<string, PartitionProgress>();

@@ -49,8 +49,8 @@ export class LagHistory {
     const last = runs.at(-1);
     if (last !== undefined && endOf(last) > minute) {
       if (sample.lag <= last[2]) return;
-      // The current minute has a new peak lag. Remove that minute from the last history entry, so that the code below
-      // can add the minute again with the new value.
+      // The last entry covers a range of minutes that ends with the current one. Shorten it, because the current minute
+      // now has a higher lag.
       last[1] -= 1;
       if (last[1] === 0) runs.pop();
     }

@@ -31,8 +31,9 @@ export type LagMonitorOptions = {
 
 const saveIntervalMs = 5 * 60_000;
 /**
- * The largest lag at which a partition of a group without members is polled for unread records. A larger lag is
- * unlikely to be only transaction markers, and an abandoned group's old records are expensive for the broker to read.
+ * A small lag may consist only of transaction markers, so the monitor fetches from the partition to check for unread
+ * records. For a group without members, it skips this check when the lag exceeds this value, because old records are
+ * expensive to read.
  */
 const markerLagMax = 10;
 
@@ -127,8 +128,7 @@ export class LagMonitor {
       this.#unsavedSinceMs ??= clock.monotonicMs();
     }
     const status = state.progress.observe(group, clock.monotonicMs(), (partition) => {
-      // If fetching the oldest unread record failed, assume that one exists. Otherwise a failing fetch would hide a
-      // stalled group.
+      // Treat a failed lookup as if there were unread records, so that fetch errors cannot hide a stalled group.
       const unread = this.#oldestUnreadRecords.get(partition);
       return unread === null ? null : unread.kind !== 'none';
     });

@@ -55,8 +55,8 @@ export class OldestUnreadRecordCache {
   }
 
   /**
-   * Returns the cached result for the group's position in this partition, or null if there is none. A result of kind
-   * `none` is ignored once the log has grown.
+   * Returns the cached lookup of the group's oldest unread record in this partition. Returns null on a cache miss, or
+   * if the lookup found no record and the log has grown since.
    */
   get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
     const result = this.#results.get(this.#buildSearch(partition).key)?.result ?? null;

@@ -39,8 +39,8 @@ export class FetchSizePlanner {
   /**
    * Plans the byte limits of one round of fetches. `wanted` is the number of records to fetch from each partition.
    *
-   * `spareBytes` is how much the round may fetch even if the wanted records need less. Brokers return whole batches, so
-   * with a tight total limit the first few partitions would leave nothing for the others.
+   * The total limit is raised to `spareBytes` if the round's maximum allows it. Brokers return whole batches, so with a
+   * tight total limit the first few partitions would leave nothing for the others.
    */
   plan(topic: string, wanted: ReadonlyMap<number, number>, spareBytes: number): FetchPlan {
     const { recordBytes, batchBytes } = this.#topics.get(topic) ?? initialSizes;

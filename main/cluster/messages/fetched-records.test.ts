@@ -24,7 +24,7 @@ function setUp() {
   return { world, leftovers: new UnconsumedBatchCache(world.runtimeFor(1).clock) };
 }
 
-test("an aborted transaction before the cached batches does not mark the producer's next transaction as aborted", () => {
+test('a committed transaction read from the batch cache stays committed although the producer aborted its previous one', () => {
   const { leftovers } = setUp();
   leftovers.put('log', 2, twoTransactions(4));
   const kept = leftovers.take('log', 2) ?? expect.unreachable();

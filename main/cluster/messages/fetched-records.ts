@@ -60,8 +60,8 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
     if (batch.isTransactional && batch.lastOffset >= lastStableOffset) return null;
     if (batch.lastOffset >= offset) continue;
     start = batch.endPosition;
-    // This transaction marker is dropped with the consumed batches, so remove its transaction from the cached aborted
-    // list too. Otherwise the read that uses the cache would treat the producer's later transactions as aborted.
+    // When skipping a transaction marker, also remove its transaction from the aborted list. A later read will not see
+    // the marker, and would treat the producer's later transactions as aborted too.
     if (batch.isControl) {
       aborted = aborted.filter((each) => each.producerId !== batch.producerId || each.firstOffset > batch.lastOffset);
     }

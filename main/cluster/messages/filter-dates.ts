@@ -11,9 +11,8 @@ export type TimeZone = string | undefined;
 type Span = { readonly from: bigint; readonly to: bigint };
 
 /**
- * The time span that a quoted date or time covers. For example, "2026-01-31" covers a whole day, and "09:30" covers one
- * minute. A date is stored both as instants and as wall-clock times, so that it can be compared with values with or
- * without a time zone.
+ * The time span that a date or time in a filter covers. For example, "2026-01-31" covers a whole day, and "09:30"
+ * covers one minute. There is one span for each kind of value that the literal can be compared with.
  */
 export type TimeLiteralSpans = Readonly<Partial<Record<TimePoint['kind'], Span>>>;
 

@@ -142,6 +142,6 @@ test.each([
   'value.json == "2024-08-13T23:00Z" and value.text == "2024-08-13" and value.text < "2024-08-14"',
   'timestamp < value.at and timestamp == 1700000000000 and timestamp in ["2023-11-15"]',
   'value.seat.stock == 0 and exists(value.seat.stock) and not exists(value.seat.other)',
-])('filters on decoded date, time and numeric fields match in the Asia/Tokyo time zone: %s', (text) => {
+])('a filter matches decoded date, time and numeric fields in the Asia/Tokyo time zone: %s', (text) => {
   expect(compileFilter(text, 'Asia/Tokyo')({ ...scope, value: typed })).toBe(true);
 });

@@ -1,6 +1,5 @@
-// Parses and evaluates message filter expressions such as `value.amount > 100 and key startsWith "eu-"`. This is a
-// small custom language because the page's content security policy forbids eval, and the engine should not use it
-// either. The module does no I/O.
+// Parses and evaluates message filter expressions such as `value.amount > 100 and key startsWith "eu-"`. A small custom
+// language avoids eval, which the UI's content security policy forbids. The module does no I/O.
 //
 // - Logic: or, and, not
 // - Comparisons: ==, !=, <, <=, >, >=, is, contains, startsWith, endsWith, matches, in

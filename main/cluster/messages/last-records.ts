@@ -41,17 +41,13 @@ export async function findRangeOfLastRecords(
       const start = starts.get(partition) ?? logStartOffset;
       if (start <= logStartOffset) return true;
       if (newest.length < count) return false;
-      // Each partition's scan starts at a common cutoff time, but at most `offsets` offsets before its end. There is no
-      // need to scan this partition further back if any of these holds:
-      // - its scan is shorter than that limit, so it reached the cutoff time
-      // - it already has `count` matches
-      // - its oldest match is too old to be among the topic's newest records
+      // Stop searching this partition once its earlier records are too old to be among the topic's newest `count`
+      // matches. A scan range shorter than requested means that the earlier records were already excluded by timestamp.
       const own = found.get(partition) ?? [];
       return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
     });
-    // If there are too few matches and some records could not be decoded or evaluated, return the full offset range, so
-    // that the caller's read reports those errors. Otherwise a filter that always throws would look like one that
-    // matches nothing.
+    // The filter or decoder failed on some records, which may be why there are too few matches. Return the whole
+    // scanned range, so that reading it shows those errors to the user.
     if (isComplete && hasFailures && newest.length < count) return { positions: tail.positions, until };
     if (isComplete) {
       return {

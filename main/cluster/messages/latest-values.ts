@@ -59,8 +59,8 @@ export async function readLatestValues(
   const gaps = [...firstPass.gaps, ...found.gaps];
   rejectTruncation(input.topic, gaps);
 
-  // Whether more keys match than `keysMax` allows. If so, the records that the filter has not reached yet are skipped,
-  // because their matches could not be returned. Otherwise the client's next request starts at those records.
+  // Whether the result is cut off at `keysMax` keys. In that case no more matches can be returned, so the rest of this
+  // offset range is skipped.
   const isLimited = found.messages.length > remainingKeys;
   const reached = new Map(
     [...firstPass.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),

@@ -150,9 +150,8 @@ export async function fetchWithAbortedTransactionList(
     const second = byPartition.get(outcome.partition);
     if (second?.kind !== 'records' || outcome.kind !== 'records') return second ?? outcome;
     const { abortedTransactions, lastStableOffset } = second.fetched;
-    // The records come from the first, read_uncommitted fetch, and the aborted transactions from the second,
-    // read_committed one. If the second fetch stopped before the last stable offset, drop the batches that it did not
-    // cover, because aborted ones among them would look committed.
+    // The read_committed fetch lists aborted transactions only for the batches that it returned. If it stopped before
+    // the last stable offset, drop the later batches, because aborted ones would look committed.
     const offset = ranges.find(({ partition }) => partition === outcome.partition)?.offset ?? 0;
     const coveredUntil = Math.max(offset, offsetAfterLastBatch(second.fetched.records));
     const records = sliceCompleteBatches(outcome.fetched, coveredUntil < lastStableOffset ? coveredUntil : Infinity);

@@ -240,9 +240,8 @@ export class MessageReader {
         readState.throttledMs = Math.max(readState.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
-    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. Partitions
-    // that returned nothing in this round keep their share for a later round, until the read has used up its byte
-    // budget (`spareBytes`).
+    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. While the read
+    // can afford more fetches (`spareBytes`), also reserve a share for partitions that returned nothing.
     const sharing = run.spareBytes > 0 ? partitions : responses.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.

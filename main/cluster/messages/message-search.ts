@@ -57,8 +57,8 @@ export class MessageSearch {
         ? search
         : {
             isFiltering: true,
-            // A record must both match the filter and pass `isCandidate`. `examine` applies only the filter, so raise
-            // its limit on matches to `scanMax`. Otherwise it could stop before it reaches a candidate.
+            // Let the filter find up to `scanMax` matches instead of the usual limit, because `isCandidate` may reject
+            // many of them afterwards.
             evaluateFilter: (pieces) => search.evaluateFilter(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             onCollected: (view, record) => search.onCollected(view, record),

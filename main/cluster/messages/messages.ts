@@ -125,8 +125,8 @@ export class MessageEndpointHandlers {
       case 'time': {
         const partitions = bounds.map((bound) => bound.partition);
         const found = await this.#listOffsets(topic, partitions, from.wallMs, isolationLevel);
-        // If a partition has no record at or after the requested time, start at its log end. Omit a partition whose
-        // ListOffsets request failed, because at its log end it would look fully read.
+        // If a partition has no record at or after the requested time, start at its log end. Omit partitions whose
+        // ListOffsets request failed, so that they are not mistaken for partitions without such a record.
         return at((bound) => {
           const offset = found.get(bound.partition) ?? -1;
           return offset < 0 ? bound.endOffset : offset;

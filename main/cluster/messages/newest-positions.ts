@@ -21,8 +21,8 @@ const aheadMsMax = 3_600_000;
 
 /**
  * Returns a start offset for each partition, so that reading from there includes the `count` newest records of the
- * whole topic. The search aims for at most `2 * count` records in total. It counts offsets, so a transaction marker or
- * a compacted record counts too.
+ * whole topic. The range may also include older records. Transaction markers and offsets removed by compaction count as
+ * records.
  */
 export async function findNewestRecordPositions(
   count: number,
@@ -58,8 +58,8 @@ export async function findNewestRecordPositions(
   }
   if (futureDated.size === bounds.length) return lowest;
 
-  // Search for a start time that includes at least `count` offsets across all partitions: step back in growing
-  // intervals, then bisect. `early` includes at least that many, and `late` includes fewer.
+  // Find a time from which the topic has at least `count` offsets: step back in growing intervals, then bisect. The
+  // search bounds are `early` (enough offsets) and `late` (too few).
   let early: Cutoff = { wallMs: 0, positions: lowest };
   for (let span = 0; span < nowMs; span = Math.max(firstSpanMs, span * spanGrowth)) {
     const wallMs = nowMs - span;

@@ -193,10 +193,7 @@ export class RecordDecoder {
     return findSchemaIdOrGuid(bytes, findSchemaHeader(part, record.headers));
   }
 
-  /**
-   * Returns the registry lookup result for a schema, or else a fallback result that covers all remaining schemas, such
-   * as "this cluster has no registry". Null means that the schema must still be looked up.
-   */
+  /** Returns the result of looking up a schema in the registry, or null if the schema must still be looked up. */
   lookup(part: RecordPart, reference: SchemaIdOrGuid): SchemaLookupResult | null {
     const { known, others } = this.#schemas[part];
     return known.get(reference) ?? others;

@@ -22,8 +22,8 @@ export type FetchState = {
   /** Exclusive end offsets by partition. A partition that is not listed is read to its end. */
   readonly until: ReadonlyMap<number, number>;
   /**
-   * What is left of the read's byte budget. Until it is used up, a fetch may be larger than the wanted records need, so
-   * that even a request for a few records gets batches from many partitions.
+   * The number of bytes that this read may still fetch speculatively. Fetching extra lets even a read of a few records
+   * get batches from many partitions.
    */
   spareBytes: number;
   /**

@@ -22,7 +22,7 @@ const verdicts = new Map([[0, { endOffset: 1, outcomes: new Map([[0, { verdict: 
 test.each([
   ['that runs from source', null],
   ['whose worker script does not start', '/nowhere/judge.cjs'],
-])('filters records on the main thread in an app %s', async (_, script) => {
+])('falls back to filtering on the main thread in an app %s', async (_, script) => {
   const matcher = new RecordMatcher(nodeClock(), script);
   for (const _again of [1, 2]) expect(await matcher.match(matchRequest)).toMatchObject({ verdicts });
 });

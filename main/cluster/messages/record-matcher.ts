@@ -17,8 +17,8 @@ const workerBudgetMs = 500;
 /** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
 /**
- * If the worker thread has not responded this long after `workerBudgetMs` has passed, the user's filter is assumed to
- * be stuck on one record, and the thread is terminated.
+ * Extra time that the worker thread gets to finish its current record once its time budget is spent. After that, the
+ * filter is considered stuck and the thread is terminated.
  */
 const recordTimeoutMs = 5000;
 /** An idle worker thread is stopped after this time, to free its memory. */

@@ -85,8 +85,8 @@ function valueOf(decoded: DecodeResult | null): unknown {
 const textOf = (bytes: Uint8Array | null): string | null => bytes && decodeAs(bytes, 'auto').text;
 
 /**
- * Whether the decoded text contains `wanted`. The text is searched both with and without the branch names of unions, as
- * in Avro.
+ * Whether the decoded text contains `wanted`. If an Avro union is ambiguous, the displayed text labels its value with
+ * the type name, so that text is searched too.
  */
 function containsDisplayedText(read: DecodeResult | null, wanted: string): boolean {
   return read !== null && (has(read.text, wanted) || (read.typed !== undefined && has(read.typed(), wanted)));

@@ -38,8 +38,8 @@ const foundTtlMs = 60_000;
 const notFoundTtlMs = 1000;
 const concurrentLookupsMax = 8;
 /**
- * The number of unknown schema ids after which one read request makes no more lookups. Binary data that only resembles
- * Confluent's framing can contain any number of ids, which would flood the registry.
+ * A read stops querying the registry after this many unknown schema ids. Otherwise binary data that only resembles
+ * Confluent's wire format could flood the registry with lookups.
  */
 const unknownPerReadMax = 100;
 const tooManyUnknown: SchemaLookupResult = {

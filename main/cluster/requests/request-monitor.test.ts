@@ -256,7 +256,7 @@ test('the request rate is null before two samples exist', () => {
   expect(rateAt(1_000)).toBe(0);
 });
 
-test('request reporting stays on for more than 30 s without being renewed', () => {
+test('the monitor asks brokers to report requests for more than 30 s at a time', () => {
   const { watches } = monitored();
   expect(watches[0]?.[0]).toBeGreaterThan(30_000);
 });

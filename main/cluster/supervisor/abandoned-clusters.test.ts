@@ -26,12 +26,11 @@ test('deletes a temporary cluster whose lock is stale', async () => {
   expect(existsSync(path)).toBe(false);
 });
 
-test('does not treat a temporary cluster as abandoned when its owner releases the lock during cleanup', async () => {
+test('does not delete a temporary cluster that is shutting down normally', async () => {
   const runtime = nodeRuntime();
   const path = makeTemporaryDirectory('highwater-drill-');
   const lock = runtime.disk.lock(`${path}/highwater/lock`);
-  // Release the lock right after `removeAbandonedClusters` sees the lock file, as a cluster that is shutting down
-  // would. Such a cluster deletes its own directory.
+  // Simulate a normal shutdown that releases the lock right after `removeAbandonedClusters` has found the lock file.
   const exists = (file: string): boolean => {
     const isPresent = runtime.disk.exists(file);
     if (file.endsWith('/lock')) lock.release();

@@ -63,9 +63,9 @@ export function readEphemeralClusterMarker(disk: Disk, path: string): EphemeralC
 }
 
 /**
- * Builds the contents of `ephemeral.json`, the file that marks a cluster for deletion when it stops. It lists the
- * directory's existing files, so that they are kept. If the file already exists, its contents are returned instead.
- * Returns null if the directory holds a persistent Highwater or Kafka cluster, which must not be deleted.
+ * Returns the contents for `ephemeral.json`, which marks a cluster as temporary and lists the pre-existing files that
+ * cleanup must keep. An existing marker is reused. Returns null if the directory holds a persistent Highwater or Kafka
+ * cluster, which must not be deleted.
  */
 export function buildEphemeralClusterMarker(disk: Disk, path: string): EphemeralClusterMarker | null {
   const marker = readEphemeralClusterMarker(disk, path);

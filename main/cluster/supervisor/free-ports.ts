@@ -13,8 +13,8 @@ const [portMin, portMax] = [20_000, 32_000];
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * The search for free ports starts `groupSize` ports higher after each such interval, and wraps around after about
- * twelve minutes. New clusters therefore rarely take the ports of a cluster that was just stopped.
+ * How often the search for free ports moves its starting point. This makes a new cluster unlikely to take the ports of
+ * one that was just stopped.
  */
 const rotationIntervalMs = 1000;
 /**
@@ -44,10 +44,7 @@ export class FreePortAllocator {
     return this.#ports.splice(0, count);
   }
 
-  /**
-   * Reserves the ports that this cluster used in an earlier run, so that other Highwater clusters do not pick them.
-   * Each port's whole group of `groupSize` ports is reserved.
-   */
+  /** Reserves the ports that this cluster used in an earlier run, so that other Highwater clusters do not pick them. */
   async reserve(ports: readonly number[]): Promise<void> {
     for (const port of ports.filter((each) => each >= portMin && each < portMax)) {
       const first = port - ((port - portMin) % groupSize);
@@ -61,10 +58,7 @@ export class FreePortAllocator {
     await Promise.all(this.#listeners.splice(0).map((listener) => listener.close()));
   }
 
-  /**
-   * Reserves `groupSize` consecutive free ports, and returns all but the last, which marks the group as taken. Returns
-   * null if no free group is found.
-   */
+  /** Reserves a range of consecutive free ports and returns the usable ones. Returns null if no free range is found. */
   async #allocateGroup(): Promise<number[] | null> {
     const rotation = Math.floor(this.#runtime.clock.wallMs() / rotationIntervalMs);
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
@@ -78,8 +72,8 @@ export class FreePortAllocator {
   }
 
   /**
-   * Reserves the `groupSize` ports from `first` on by listening on the last one, which other Highwater clusters check
-   * before they use the range. Returns false if that port is already in use.
+   * Reserves the port range that starts at `first`. Other Highwater clusters skip a range whose last port is in use, so
+   * this method listens on that port. Returns false if the port is already taken.
    */
   async #tryLockGroup(first: number): Promise<boolean> {
     try {

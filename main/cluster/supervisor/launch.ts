@@ -52,10 +52,8 @@ export type LaunchOptions = {
   /** Whether to run a schema registry. Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
   /**
-   * The schema registry's port. Defaults to the stored port, or to one derived from the first broker's port.
-   *
-   * Setting the `port` option discards the stored port. With `port: 0`, this option is ignored too and a free port is
-   * picked.
+   * The schema registry's port. By default, the registry keeps its previous port if the broker ports are not specified,
+   * and otherwise derives one from the first broker's port. Ignored with `port: 0`, which picks free ports.
    */
   readonly schemaRegistryPort?: number;
   /** Additional host names for generated certificates. */
@@ -193,8 +191,7 @@ function decideAccess(
 ): SecuredAccess | undefined {
   const secured = mergeSecuredListenerSettings(stored?.secured, requested);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
-  // `isOnlyWay: false` only keeps the plaintext port open. If that is the only security option, no SASL or TLS listener
-  // is needed.
+  // The settings merely leave the plaintext port open, so no SASL or TLS listener is needed.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
   if (secured.users === undefined && secured.tls === undefined) {

@@ -23,8 +23,9 @@ export const loopbackHost = '127.0.0.1';
 export type PortAssignmentContext = { readonly network: Network; readonly free: FreePortAllocator };
 
 /**
- * Assigns ports to the brokers of `stored`, the saved topology. If there is none, the brokers are `newIds`, of which
- * `observerIds` are non-voters. Throws ClusterError if a client or controller port is in use.
+ * Assigns ports to a cluster's brokers. An existing cluster's brokers come from `stored`. For a new cluster, `newIds`
+ * lists the brokers and `observerIds` the non-voters among them. Throws ClusterError if a client or controller port is
+ * in use.
  *
  * `port` is the first broker's client port. Pass 0 to pick free ports, or undefined to use the saved or default ports.
  */
@@ -163,8 +164,8 @@ export async function assignSecuredPorts(
 }
 
 /**
- * Picks the schema registry's plaintext port. To pick its secured port instead, pass the plaintext port as `plain`.
- * `known` is the requested or stored port, if any.
+ * Picks a port for the schema registry. `known` is the requested or stored port, if any. By default, the plaintext port
+ * is derived from the first broker's port, and the secured port from the registry's plaintext port (`plain`).
  */
 export async function assignRegistryPort(
   { network, free }: PortAssignmentContext,

@@ -60,7 +60,7 @@ it('a throttle set before the app restarted is removed once the cluster responds
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('a throttle set while the previous one is being removed is still removed after its reassignment ends', async () => {
+it('does not forget a new throttle that is set during the removal of the old one', async () => {
   const { world, state, release } = start();
   const move = (): void => {
     release.onThrottleSet('orders');

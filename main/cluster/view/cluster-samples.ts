@@ -106,8 +106,8 @@ class GroupRateTracker {
   readonly #commitRate = new SteppedCounterRateEstimator();
   readonly #produceRate = new SteppedCounterRateEstimator();
   /**
-   * Identifies the conditions under which the group's offsets were last summed, such as `12 true` for 12 partitions and
-   * a group with members. Sums with different keys cannot be compared to compute a rate.
+   * The partition count at the last sample, and whether the group had members, e.g. `12 true`. The rate estimates
+   * restart when this value changes.
    */
   #sumKey = '';
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
@@ -122,9 +122,9 @@ class GroupRateTracker {
       committed += position;
       ends += each.logEndOffset;
     }
-    // Restart the rates if the number of summed partitions changes, because the sum then jumps without any consumption.
-    // Also restart them when the last member leaves or the first one joins, because the offsets may be reset in
-    // between.
+    // Rates are computed from the sum of the group's offsets, which can jump without any consumption. Discard the
+    // earlier samples when that is likely: the partition count has changed, or the group has become or stopped being
+    // empty, which allows an offset reset.
     const hasMembers = members.length > 0;
     const sumKey = `${counted} ${hasMembers}`;
     if (sumKey !== this.#sumKey) {

@@ -319,7 +319,7 @@ test('deleting a topic removes its partitions', () => {
   expect(state.view().partitions).toEqual([]);
 });
 
-test('min.insync.replicas from the leader’s telemetry is published as a change to the partition', () => {
+test("the partition's next delta includes the min.insync.replicas that its leader reports", () => {
   expect(state.view().partitions[0]?.inSyncMin).toBeUndefined();
   state.takeDelta();
   state.applyTelemetry(1, telemetry({ replicas: [{ ...replica('leader', 12, 10), inSyncMin: 2 }] }), 2);
@@ -343,7 +343,7 @@ test('the view never shows an in-sync follower’s log end offset below the lead
 });
 
 test.each(['before', 'after'])(
-  'when a leader is killed, its displayed offsets rise to those that an in-sync follower reports %s the kill',
+  "a killed leader's offsets are updated from an in-sync follower's report that arrives %s the kill",
   (when) => {
     if (when === 'after') setProcess(1, 'killed');
     state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);

@@ -79,8 +79,8 @@ export class ClusterViewBuilder {
   readonly #partitions = new Map<string, KnownPartition>();
   readonly #groups = new Map<string, KnownGroup>();
   /**
-   * The time of each group's latest change. The group is sent to subscribers once more `leaderReportMsMax` after that
-   * time, because its lag may at first be computed from outdated log end offsets.
+   * The time of each recently changed group's last report. After a delay of `leaderReportMsMax`, the group is published
+   * again, because its lag may have been computed from outdated log end offsets.
    */
   readonly #recentGroups = new Map<string, number>();
   readonly #events = new EventBuffer();

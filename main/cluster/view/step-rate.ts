@@ -9,8 +9,8 @@
 const windowMs = 5000;
 const stepsKept = 3;
 /**
- * The counter is idle, and its rate is 0, after this many expected increases fail to occur. For example, a counter that
- * grows every 5 s is idle after 15 s without growth. The wait is at least `idleMsMin`.
+ * The rate drops to 0 after this many of the counter's usual intervals pass without growth. For example, a counter that
+ * grows every 5 s is idle after 15 s. The wait is at least `idleMsMin`.
  */
 const idleIntervals = 3;
 const idleMsMin = 3000;
@@ -20,8 +20,8 @@ const idleMsMin = 3000;
  */
 const firstStepMs = 6000;
 /**
- * How long to wait for the counter's second increase before reporting a rate of 0. A fixed time is needed because the
- * interval between increases is not known yet.
+ * The idle timeout while only one increase has been seen, so that the counter's usual interval is still unknown. After
+ * this long without growth, the rate is 0.
  */
 const secondStepMs = 15_000;
 

@@ -230,7 +230,9 @@ export const messageEndpointInputs = {
     topic,
     /** Base64 of the format in main/serde/records/packed-records.ts. */
     records: v.pipe(v.string(), v.minLength(1)),
-    /** The response includes an individual result for the first this many records of the request. */
+    /**
+     * The number of records, counted from the start of `records`, whose individual results the response must include.
+     */
     firstTold: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(produceRecordsMax)),
   }),
   /**
@@ -292,8 +294,8 @@ export type DecodedKeyOrValue = {
    */
   readonly labeledText: string | null;
   /**
-   * A variant of `text` that fills in omitted proto3 fields with their default values. Null if too many fields would be
-   * added. May be absent, for example if there are none to add.
+   * The decoded text with omitted Protobuf fields filled in with their defaults. Null if that would add more than 2,000
+   * fields. Undefined if there is nothing to add or the defaults were not computed.
    */
   readonly textWithDefaults?: string | null | undefined;
   /** The format of `text`, such as `json`, `text`, `int64` or `hex`. */
@@ -448,8 +450,8 @@ export type MessageEndpointOutputs = {
     'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'failedReason' | 'undecoded' | 'gaps' | 'throttledMs'
   > & {
     /**
-     * The entries of the request's `heldKeyIds` whose keys have a newer record. The client must discard the values that
-     * it has for these keys, and then add the new ones from `values`.
+     * The ids of keys whose value from an earlier response is now out of date. The client must delete these keys before
+     * it applies `values`.
      */
     readonly superseded: readonly string[];
     readonly values: readonly { readonly keyId: string; readonly message: MessageView }[];
@@ -469,7 +471,8 @@ export type MessageEndpointOutputs = {
     /** The number of records whose outcome is unknown, for example after a timeout. */
     readonly unconfirmed: number;
     /**
-     * Individual results for the first `firstTold` records of the request, and for a limited number of failed records.
+     * Per-record results for the first 500 failures. Also includes the first N records, failed or not, where N is the
+     * request's `firstTold`.
      */
     readonly told: readonly ProduceResultWithIndex[];
     /**

@@ -183,8 +183,8 @@ export type SegmentEndpointOutputs = {
     readonly entries: readonly IndexEntryView[];
     readonly timeEntries: readonly TimeIndexEntryView[];
     /**
-     * The total number of entries in the offset index. `entries` is an evenly spaced sample of at most
-     * `indexEntriesShownMax` of them. `timeEntryCount` and `timeEntries` are the same for the time index.
+     * The total number of entries in the offset index. `entries` holds an evenly spaced sample of at most
+     * `indexEntriesShownMax` of them.
      */
     readonly entryCount: number;
     readonly timeEntryCount: number;

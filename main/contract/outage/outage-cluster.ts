@@ -67,6 +67,9 @@ export type ClusterBeforeOutage = {
   /** All topics, including the internal ones. */
   readonly topics: readonly TopicBeforeOutage[];
   readonly groups: readonly GroupBeforeOutage[];
-  /** The names of the fields above that may be missing entries because a read failed. */
+  /**
+   * Marks the lists that could not be read in full. For example, `['groups']` means that the cluster may have more
+   * groups than `groups` lists.
+   */
   readonly incomplete?: readonly ('topics' | 'groups')[];
 };

@@ -27,8 +27,8 @@ export type OutageTableRow = {
   readonly writesRefused: number;
   readonly uncleanElections: number;
   /**
-   * The number of additional groups that would stop. Null if none is known to stop, but the outcome for some groups is
-   * unknown.
+   * The number of consumer groups that work now but would stop during this outage. Null instead of 0 if missing data
+   * prevents a prediction for some groups.
    */
   readonly groupsStopped: number | null;
   /**

@@ -110,7 +110,7 @@ describe('quorum loss', () => {
     expect(predictOutage(withThird(false), brokers(3)).quorumLost).toBe(false);
   });
 
-  it('quorum loss is unknown when the voters, or their racks in a rack outage, are unknown', () => {
+  it('reports quorum loss as unknown when the voter list or a needed voter rack is missing', () => {
     const dedicated = cluster([], { voters: [101, 102, 103].map((id) => ({ id, isCaughtUp: true })) });
     expect(predictOutage(dedicated, brokers(1, 2)).quorumLost).toBe(false);
     expect(predictOutage(dedicated, rackA)).toMatchObject({

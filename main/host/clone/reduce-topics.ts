@@ -33,11 +33,9 @@ function risksOf(topic: ClusterShapeTopic, replicas: readonly number[], racks: R
 }
 
 /**
- * Selects a representative sample of topics for a cluster that is too large to clone. If stopping a broker or rack
- * would make a partition unavailable, the sample includes a partition with the same durability settings that fails in
- * the same way, even if that exceeds `replicasMax`.
- *
- * To meet the limit, a topic may lose its last partitions. Partition numbers never change.
+ * Shrinks a cluster that is too large to clone, by omitting topics and trailing partitions. At least one example of
+ * each kind of failure is kept, such as a partition that goes offline when broker 2 stops. Keeping these examples takes
+ * priority over `replicasMax`.
  */
 export function selectRepresentativeTopics(
   topics: readonly TopicWithAssignment[],

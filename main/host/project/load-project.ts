@@ -180,9 +180,8 @@ export function loadSchema(
 }
 
 /**
- * Loads a topic's `seed` or `generate` setting, which supplies its initial records, and checks that the seed file is
- * readable. The file's records are validated only just before they are written. If the topic is already seeded, an
- * outdated file therefore causes no error.
+ * Loads a topic's `seed` or `generate` setting, which supplies its initial records. Checks only that the seed file is
+ * readable. Its records are validated later, when the topic is seeded.
  */
 function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context: LoadContext): ProjectTopic['seed'] {
   if (seed === undefined) return generate === undefined ? null : { kind: 'generate', ...generate };

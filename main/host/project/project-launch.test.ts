@@ -38,7 +38,7 @@ test('starting an existing cluster reports exactly the settings that the project
   ]);
 });
 
-test('warns about stored broker settings missing from the project file, but not about misspelled ones', () => {
+test('warns about a broker setting that the cluster has but the project file lacks, unless Kafka ignores it', () => {
   const stored = { 'log.retention.hourz': '1', 'num.partitions': '2', 'authorizer.class.name': standardAuthorizer };
   expect(laterStart('cluster: {}', stored)?.warnings).toEqual([
     'highwater.yaml: the authorizer stays on, although the file has no ACLs',

@@ -116,8 +116,8 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
   }
   if (cluster.tls === false && stored.secured?.tls !== undefined) warn(['cluster', 'tls'], 'TLS stays on');
   const extra = (before: object = {}, now: object = {}) => Object.keys(before).filter((name) => !(name in now));
-  // Find the stored settings that Kafka does not recognize, to exclude them from the warning below. For example, a
-  // misspelled setting stays stored after the user corrects the project file, but has no effect.
+  // Find the stored settings that Kafka does not recognize. They have no effect, so it is harmless if they differ from
+  // the project file.
   const ignored = checkBrokerConfigs(stored.configs).filter(({ severity }) => severity === 'warning');
   const kept = extra(stored.configs, options.configs).filter((name) => !ignored.some((each) => each.name === name));
   const settings = kept.filter((name) => name !== 'authorizer.class.name');

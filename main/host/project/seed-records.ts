@@ -159,9 +159,8 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
 }
 
 /**
- * Encodes the text of a key or value with a schema. The file reader strips the quotes from strings, so `42` may be a
- * number or a string. The text is therefore tried as JSON first. If it is not valid JSON, or the schema rejects it as a
- * scalar, it is encoded as a plain string.
+ * Encodes the text of a key or value with a schema. The text is tried as JSON first, and then as a plain string. For
+ * example, `42` becomes a number if the schema accepts one, and otherwise the string "42".
  *
  * `fieldNames` lists the schema's fields if the text is a row of a CSV or similar file.
  */

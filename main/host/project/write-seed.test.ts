@@ -82,7 +82,7 @@ test('each seed record is written exactly once, for any sequence of crashes, bat
   expect(crashes).toBeGreaterThan(500);
 });
 
-test('an interrupted write of initial records is not resumed if the already written input or the schema has changed', async () => {
+test('does not resume an interrupted write if the input records or the schema have changed', async () => {
   let steps = 0;
   const { logs, write } = createWorld(() => {
     if (++steps === 10) throw new Error('killed');

@@ -58,9 +58,9 @@ export async function writeSeedRecords(write: WriteSeedRecordsOptions): Promise<
     const missing = isInDoubt ? batch.filter((record) => !present.take(record)) : batch;
     if (!(await write.beforeBatch(missing.length))) return { kind: 'stopped' };
     if (missing.length > 0) {
-      // After a crash, the next run reads the topic from the checkpoint's end offsets to find out which records of the
-      // batch arrived. Keep the old checkpoint when resending that batch: with newer offsets, a second crash would miss
-      // the records of the first attempt and write them again.
+      // Save the end offsets before a batch's first send, but not before a resend. Crash recovery searches for the
+      // batch's records from the saved offsets. With later offsets, it would miss the records already written and
+      // duplicate them.
       if (!isInDoubt) {
         const before = await target.endOffsets();
         store.set(target.topicId, { state: 'writing', ...start, sent: total, schemaIds, endOffsets: before });

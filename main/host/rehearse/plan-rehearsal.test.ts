@@ -46,7 +46,7 @@ function reportOf(shape: ClusterShape, ...findings: HealthFinding[]): HealthChec
 }
 
 describe('planOutageRehearsal', () => {
-  it('stops the brokers named by a health check finding, and lists the affected topics first for test traffic', () => {
+  it('stops the brokers named in a health check finding, and prioritizes producing to the affected topics', () => {
     const plan = planOutageRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
     expect(plan).toMatchObject({ stoppedIds: [2], downIds: [], availableFixes: ['Add replicas.'] });
     expect(plan.prediction).toMatchObject({ offline: ['orders-0'], groupsStopped: ['billing'] });

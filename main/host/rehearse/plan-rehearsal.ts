@@ -30,8 +30,8 @@ export type OutageRehearsalPlan = {
   /** The predicted effect of the outage on the source cluster, limited to the cloned partitions and to `groups`. */
   readonly prediction: OutagePrediction;
   /**
-   * The topics that are expected to be affected, according to the health check or else the outage prediction. They get
-   * priority for continuous test traffic.
+   * The topics that the outage is expected to affect. They are preferred when choosing which topics to produce to
+   * during the test.
    */
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];

@@ -43,8 +43,8 @@ export function planRehearsalTraffic({
     clone.topics.filter(({ name }) => !isInternalOrSchemasTopic(name)).map((each) => [each.name, each]),
   );
   const topicsOf = ({ partitions }: (typeof groups)[number]) => (partitions ?? []).map(({ topic }) => topic);
-  // At most `topicsMax` topics get traffic. Reserve one slot for a topic that a group reads: an outage can stop a group
-  // through its coordinator even if its topics are unaffected, and showing that needs a running consumer.
+  // Leave one of the `topicsMax` slots free for a topic that a consumer group reads. The test needs a running consumer
+  // to show the effect of losing a group coordinator.
   const affected = affectedTopics.filter((name) => ordinary.has(name)).slice(0, topicsMax - 1);
   const preferred = [...affected, ...ordered.flatMap(topicsOf), ...affectedTopics, ...ordinary.keys()];
   const shown = [...new Set(preferred)].flatMap((name) => ordinary.get(name) ?? []).slice(0, topicsMax);

@@ -21,7 +21,7 @@ test('--fail-on fails for a finding at or above the given level, unless the find
   expect(computeHealthCheckVerdict(report, 'info', ['restart-stops-writes'])).toBe('passed');
 });
 
-test('--fail-on reports "incomplete" if a health check of that severity could not fetch its data', () => {
+test('--fail-on warning reports "incomplete" if the data for a warning-level health check is missing', () => {
   const report = runHealthChecks(buildTestClusterShape(), {
     gaps: [{ part: 'producers', reason: 'refused', subjects: ['orders'] }],
   });
@@ -31,7 +31,7 @@ test('--fail-on reports "incomplete" if a health check of that severity could no
   expect(computeHealthCheckVerdict(report, 'warning', ['producer-ids'])).toBe('passed');
 });
 
-test('a predicted outage passes if everything stays available, and is "incomplete" if the quorum state is unknown', () => {
+test('the outage verdict is "passed" if everything stays available, and "incomplete" if the quorum state is unknown', () => {
   expect(computeOutageVerdict(summarizeOutage(buildTestClusterShape(), broker(2)))).toBe('passed');
   expect(computeOutageVerdict(summarizeOutage(buildTestClusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
   expect(computeOutageVerdict(summarizeOutage(buildTestClusterShape({ quorum: null }), broker(2)))).toBe('incomplete');
@@ -51,7 +51,7 @@ test('while an unfenced broker does not respond, it is unknown whether the other
   expect(verdicts.slice(0, 3)).toEqual(['unknown', 'safe', 'unknown']);
 });
 
-test('the advice for a single-replica topic is to start the stopped broker first, and includes no commands', () => {
+test('while a broker is down, the fix for a single-replica topic is to start that broker, without commands', () => {
   const brokers = [buildTestBroker(1, 'a'), buildTestBroker(2, 'b', { isFenced: true }), buildTestBroker(3, 'c')];
   for (const partition of [{ replicas: [1] }, { replicas: [2], inSyncReplicas: [] }]) {
     const { findings } = runHealthChecks(

@@ -6,7 +6,8 @@ import { buildHealthCheckReport } from './check-report.ts';
 import type { HealthCheckInput } from './evidence.ts';
 
 /**
- * The health checks compare two snapshots of a cluster. Builds the earlier one from `shape`, dated `agoMs` before it.
+ * Builds the earlier of the two cluster snapshots that the health checks compare: a copy of `shape` that is `agoMs`
+ * older.
  */
 export function buildEarlierClusterSample(shape: ClusterShape, agoMs = 6000): Pick<HealthCheckInput, 'earlier'> {
   return { earlier: { shape: { ...shape, readWallMs: shape.readWallMs - agoMs }, logDirs: new Map() } };

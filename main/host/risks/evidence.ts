@@ -54,8 +54,8 @@ export type HealthCheckInput = ClusterSnapshot & {
    */
   readonly nextRecords: ReadonlyMap<string, number>;
   /**
-   * The number of producer ids per partition, for at most one partition of each topic. `first` is the count at the
-   * start of the health check. `now` is the count at its end, or null if there was no second count.
+   * The number of producer ids in each sampled partition. `first` is the count at the start of the health check. `now`
+   * is a later count, or null if the partition was not counted again.
    */
   readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
   readonly hangingTransactions: readonly HangingTransaction[];

@@ -30,23 +30,20 @@ function runFix(execute: string, verify: string) {
   return { status, stdout, ownFile: readFileSync(join(directory, 'reassignment.json'), 'utf8') };
 }
 
-describe.skipIf(process.platform === 'win32')(
-  'shell commands that fix a health finding by reassigning partitions',
-  () => {
-    test('the generated commands pass the plan to kafka-reassign-partitions without overwriting the user’s own reassignment.json', () => {
-      expect(runFix('cat "$4"', bothCompleted)).toEqual({
-        status: 0,
-        stdout: `${JSON.stringify({ version: 1, partitions: moves })}\nconfigs changed\n`,
-        ownFile: 'rollback plan',
-      });
+describe.skipIf(process.platform === 'win32')('the generated shell commands for a partition reassignment', () => {
+  test('the generated commands pass the plan to kafka-reassign-partitions without overwriting the user’s own reassignment.json', () => {
+    expect(runFix('cat "$4"', bothCompleted)).toEqual({
+      status: 0,
+      stdout: `${JSON.stringify({ version: 1, partitions: moves })}\nconfigs changed\n`,
+      ownFile: 'rollback plan',
     });
+  });
 
-    test.each([
-      ['is rejected', 'exit 1', bothCompleted],
-      ['cannot be verified', 'exit 0', 'exit 1'],
-      ['completes for only some partitions', 'exit 0', completed(0)],
-    ])('the generated shell commands fail without changing configs if the reassignment %s', (_, execute, verify) => {
-      expect(runFix(execute, verify)).toMatchObject({ status: 1, stdout: '' });
-    });
-  },
-);
+  test.each([
+    ['is rejected', 'exit 1', bothCompleted],
+    ['cannot be verified', 'exit 0', 'exit 1'],
+    ['completes for only some partitions', 'exit 0', completed(0)],
+  ])('the generated shell commands fail without changing configs if the reassignment %s', (_, execute, verify) => {
+    expect(runFix(execute, verify)).toMatchObject({ status: 1, stdout: '' });
+  });
+});

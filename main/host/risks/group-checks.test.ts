@@ -59,7 +59,7 @@ describe('the retention check', () => {
     ]);
   });
 
-  test('resets only the affected partitions of a share group', () => {
+  test('suggests a share group offset reset only for partitions whose offset is beyond the log end', () => {
     const shape = committedAt([101, 100, 101], { group: { type: 'share' } });
     expect(findingOf(shape, 'retention-overtakes-group:beyond-end').fix.commands).toEqual([
       'kafka-share-groups.sh --bootstrap-server "$BOOTSTRAP" --group=billing --reset-offsets --to-earliest --topic orders:0,2 --execute',

@@ -105,8 +105,7 @@ function checkRetention(evidence: HealthCheckInput, positions: readonly TrackedP
     'the consumer follows auto.offset.reset: with "latest" it skips every remaining record, and with "none" it fails.';
   return [
     ...buildFindingsFromDraft('retention-overtakes-group:lost', {
-      // Deleted unread records are only a warning if all affected groups are known to be empty, because those groups
-      // may have been abandoned.
+      // Lower the severity to a warning if every affected group is empty. Such groups may have been abandoned.
       level: lost.some(({ group }) => group.memberCount !== 0) ? 'critical' : 'warning',
       title: `Records were deleted before ${plural(groupCount(lost), 'group')} read them`,
       consequence: `The committed offset is below the log start. After a restart, ${reset}`,

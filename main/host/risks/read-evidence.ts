@@ -99,8 +99,8 @@ export async function readHealthCheckInput(
   else if (isActive) gaps.add('progress', 'only one sample was taken');
   const second = observeMs > 0 ? await refreshClusterSnapshot(client, clock, first.shape) : null;
   const secondCounts = second === null ? null : await countProducers(reading, crowded);
-  // If data was missing from the first read of the cluster, report that the two reads could not be compared. Skip data
-  // that is also missing from the second read, because that is already reported.
+  // Data that only the second snapshot has cannot be compared over time, so report the comparison as incomplete. Data
+  // that both snapshots lack is already reported as missing.
   for (const { part, reason, subjects } of second === null ? [] : first.shape.gaps) {
     const isRepeated = second?.shape.gaps.some((gap) => gap.part === part && gap.reason === reason) === true;
     if (!isRepeated) gaps.add('progress', reason, subjects);

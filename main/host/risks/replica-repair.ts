@@ -50,8 +50,8 @@ export class ReplicationFixPlanner {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
     const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
-    // Suggest no changes until the stopped brokers are started, if too few brokers are live to give a partition three
-    // replicas, or if a partition to move is offline. The reassignment of an offline partition would never finish.
+    // While brokers are down, the reassignment may be unusable: it may have too few replicas, or move an offline
+    // partition and never finish. In that case, advise starting the brokers instead.
     const isPlanLimited = this.#brokers.size >= 3 && moves.some(({ replicas }) => replicas.length < 3);
     const movesOfflinePartition = topics.some((topic) =>
       this.#repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
@@ -107,8 +107,8 @@ export class ReplicationFixPlanner {
     const moves = placed
       .filter(({ isMoved }) => isMoved)
       .map(({ partition, replicas }) => ({ topic: name, partition, replicas }));
-    // `min.insync.replicas` must stay below the replica count, or restarting a broker would stop writes. If `wanted` is
-    // too high for that, keep the current value, or use 1 for a single-replica topic that is getting more replicas.
+    // Set `min.insync.replicas` to the target value only if every partition will have more replicas than that.
+    // Otherwise restarting one broker would block writes.
     const hasSpare = placed.every(({ replicas }) => replicas.length > wanted);
     const minimum = hasSpare ? wanted : factor === 1 && moves.length > 0 ? 1 : minInSyncReplicas;
     const settings: Record<string, string> = {};

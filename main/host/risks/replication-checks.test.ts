@@ -83,7 +83,7 @@ test.each([
   expect(listHealthFindingIds(withTopics(buildTestTopic('orders', [replicas], minimum(value))))).toEqual(ids);
 });
 
-test('reports unclean leader election as critical with min.insync.replicas=1, and allows it with min.insync.replicas=2', () => {
+test('reports unclean leader election as critical with min.insync.replicas=1, but reports nothing with min.insync.replicas=2', () => {
   const unclean = (value: number) =>
     withTopics(buildTestTopic('orders', undefined, { ...minimum(value), 'unclean.leader.election.enable': 'true' }));
   expect(runHealthChecks(unclean(1)).findings).toMatchObject([{ id: 'single-copy-acks:unclean', level: 'critical' }]);
@@ -99,7 +99,7 @@ describe('the internal topic check', () => {
     ]);
   });
 
-  test('reports offsets.topic.replication.factor=1 as a risk only until __consumer_offsets has been created', () => {
+  test('ignores offsets.topic.replication.factor=1 if __consumer_offsets already exists with three replicas, and reports it if the topic is missing', () => {
     const settings = { 'offsets.topic.replication.factor': '1' };
     const shape = buildTestClusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
     expect(listHealthFindingIds(shape)).toEqual([]);

@@ -65,8 +65,8 @@ const placementText = ({ replicas, topic }: PartitionWithReplicas): string =>
     : `${replicas.length} replicas, min.insync.replicas=${topic.minInSyncReplicas ?? 'unknown'}`;
 
 /**
- * Suggests an outage to rehearse: stopping the live broker that holds the most at-risk replicas. `ids` has one broker
- * id per such replica. Returns null if none of those brokers is live.
+ * Suggests an outage to test: stopping the live broker that occurs most often in `ids`. Returns null if no broker in
+ * `ids` is live.
  */
 function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): HealthFinding['outage'] {
   const live = new Set(brokers.filter(({ isFenced }) => !isFenced).map(({ id }) => id));

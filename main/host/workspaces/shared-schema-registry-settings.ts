@@ -1,5 +1,5 @@
-// Connections whose schema registry settings have the same `name` share that registry. Each connection stores a full
-// copy of the settings, so that it can be exported on its own. This module keeps the copies in sync.
+// Keeps schema registry settings in sync between cluster connections. Two connections share a registry if they give it
+// the same `name`. Each one stores its own copy of the settings, so that it can be exported alone.
 
 import type { ConnectionSecrets, ExternalSettings } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -18,11 +18,11 @@ export class SharedSchemaRegistrySettings {
   }
 
   /**
-   * Returns the saved schema registry settings and secrets that the connection `id` may reuse, or null if there are
-   * none. `id` is null for a new connection.
+   * Returns the saved schema registry settings and secrets for connection `id` (null for a new connection), or null if
+   * there are none.
    *
-   * A connection can share another connection's registry by switching to the same registry name. It then gets that
-   * connection's secrets. Throws ClusterError if the names match but the registry settings differ.
+   * If the user has changed `registry.name` to a name that another connection uses, returns that connection's settings
+   * and secrets instead. Throws ClusterError if its settings differ from `registry`.
    */
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistrySettings | null {
     const own = id === null ? null : this.#savedRegistryOf(id);

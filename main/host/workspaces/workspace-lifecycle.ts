@@ -25,7 +25,7 @@ export class WorkspaceLifecycle {
   #cluster: LocalOrExternalCluster | null = null;
   #isDrilling = false;
   #isClosed = false;
-  /** Identifies the `open` call in progress. `stop` clears it, which cancels the start. */
+  /** A token for the pending attempt to open the cluster. `stop` cancels the attempt by setting this to null. */
   #opening: symbol | null = null;
   #lastStart: Promise<unknown> = Promise.resolve();
   #lastStop: Promise<void> = Promise.resolve();

@@ -189,7 +189,8 @@ test('connections with the same registry name share one schema registry password
   expect(store.get(shop).settings).toMatchObject({ registry: moved, bootstrap: secured.bootstrap });
   expect(store.secretsOf(shop)).toMatchObject({ password: 'saved', registryPassword: 'new' });
   expect(store.get(alone).settings).toMatchObject({ registry: { url: 'https://one.example' } });
-  // Connections share registry settings by name. After `stage` clears the name, its edits no longer affect `shop`.
+  // Removing the registry name from one connection ends the sharing, so later edits to it do not affect the other
+  // connection.
   await update(stage, 'stage', { ...moved, name: undefined });
   await update(stage, 'stage', { ...moved, name: undefined, login: 'none' });
   expect(store.secretsOf(shop).registryPassword).toBe('new');
@@ -293,7 +294,7 @@ test('rejects a preference write and leaves the file unchanged if it is damaged 
   expect(Buffer.from(runtime.disk.readFile('/highwater/preferences.json')).toString()).toBe('{"entr');
 });
 
-test('a Kafka Connect password is not revealed to the UI, a default export or a new address', async () => {
+test('hides a saved Kafka Connect password from the UI, exports it only on request, and rejects a changed URL', async () => {
   const { handlers } = open();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: {} } });
   const settings = { url: 'https://connect.example', login: 'basic', user: 'ann', readOnly: false } as const;

@@ -127,8 +127,8 @@ export class WorkspaceManager implements AppApi {
     const results = await Promise.allSettled(resumed.map(start));
     const unreachable = resumed.filter((_, index) => isUnreachable(results[index]));
     if (unreachable.length === 0) return;
-    // The user may have saved a connection to one of the app's own local clusters, so retry unreachable connections
-    // once those clusters have started. Skip any that the user has started or stopped in the meantime.
+    // A connection may point to one of the app's own local clusters. Wait for those clusters to start, and then retry
+    // the connections that are still in the `failed` state.
     await Promise.allSettled([...this.#lifecycles.values()].map(({ lastStart }) => lastStart));
     await Promise.allSettled(unreachable.filter(({ id }) => this.#lifecycles.get(id)?.state === 'failed').map(start));
   }
@@ -140,7 +140,8 @@ export class WorkspaceManager implements AppApi {
   }
 
   #saveRunningState(id: string, isRunning: boolean): void {
-    // Do not record the cluster that the app was launched with as running, because `resume` never starts it.
+    // The home cluster (the one the app was launched with) is started by `startHome`, so it needs no "running" flag for
+    // the next launch.
     if (id === this.homeId && isRunning) return;
     const location = this.#preferenceLocation('app');
     ignorePreferenceErrors(() =>

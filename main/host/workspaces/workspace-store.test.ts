@@ -104,7 +104,7 @@ test.each([
   ['in use while another process runs it', 4711],
   // After a crash and reboot, another program may have the same pid. It does not hold the directory's lock.
   ['free when its owner has exited and the process id was reused', null],
-])('a cluster directory created by `highwater up` counts as %s', (_what, lockedBy) => {
+])('reports that a cluster directory created by `highwater up` is %s', (_what, lockedBy) => {
   const { store, write, runtime } = open({ alive: [4711], lockedBy });
   runtime.disk.makeDirectory(`${root}/mine/highwater`);
   const brokers = [{ id: 1, port: 19500, controllerPort: 19600, rack: null }];

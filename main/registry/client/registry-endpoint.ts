@@ -38,8 +38,8 @@ export type RegistryConnectionOptions = {
 };
 
 /**
- * How errors name an HTTP service, which is a schema registry or Kafka Connect. `noun` is used in messages ("the schema
- * registry needs an address"). `code` is the middle part of error codes such as `BAD_REGISTRY_ADDRESS`.
+ * The name of an HTTP service in errors. For the schema registry, `noun` is "schema registry", and `code` is
+ * `REGISTRY`, as in the error code `BAD_REGISTRY_ADDRESS`.
  */
 export type ServiceNameInErrors = { readonly noun: string; readonly code: string };
 const schemaRegistry: ServiceNameInErrors = { noun: 'schema registry', code: 'REGISTRY' };

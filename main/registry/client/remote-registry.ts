@@ -257,8 +257,9 @@ export class RemoteRegistry {
   }
 
   /**
-   * Returns the compatibility conflict that the remote registry reports, or null. The reasons come from Highwater's own
-   * check, which is more detailed. If that check finds nothing, the registry's reasons are used.
+   * Asks the remote registry whether `sent` is compatible, and returns null if it is. Otherwise returns the conflicting
+   * version with an explanation. Highwater's own explanation is preferred, because it is more detailed than the
+   * registry's.
    */
   async #findConflict(
     sent: SubmittedSchema,
@@ -313,9 +314,9 @@ export class RemoteRegistry {
       // Treat its NONE as unknown.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
       if (!hasSettingsBesidesLevel(config)) return { level };
-      // If a subject's config has no compatibility level, Confluent's registry reports the global level, although the
-      // built-in default level applies. Request the level that really applies, which `defaultToGlobal=true` returns
-      // despite its name.
+      // The reported level may be wrong. If a subject has a config without a compatibility level, Confluent's registry
+      // reports the global level but enforces its built-in default. With `defaultToGlobal=true`, it reports the level
+      // that it enforces.
       const effectiveLevel = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
       return effectiveLevel === null || effectiveLevel === level
         ? { level }

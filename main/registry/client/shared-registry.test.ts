@@ -19,7 +19,7 @@ function record(subject: string, fieldCount: number, name = 'Order') {
   return { subject, kind: 'AVRO' as const, text: JSON.stringify({ type: 'record', name, fields }), references: [] };
 }
 
-test('lists and fetches schemas when the credentials are denied optional endpoints such as /config and /mode', async () => {
+test('lists and fetches schemas without permission to read optional endpoints such as /config and /mode', async () => {
   const { url } = await startTestRegistry({
     secret: /^\/(config|mode|contexts|schemas\?)|referencedby|\/ids\/\d+\/versions/,
   });

@@ -109,8 +109,8 @@ export class CopierWorkload {
   }
 
   /**
-   * Lets the rest of the input topic be copied before `countCopies` runs. Resumes each frozen `Copier`, and starts a
-   * new one if none is active.
+   * Starts the final phase, in which the rest of the input topic is copied. Resumes any frozen process, and starts a
+   * new one if none is running.
    */
   beginDrain(): void {
     for (const process of this.#processes) process.thaw();

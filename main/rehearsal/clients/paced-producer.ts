@@ -57,7 +57,7 @@ export class PacedProducer {
   readonly sentRecords: SentRecord[] = [];
   readonly #options: PacedProducerOptions;
   #producer: BatchingProducer;
-  /** One promise for each producer that a restart replaced. It resolves when that producer has closed. */
+  /** The `close()` promises of the old producers that `restart()` replaced. */
   readonly #closing: Promise<void>[] = [];
   #nextKey: KeyGenerator;
   #keys: ProducerKeyPlan;

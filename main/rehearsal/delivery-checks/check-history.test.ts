@@ -196,7 +196,7 @@ describe('records lost in a power failure', () => {
     expect(rules(history(twice('plain'), log(stored(0, 0, 'plain')), { ...facts, diskLosses: [] }))).toEqual(['moved']);
   });
 
-  it('with idempotence, a record may survive a power failure at another offset only if an earlier leader wrote it', () => {
+  it('after a power failure, accepts an idempotent record at a different offset only if its leader epoch is older', () => {
     const diskLosses = [
       { atMs: 15, broker: 1 },
       { atMs: 16, broker: 2 },
@@ -218,7 +218,7 @@ describe('records lost in a power failure', () => {
     expect(rules(history(events, log(), { inSync: [inSync(0, 1, 1, 2)], diskLosses }))).toEqual(['lost']);
   });
 
-  it('a missing record is a violation if a replica copied it before all the original replicas lost their data', () => {
+  it('reports a missing record as lost if a new follower copied it before the other replicas lost their data', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 7, broker: 2 },
@@ -274,7 +274,7 @@ describe('losses that Kafka permits (KIP-966)', () => {
     expect(rules(history(events, log(), { inSync: stays, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('a loss is not permitted unless the last in-sync replica also shut down uncleanly', () => {
+  it('a lost record is a violation if the last in-sync replica had no unclean shutdown', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     expect(rules(history(events, log(), { inSync, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
@@ -283,7 +283,7 @@ describe('losses that Kafka permits (KIP-966)', () => {
     expect(rules(history(events, log(), { inSync: inSync.slice(0, 4), diskLosses, uncleanEnds }))).toEqual(['lost']);
   });
 
-  it('attributes a loss to the power failure, not to KIP-966, if every replica lost its unsynced data', () => {
+  it('counts a loss as `lostExcused` instead of `lostGivenUp` if every replica lost its unsynced data', () => {
     const all = [...diskLosses, end(6, 2), end(7, 3)];
     const report = checkHistory(history(events, log(), { inSync, diskLosses: all, uncleanEnds }));
     expect(report.violations).toEqual([]);

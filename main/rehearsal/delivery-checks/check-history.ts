@@ -187,11 +187,11 @@ class HistoryCheck {
   }
 
   /**
-   * Whether a record may legitimately have been written twice. Without idempotence, that is always possible.
+   * Whether a retry could have written the record a second time, at another offset. Without idempotence, that is always
+   * possible.
    *
-   * With idempotence, it is possible only if an earlier leader wrote the surviving copies. For example, leader A writes
-   * the record. Its successor B lacks the record, so B accepts and acknowledges the retry. A truncates its copy, but
-   * gets it back by losing power before the truncation reaches the disk.
+   * With idempotence, it takes a leader change: the old leader writes the record, and a new leader that lacks it
+   * accepts the retry. Every entry of `copies` must then have an older leader epoch than the acknowledgement.
    */
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;

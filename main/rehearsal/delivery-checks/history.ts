@@ -23,8 +23,8 @@ export type HistoryEvent =
         readonly type: 'acknowledged';
         readonly atMs: number;
         /**
-         * When the produce request was sent. Defaults to `atMs`. To decide whether Kafka permits a loss of the record,
-         * the checker assumes that the ISR at that moment stored it.
+         * When the produce request was sent. Defaults to `atMs`. The checker assumes that the record was replicated to
+         * the ISR as of this time.
          */
         readonly startMs?: number;
         /** The record's offset. Null with acks=0, or if the broker reported a duplicate without the original offset. */
@@ -206,8 +206,8 @@ export type ClientHistory = {
   readonly inSync: readonly IsrSnapshot[];
   readonly diskLosses: readonly UnsyncedDataLoss[];
   /**
-   * The unclean shutdowns. Each `atMs` is when the broker registered again. Set this field only if `inSync` has a
-   * snapshot for every partition change, because the checker then relies on a complete ISR history.
+   * The brokers' unclean shutdowns, each timestamped when the broker registered again. Omit this field if `inSync` may
+   * have gaps: setting it makes the checker treat the ISR history as complete.
    */
   readonly uncleanEnds?: readonly UncleanShutdown[];
   /** Topics that allow unclean elections. The resulting losses are counted but are not violations. */
@@ -261,9 +261,8 @@ export type DeliveryCheckCounts = {
    */
   readonly lostExcused: number;
   /**
-   * The number of acks=all records lost under KIP-966: all in-sync replicas shut down uncleanly, and the controller
-   * elected a leader that lacked the records, although another replica still had them. Apache Kafka behaves the same
-   * way.
+   * The number of acks=all records that were lost in an unclean election after all in-sync replicas had shut down
+   * uncleanly. Kafka permits this loss (KIP-966), even if some replica still had the records.
    */
   readonly lostGivenUp: number;
   /** The number of acks=all records lost to an unclean leader election, in topics that allow such elections. */

@@ -8,8 +8,8 @@ import type { UnsyncedDataLoss, ClientHistory, IsrSnapshot } from './history.ts'
 type GuaranteedWrite = {
   readonly topic: string;
   /**
-   * The partition that was written to, or null if it is unknown. For null, the ISR history of one of the topic's
-   * partitions is used instead.
+   * Null if the partition is unknown. The write is then assumed to have gone to the first partition in the topic's ISR
+   * history.
    */
   readonly partition: number | null;
   readonly atMs: number;
@@ -72,11 +72,10 @@ function inOrder(write: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: re
 }
 
 /**
- * Whether every known copy of the record has been lost. The known copies are on the ISR at the time of the write, and
- * on replicas that later catch up with a leader that has one.
+ * Whether every broker known to hold the record has since lost it, for example in a power failure.
  *
- * A copy is lost in a power failure or a reassignment. If the ISR history has gaps (`areComplete` is false), a copy on
- * a broker that leaves the ISR also counts as lost.
+ * `areComplete` is false if the ISR history may have gaps. A broker that leaves the ISR is then assumed to lose the
+ * record.
  */
 function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
   const holders = new Set(isrAtWrite.inSyncReplicas);
@@ -93,9 +92,8 @@ function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areCom
 }
 
 /**
- * Whether KIP-966 permits the loss of an acknowledged write. The controller trusts ISR members and eligible leader
- * replicas to hold the write until they shut down uncleanly. Once no trusted replica is left, an unclean election may
- * pick one that lacks the write.
+ * Whether KIP-966 permits the loss of an acknowledged write. It does if an unclean election took place after every ISR
+ * member and eligible leader replica with the write had shut down uncleanly.
  */
 function isPermittedByKip966(isrAtWrite: IsrSnapshot, steps: readonly Step[]): boolean {
   const trusted = new Set(isrAtWrite.inSyncReplicas);

@@ -4,8 +4,8 @@ import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
 /**
- * The longest expected delay between a broker event and its arrival here. An event that arrives later was probably held
- * up on an unreachable broker, so its timestamp is not used to date a change of the cluster view.
+ * The longest normal delay before a broker event arrives. Older events were probably stuck on an unreachable broker, so
+ * their timestamps are ignored when estimating the time of a cluster change.
  */
 const telemetryMsMax = 400;
 const deltasMax = 6000;

@@ -38,8 +38,8 @@ export class DrillClients {
   readonly #offsets = new TopicOffsets();
   #marksTaken = 0;
   /**
-   * The indexes of already published timeline events that have since been repeated, and must be published again with
-   * their new count.
+   * Indexes of the entries in `#marks` whose `count` increased after `newMarks` returned them. The next call returns
+   * them again.
    */
   readonly #updatedMarks = new Set<number>();
 

@@ -150,8 +150,8 @@ const wait = v.strictObject({
   ),
   groupStable: v.optional(v.strictObject({ of: drillIdentifierSchema, members: positiveIntegerSchema })),
   /**
-   * Waits for a cluster event that matches `kind` and any other given fields. Only events since a step last injected or
-   * repaired a fault count.
+   * Waits for a cluster event with the given `kind` and fields. Ignores events from before the latest step that
+   * injected or repaired a fault.
    */
   event: v.optional(v.looseObject({ kind: v.string() })),
   within: v.optional(durationSchema),
@@ -170,8 +170,8 @@ const actions = {
   rollingRestart: v.strictObject({ between: v.optional(wait) }),
   ...faultSteps,
   /**
-   * Makes a broker hold back a protocol message. For compatibility with older files, the step `hold: 10s` only waits
-   * for 10 seconds.
+   * Makes a broker hold back a protocol message. The form `hold: 10s` is different: it is a legacy spelling of `wait:
+   * 10s`.
    */
   hold: scalarOrObjectSchema(durationSchema, faultSteps.hold),
   /** Drops the messages that are being held back by a `hold` step. */
@@ -269,8 +269,8 @@ const bound = v.union([
 const question = v.strictObject({
   ask: v.string(),
   /**
-   * The multiple-choice answers, in ascending order. Each covers values of the question's `measure` up to its `upTo`.
-   * The correct answer is the first that covers the run's value, or else the last.
+   * The multiple-choice answers, in ascending order of `upTo`. The correct one is the first whose `upTo` is at least
+   * the value measured in the run. If there is none, the last answer is correct.
    */
   answers: v.pipe(
     v.array(v.strictObject({ say: v.string(), upTo: v.optional(v.number()) })),

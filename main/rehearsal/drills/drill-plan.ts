@@ -110,8 +110,8 @@ export type TopicPlan = {
   readonly partitions: number;
   readonly replicationFactor: number;
   /**
-   * The preferred leader of every partition, or null if unspecified. With `rotateLeaders`, it applies only to partition
-   * 0.
+   * The broker to put first in the topic's replica list, making it the preferred leader. Null if the drill does not
+   * specify one.
    */
   readonly leadBy: BrokerRole | null;
   /** Whether the leaders of the partitions are spread round-robin over the replica list. */

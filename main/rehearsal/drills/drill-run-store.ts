@@ -1,5 +1,5 @@
-// Saves the most recent drill runs on disk. It also reads the saved trials of probes (fault tests of a user's program),
-// which use the same file format.
+// Saves the most recent drill runs on disk and reads them back. It can also read the runs saved by a probe (a fault
+// test of a user's program).
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord, DrillRunSummary } from '../../contract/drill-views.ts';

@@ -70,8 +70,8 @@ const topicReadyTimeoutMs = 30_000;
 /** When the user must diagnose an incident, its fault is injected after a random delay in this range. */
 const incidentDelayMs = { least: 3000, most: 12_000 };
 /**
- * How long the user has to diagnose and fix an incident. A producer stops after 200,000 records, which takes a little
- * longer than this at the 150 records per second of the built-in incidents.
+ * How long the user has to diagnose and fix the fault. The drill's producers must keep writing for this long: at 150
+ * records per second, they reach their limit of 200,000 records after about 22 minutes.
  */
 const onCallMsMax = 1_200_000;
 /**
@@ -171,7 +171,7 @@ export class DrillRun {
         await this.#clock.pause(
           incidentDelayMs.least + this.#random.below(incidentDelayMs.most - incidentDelayMs.least),
         );
-      // Skip the steps if the user closed the incident during the random delay before its fault.
+      // Do not inject the fault if the user has already ended the exercise.
       const steps = this.onCall?.isClosed === true ? [] : plan.steps;
       for (const step of steps) await this.#step(step);
       if (plan.incident !== null && steps.length > 0) await this.#awaitIncidentEnd(plan.incident);
@@ -264,8 +264,8 @@ export class DrillRun {
   }
 
   /**
-   * Waits until the user closes the incident or time runs out, then determines whether the fault was fixed. If there is
-   * no user, it runs the steps in `incident.cure` instead.
+   * Waits for the troubleshooting exercise to end, then checks whether the fault was fixed. An interactive run ends
+   * when the user finishes or time runs out. An unattended run fixes the fault itself.
    */
   async #awaitIncidentEnd(incident: IncidentPlan): Promise<void> {
     const { world } = this.#options;

@@ -42,7 +42,7 @@ export type DrillServiceOptions = {
 type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${string}`>;
 
 const seedsMax = 1_000_000;
-/** A random choice of incident tries not to repeat any of the last N incidents that were run. */
+/** When picking a random incident (a troubleshooting exercise), try to avoid the ones used in this many recent runs. */
 const recentIncidentsAvoided = 4;
 const choicesMax = 20;
 

@@ -11,10 +11,7 @@ import { parseSourcePartitionAndOffset } from '../clients/copier.ts';
 import { parseRecordIdPrefix } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
-/**
- * The saved information about topics that earlier drills created. It distinguishes their leftover topics, which may be
- * deleted, from the user's own.
- */
+/** Identifies topics left over from earlier drills, so that cleanup does not delete a topic that the user created. */
 export type EarlierDrillTopicLookup = {
   wasCreatedByDrill(topicId: string): boolean;
   /** Whether the saved results of any earlier drill list a topic with this name. */

@@ -42,6 +42,6 @@ test.each<[string, Partial<PostIncidentState>]>([
   expect(await check(name, repaired)).toBe(true);
 });
 
-test('a changed topic setting also counts as restored when it is set to the value in the `cure` steps', async () => {
+test('isCauseRemoved returns true after max.message.bytes is explicitly set back to 1048588', async () => {
   expect(await check('topic-setting', { ...repaired, events: sizeLimits('70', '1048588') })).toBe(true);
 });

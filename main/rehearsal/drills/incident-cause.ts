@@ -34,8 +34,8 @@ export async function isCauseRemoved(
 
 async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: PostIncidentState): Promise<boolean> {
   switch (action.kind) {
-    // Nothing is left to undo for these actions: `isCauseRemoved` has already checked that all brokers are running and
-    // that no fault is active.
+    // `isCauseRemoved` has already checked that all brokers are running and no fault is active, so the following cases
+    // need no further check.
     case 'broker':
     case 'rollingRestart':
     case 'fault':
@@ -63,8 +63,8 @@ async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state
 }
 
 /**
- * Whether the last change to the config `name` of `topic` either deleted it or set it to the same value as a step in
- * `cure`, the incident's scripted fix.
+ * Whether the topic config `name` has been restored: its last change either deleted the override or set the value that
+ * the scripted fix (`cure`) uses.
  */
 function isSettingRestored(
   topic: string,

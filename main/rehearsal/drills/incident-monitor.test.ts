@@ -1,5 +1,5 @@
-// A user may close an incident while the clients are still recovering. These tests check, on a virtual clock, whether
-// `IncidentMonitor` then reports the fault as fixed.
+// Tests how `IncidentMonitor` decides whether the user fixed an injected fault, when the user ends the exercise before
+// the clients have recovered. Uses a virtual clock.
 
 import { expect, test } from 'vitest';
 import { areClientsHealthy } from '../../contract/incident-views.ts';
@@ -31,7 +31,7 @@ type Scenario = {
   readonly lag?: (seconds: number) => number;
   readonly isRepairing?: (seconds: number) => boolean;
   readonly isCauseRemoved?: boolean;
-  /** Returns the age of the oldest pending record, `seconds` after the user closed the incident. */
+  /** Returns the age, in milliseconds, of the producer's oldest unacknowledged record. */
   readonly pendingMs?: (seconds: number) => number;
   readonly failed?: (seconds: number) => number;
   readonly consumed?: (seconds: number) => number;
@@ -122,6 +122,6 @@ test.each<[string, Scenario]>([
   ['records keep failing', { isAnswered: () => false, failed: (s) => Math.floor(s) }],
   ['a record is never acknowledged', { isAnswered: () => false, pendingMs: (s) => 5000 + s * 1000 }],
   ['the consumers read nothing', { lag: () => 1000, consumed: () => 0 }],
-])('does not report an injected fault as fixed, although it was removed, if %s', async (_, scenario) => {
+])('removing the fault does not count as a fix if %s', async (_, scenario) => {
   expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(false);
 });

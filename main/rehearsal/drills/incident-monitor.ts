@@ -15,15 +15,15 @@ import { SymptomTracker } from '../incidents/symptoms.ts';
 /** Stop waiting for the clients to recover if consumer lag has not reached a new low for this long. */
 const progressTimeoutMs = 15_000;
 /**
- * The user may close an incident before the clients show any symptom. If they then stay healthy for this long, the
- * injected fault is assumed to be fixed.
+ * If the clients have shown no symptom by the time the exercise ends, wait this long for one to appear before assuming
+ * that the fault was fixed.
  */
 const symptomTimeoutMs = 8000;
-/** The longest that a wait for the clients to recover may take, after the user has closed the incident. */
+/** The timeout for each wait for the clients to recover at the end of the exercise. */
 const closingMsMax = 120_000;
 /**
- * A slow producer still counts as making progress once this many milliseconds' worth of its new records have been
- * acknowledged, regardless of their latency.
+ * To count as working again after the fault is removed, a producer must get an acknowledgement for every record that it
+ * sends during a period of this length.
  */
 const workingMs = 2500;
 
@@ -39,8 +39,8 @@ export class IncidentMonitor {
   #severity = 0;
   #observations: DrillObservations | null = null;
   /**
-   * The moment to report as the recovery if the fault was removed but the clients are still slow, as on an overloaded
-   * machine. Null otherwise.
+   * The time at which the repair finished. Set only if the fault is gone but the clients are still slow (on an
+   * overloaded machine, for example), and then reported as the recovery time.
    */
   #fixedMs: number | null = null;
 

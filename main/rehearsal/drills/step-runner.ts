@@ -67,8 +67,8 @@ export class StepRunner {
         const kind = stepKindOf(action);
         const resolve = (role: BrokerRole): number => {
           const brokerId = this.resolve(role);
-          // Record the alias as soon as the first broker is resolved. The same step may also refer to `other follower
-          // of TOPIC-N`, which selects a follower that has no alias and so must skip this broker.
+          // Register the step's `as` alias right away. `other follower of TOPIC-N` skips brokers that have an alias, so
+          // if the same step uses it, it selects a different broker.
           if (as !== null && !this.#brokerAliases.has(as)) this.#brokerAliases.set(as, brokerId);
           return brokerId;
         };

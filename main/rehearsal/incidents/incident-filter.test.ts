@@ -40,7 +40,7 @@ function cluster() {
 
 const cut = (brokerId: number): Fault => ({ kind: 'cut', brokerId, peer: 'clients', direction: 'both' });
 
-test('omits faults injected through the wrapped control from the view until the filter is lifted, and keeps other faults', async () => {
+test('hides a fault that the user must diagnose until lift() is called, and still shows other faults', async () => {
   const { control, view, incidentFilter } = cluster();
   await incidentFilter.over(control).addFault(cut(1));
   await control.addFault(cut(2));
@@ -72,7 +72,7 @@ test('shows a killed broker as crashed', async () => {
   expect(filteredView.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
 });
 
-test('after a broker has restarted, a later kill by the user is shown as killed, not as crashed', async () => {
+test("stops disguising a broker's kills as crashes once that broker has restarted", async () => {
   const { control, view, incidentFilter, processes } = cluster();
   await incidentFilter.over(control).kill(2);
   processes.set(2, 'running');

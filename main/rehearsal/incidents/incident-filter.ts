@@ -16,7 +16,7 @@ type Process = { readonly id: number; readonly state: BrokerView['process'] };
 const eventOf = { paused: 'process.paused', killed: 'process.killed', stopped: 'process.stopping' } as const;
 
 export class IncidentFilter {
-  /** Returns the actual state of each broker process, before this filter alters it. */
+  /** Returns the real state of each broker process, which may differ from the state shown to the user. */
   readonly #processes: () => readonly Process[];
   /**
    * The injected faults that must be hidden from the user, who has to diagnose them. Lookup by identity works because
@@ -82,8 +82,7 @@ export class IncidentFilter {
       ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.filterBroker(broker)) }),
       ...(events === undefined ? {} : { events: events.flatMap((event) => this.#filterEvent(event)) }),
     };
-    // Once a broker is started or resumed, its injected failure is over, so report its state and events unfiltered
-    // again.
+    // Stop hiding a broker's real state from the user once it starts or resumes: its injected failure is over.
     for (const { entry } of events ?? []) {
       if (entry.kind === 'process.started' || entry.kind === 'process.resumed') this.#brokers.delete(entry.brokerId);
     }

@@ -134,8 +134,7 @@ export class OutageObserver {
     const isLost = async () => (await this.waitForReaction(down, 0)) === 'leaderless';
     if (await isLost()) {
       const failures = await this.#probeUntilStable();
-      // Check the quorum again. On an overloaded machine, a controller may have been elected in the meantime.
-      // `failures` is then outdated, so fall through and measure again.
+      // A controller may have been elected while `failures` was being measured. If so, fall through and measure again.
       if (await isLost()) return { isQuorumLost: true, ...failures };
     }
     return { isQuorumLost: false, ...(await this.#probeUntilStable()) };

@@ -32,13 +32,13 @@ const losing = { ...sound, count: () => ({ ...counts, lost }) };
 const stalled = { ...sound, stoodStill: true };
 const outcomeOf = (...attempts: FaultTrialResult[]) => combineFaultAttempts(killed, attempts, context, 0).outcome;
 
-test('makes two attempts at a kill after OffsetCommit, and more if the program is suspected of committing too early', () => {
+test('runs the test that kills the program after OffsetCommit twice, or more if early commits are suspected', () => {
   expect(needsAnotherAttempt(killed, [sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [sound, sound], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [sound, sound], { ...context, isOrderOpen: true })).toBe(true);
 });
 
-test('injects a fault again until it has exposed a new bug twice, and skips this for a known bug', () => {
+test('repeats a failing test until it has failed twice, unless the bug is already known', () => {
   expect(needsAnotherAttempt(killed, [losing, sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [losing, sound, losing], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [losing], { ...context, knownCauses: new Set(['unknown-loss']) })).toBe(false);

@@ -10,14 +10,13 @@ import { isMandatoryFault } from './moments.ts';
 export type FaultAttemptContext = Omit<ProgramFailureEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
   /**
-   * Whether the number of output records varies between input records, for example because the program filters some
-   * out. A kill cannot lose the output of a record that has none, so more attempts are needed to expose a bug.
+   * Whether the program under test writes more output records for some inputs than for others, as a filter does. A
+   * crash on an input with no output loses nothing, so such a program needs more test attempts.
    */
   readonly hasSeveralPatterns: boolean;
   /**
-   * Whether it is still an open question if the tested program's commit order loses records. True if the program
-   * commits offsets before writing its output, but no injected fault has confirmed a resulting loss. Always false for
-   * at-most-once.
+   * True if the program under test commits offsets before writing its output, but no test has yet lost a record as a
+   * result. Always false for at-most-once programs.
    */
   readonly isOrderOpen: boolean;
   /**
@@ -59,9 +58,8 @@ export function needsAnotherAttempt(
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
   if (!isKillAfterCommit) return false;
-  // A program that may commit too early loses a record only if it is killed between the commit and the write. If it
-  // writes outside Kafka, the broker cannot delay that write, so the kill hits this window only by chance. Keep trying
-  // up to `attemptsMax` times.
+  // The program may commit too early, and it writes its output outside Kafka. A kill falls between its commit and its
+  // write only by chance, so keep trying up to `attemptsMax` times.
   if ((context.isOrderOpen || context.commitsOnTimer) && context.producers.length === 0) return true;
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }

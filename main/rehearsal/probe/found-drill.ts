@@ -81,8 +81,8 @@ function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...
 }
 
 /**
- * Returns the repeat settings for a regression test: the maximum number of fault injections (`tries`), and the counter
- * that ends the repetition once it is above zero (`until`). A bug that showed up rarely gets more tries.
+ * Returns the settings that make a regression test repeat its fault. For example, `{ tries: 10, until: 'recordsLost' }`
+ * injects it up to 10 times and stops once a record is lost. Rarer bugs get more tries.
  */
 function repetitionOf(found: ProbeMomentResult, promise: DeliveryGuarantee) {
   if (found.outcome !== 'broken') return {};

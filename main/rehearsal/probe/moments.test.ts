@@ -10,7 +10,7 @@ const step = (api: string, phase: ApiUsageSummary['phase'] = 'work'): ApiUsageSu
   count: 1,
 });
 
-test('lists each fault once, starting with the kills at offset commits and writes', () => {
+test('listFaultsToInject returns no duplicates and starts with killing the program during OffsetCommit and Produce', () => {
   const steps = [
     step('Metadata', 'start'),
     step('JoinGroup', 'start'),

@@ -44,10 +44,7 @@ const commitAndWriteFaults: readonly Rank[] = [
   { disturbance: 'late', when: 'before', rank: 14 },
 ];
 
-/**
- * The faults to inject at routine requests such as Fetch and Heartbeat. The list is short because most other faults
- * would have the same effect there.
- */
+/** The faults to inject at routine requests such as Fetch and Heartbeat. */
 const routineFaults: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
   { disturbance: 'drop', when: 'after', rank: 12 },
@@ -102,7 +99,7 @@ export function listFaultsToInject(features: FaultSelectionInput): readonly Prob
   ];
 }
 
-/** Whether the fault must be injected before the user's program can be reported as passing. */
+/** Whether this fault test is mandatory. A full test run cannot pass if it skips a mandatory test. */
 export function isMandatoryFault({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
   if (!decisive.includes(api)) return false;
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;

@@ -73,7 +73,7 @@ export class ProbeRun {
   #isAborted = false;
   /** A summary of the requests that the program sent before any fault was injected. */
   #apiUsage: readonly ApiUsageSummary[] = [];
-  /** Every fault that can be injected into this program, including those that the user did not select. */
+  /** All fault tests that apply to the program under test, before the `only` filter selects among them. */
   #possibleMoments: readonly ProbeMoment[] = [];
   #remainingTrials: readonly ProbeMoment[] = [];
   /**
@@ -208,8 +208,8 @@ export class ProbeRun {
   }
 
   /**
-   * Returns a warning if the tested program's committed offsets were seen moving backwards, which may lose records.
-   * Returns null if they were not, or if it does no harm (see `isHarmless`).
+   * A warning that the program under test commits offsets out of order, so it may commit past an unfinished record.
+   * Null if this was not observed or is harmless for this program.
    */
   get #backwardCommitsReason(): string | null {
     const isHarmless = this.#recoversCommitted || this.#options.promise === 'at-most-once';
@@ -256,9 +256,8 @@ export class ProbeRun {
       usesShareGroup: [...conversation.groups.values()].includes('share'),
       onlyProduces: plan.send !== null,
     };
-    // A program that commits offsets before writing its output may still be safe, if it saves its input elsewhere and
-    // recovers it after a restart. So report that order as a bug only after a kill test has run without showing such a
-    // recovery.
+    // Committing offsets before writing the output is safe if the program saves its input elsewhere. Only killing the
+    // program can show that, so do not report early commits as a bug until that test has run.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
     const coverage = { results: moments, left: this.#remainingTrials, isAborted: this.#isAborted };
     const failure = error ?? explainWhyNoFaultInjected({ ...coverage, only, heard: this.#possibleMoments });

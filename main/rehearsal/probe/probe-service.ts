@@ -1,5 +1,5 @@
-// Implements the probe endpoints: runs one probe at a time on a temporary cluster, publishes its progress and saves the
-// result.
+// Implements the `probe.*` endpoints. A probe tests a user's program by injecting faults on a temporary cluster. This
+// service runs one probe at a time, publishes its progress and saves the result.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { InputOf } from '../../contract/contract.ts';

@@ -98,8 +98,8 @@ export class ProbeStore {
   }
 
   /**
-   * Deletes the recorded fault tests whose probe id is not in `kept`. This also removes recordings whose report was
-   * never written, for example because of a crash.
+   * Deletes every saved run that does not belong to one of the reports in `kept`, including runs whose report was never
+   * written.
    */
   #removeRunsBut(kept: ReadonlySet<string>): void {
     for (const name of this.#disk.list(this.#directory)) {

@@ -61,8 +61,8 @@ function listSteps(story: LostRecordHistory, moment: ProbeMoment): readonly Stor
   if (disturbedAfterMs < 0 && committedAfterMs === null) return [fault, start, end];
   if (committedAfterMs === null) return [start, fault, end];
   const committed = step('Committed', 'the group will not read it again', committedAfterMs);
-  // The "Read" step is inferred from the offset commit, so the next two cases omit it. A commit after the fault does
-  // not prove a read, because a restarted consumer may have skipped the record.
+  // Show a "Read" step only if the record's offset was committed before the fault. A later commit does not prove that
+  // the record was read: a restarted consumer may have skipped it.
   if (disturbedAfterMs < 0) return [fault, start, committed, end];
   if (committedAfterMs > disturbedAfterMs) return [start, fault, committed, end];
   return [start, step('Read', 'by the program, before its commit', null), committed, fault, end];

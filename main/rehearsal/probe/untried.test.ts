@@ -42,15 +42,18 @@ test.each<[string, Partial<ProbeCompletenessInput>, RegExp | null]>([
   ['no moment is decisive', { results: [{ moment: join, outcome: 'sound' }] }, /no commit and no write/],
   ['the second instance of a whole run cannot start', { results: [passed, noSecond] }, null],
   ['the selected second instance cannot start', { results: [noSecond], isSelection: true }, /an instance exited/],
-])('returns null if the fault tests suffice for a pass, and otherwise the reason: %s', (_what, change, reason) => {
-  const gaps = {
-    results: [passed],
-    left: [],
-    promise: 'at-least-once',
-    isSelection: false,
-    isAborted: false,
-  } as const;
-  expect(explainInconclusiveProbe({ ...gaps, ...change })).toEqual(
-    reason === null ? null : expect.stringMatching(reason),
-  );
-});
+])(
+  'explainInconclusiveProbe returns why a test run is inconclusive, or null if it is conclusive: %s',
+  (_what, change, reason) => {
+    const gaps = {
+      results: [passed],
+      left: [],
+      promise: 'at-least-once',
+      isSelection: false,
+      isAborted: false,
+    } as const;
+    expect(explainInconclusiveProbe({ ...gaps, ...change })).toEqual(
+      reason === null ? null : expect.stringMatching(reason),
+    );
+  },
+);

@@ -11,8 +11,7 @@ export type ProbeCoverage = {
   readonly only: string | null;
   readonly isAborted: boolean;
   /**
-   * The candidate faults before the user's selection is applied. They are derived from the requests that the brokers
-   * received from the tested program.
+   * All fault tests that apply to the program under test, given the requests that it sent. `only` selects among them.
    */
   readonly heard: readonly ProbeMoment[];
 };
@@ -59,7 +58,7 @@ export function explainInconclusiveProbe({
   }
   if (decisive.length === 0 && !isSelection) return 'the program sent no commit and no write that could be disturbed';
   const open = results.find(({ moment, outcome }) => {
-    // An inconclusive test prevents a pass only if the test is mandatory or the user selected it.
+    // Ignore an inconclusive fault test if it is optional and the user did not select it.
     if (outcome === 'undecided') return isSelection || isMandatoryFault(moment, promise);
     return outcome === 'not reached' && isMandatoryFault(moment, promise);
   });

@@ -12,14 +12,14 @@ import { deriveProgramTimeouts } from './patience.ts';
 
 const one = ['invoices'];
 
-test('resends input records only if they produced different numbers of output records', () => {
+test('chooseRecordsToResend returns nothing unless some input records produced more output records than others', () => {
   expect(chooseRecordsToResend([buildInputRecordWithOutput(1, one), buildInputRecordWithOutput(2, one)])).toEqual([]);
   expect(chooseRecordsToResend([buildInputRecordWithOutput(1, one), buildInputRecordWithOutput(2, [])])).toHaveLength(
     2,
   );
 });
 
-test('learns two valid output counts if one input record always yields an output and another never does', () => {
+test('learnOutputCounts treats both one output and no output as normal for a program that filters records', () => {
   const learned = learnOutputCounts([
     buildInputRecordWithOutput(1, one, { control: buildInputRecordWithOutput(8, one) }),
     buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, []) }),
@@ -27,7 +27,7 @@ test('learns two valid output counts if one input record always yields an output
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]]), new Map()], irregularity: null });
 });
 
-test('reports an irregularity if an input record has no output at first but has one when resent', () => {
+test('learnOutputCounts reports a mismatch if an input record produces output only when it is sent again', () => {
   const { irregularity } = learnOutputCounts([
     buildInputRecordWithOutput(1, one),
     buildInputRecordWithOutput(2, [], { control: buildInputRecordWithOutput(9, one) }),
@@ -35,7 +35,7 @@ test('reports an irregularity if an input record has no output at first but has 
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
-test('learns the output count from the resent record, ignoring a duplicate on the first send', () => {
+test('learnOutputCounts expects one output per input if a record produced two at first but one when resent', () => {
   const learned = learnOutputCounts([
     buildInputRecordWithOutput(1, [...one, ...one], { control: buildInputRecordWithOutput(9, one) }),
   ]);
@@ -89,7 +89,7 @@ test('deriveProgramTimeouts allows more time for a program that is slow to start
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });
 
-test("the time for which Produce requests are held grows with the program's offset commit delay", () => {
+test('deriveProgramTimeouts waits longer for an offset commit if the program is slow to commit', () => {
   const overtakeMs = (committedMs: number): number =>
     deriveProgramTimeouts(
       measureProgramTimings([buildInputRecordWithOutput(1, one)], [buildObservedCommit(committedMs, 2)], 1000),

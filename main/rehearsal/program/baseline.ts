@@ -26,15 +26,15 @@ const controlsPerPattern = 4;
  */
 const clockErrorMs = 2;
 /**
- * How many times offsets must be committed before the output is written, or move backwards, for this to be reported. A
- * single occurrence may be a measurement error on a busy machine.
+ * The minimum number of early commits, or of backward commits, needed to report a problem. A single one may be a
+ * measurement error on a busy machine.
  */
 const earlyCommitsMin = 2;
 
 /**
- * Chooses a sample of input records to send again, to check that each yields the same number of output records as
- * before. If it does, the program is filtering deliberately rather than losing output at random. Returns an empty list
- * if all inputs had the same number of outputs.
+ * If some input records produced fewer outputs than others, the program either filters records or loses them. Returns a
+ * sample to send again to find out: a filter gives the same result twice. Empty if all inputs produced the same number
+ * of outputs.
  */
 export function chooseRecordsToResend(records: readonly InputRecordWithOutput[]): readonly InputRecordWithOutput[] {
   const patterns = distinct(records.map(({ results }) => countOutputsByTopic(results)));
@@ -63,8 +63,8 @@ export function learnOutputCounts(records: readonly InputRecordWithOutput[]): {
       isOutputMissing(countOutputsByTopic(record.results), countOutputsByTopic(control.results)) ||
       (control.results.length === 0 && record.results.length > 0),
   );
-  // Some input records were resent as a check, and `control` is the resent copy. Learn from those copies if there are
-  // any, because a rebalance at startup may have duplicated the output of the originals.
+  // Prefer to count the outputs of records that were sent a second time (`control`). A rebalance at startup may have
+  // duplicated the outputs of the first send.
   const sample = controlled.length === 0 ? records : controlled.map(({ control }) => control);
   const patterns = distinct(sample.map(({ results }) => countOutputsByTopic(results)));
   if (odd === undefined) return { patterns, irregularity: null };
@@ -93,11 +93,11 @@ export function measureProgramTimings(
 }
 
 /**
- * Returns the input records whose offsets were committed before their output was complete. `absentUntilMs` is the last
- * time at which a record's output is known to have been incomplete.
+ * Returns the input records whose offsets were committed while their output was still missing, that is, before
+ * `absentUntilMs`.
  *
- * The result is empty unless there were at least `earlyCommitsMin` such commits. Transactional commits are ignored,
- * because they take effect together with the output.
+ * Ignores transactional commits, which take effect together with the output. Returns nothing for fewer than
+ * `earlyCommitsMin` early commits, which may be measurement error.
  */
 export function findCommitsBeforeOutput(
   records: readonly (Pick<InputRecordWithOutput, 'id' | 'topic' | 'partition' | 'offset'> & {
@@ -122,8 +122,8 @@ export function hasOutOfOrderCommits(commits: readonly ObservedCommit[]): boolea
   const latest = new Map<string, number>();
   let regressions = 0;
   for (const { group, topic, partition, firstOffset, offset } of commits.toSorted((a, b) => a.atMs - b.atMs)) {
-    // Skip share group acknowledgements, which may legitimately arrive in any order. They cover a range that starts at
-    // `firstOffset`, which is always 0 for an ordinary offset commit.
+    // Only a share group acknowledgement can have a nonzero `firstOffset`. Skip it, because acknowledgements may arrive
+    // in any order.
     if (firstOffset > 0) continue;
     const partitionKey = `${group} ${topic} ${partition}`;
     if (offset < (latest.get(partitionKey) ?? 0)) regressions += 1;

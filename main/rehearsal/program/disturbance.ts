@@ -35,8 +35,8 @@ const signalMs = 300;
 /** Kubernetes' default time between SIGTERM and SIGKILL. */
 const shutdownMs = 30_000;
 /**
- * How long a leader that is cut off from its followers gets to acknowledge a write before it is killed. With acks=all
- * it cannot acknowledge, so the full time elapses.
+ * After cutting a leader off from its followers, wait up to this long for it to acknowledge a write, then kill it. With
+ * acks=all, the wait always times out.
  */
 const isolatedMs = 1200;
 const failoverMsMax = 30_000;
@@ -53,9 +53,9 @@ const errorCodes: Readonly<Record<string, { readonly error: string; readonly fat
 const groupErrorCodes = { error: 'COORDINATOR_LOAD_IN_PROGRESS', fatal: 'UNKNOWN_MEMBER_ID' };
 
 /**
- * Injects the fault that `moment` describes when the tested program next sends a request of type `moment.api`. Returns
- * null if that fails, usually because no such request arrived. `isAtStart` means that the program sends the request
- * only at startup.
+ * Injects a fault into the program under test, for example killing it after its next OffsetCommit request. Returns null
+ * if no fault was injected, usually because the request never came. Set `isAtStart` for a request that is sent only at
+ * startup.
  */
 export async function injectFaultIntoProgram(
   program: ProgramUnderTest,
@@ -116,18 +116,17 @@ async function kill(
   const findExposed = (): readonly InputRecord[] =>
     ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.classify(record)));
   if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
-    // Keep holding the Produce requests until the program commits the offset of a record whose output is not written
-    // yet. A kill at that point loses the record.
+    // The brokers are delaying the program's Produce requests. Wait for it to commit a record whose output is still
+    // missing, because a kill then loses that record.
     //
-    // Input records that the program deliberately filtered out are also committed without output. Count them first
-    // (`filtered`), and wait for one more.
+    // Records that the program filters out also have no output, so `filtered` excludes the ones already committed.
     await positions.refresh();
     const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
     await program.pollUntil(() => findExposed().length > filtered, program.timeouts.overtakeMs);
   }
   await program.instances.kill();
-  // The broker is still holding the program's request. To simulate a kill before the request was sent, drop it.
-  // Otherwise the broker would handle it after the program has died.
+  // The broker paused the program's request or its response. In a `before` test, discard the request, so that the
+  // program appears to have died before sending it.
   await holds.end(when === 'before' ? 'drop' : 'deliver');
   await positions.refresh();
   const exposed = findExposed();

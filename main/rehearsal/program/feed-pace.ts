@@ -20,8 +20,8 @@ const burst = 3;
 /** If a program needs longer than this per record, records are written one at a time instead of in bursts. */
 export const slowProcessingThresholdMs = 400;
 /**
- * Writing to a partition pauses while it has a backlog, but for no longer than `starvedPeriods * idleMs`. The backlog
- * may consist only of records that the tested program has filtered out.
+ * The longest pause in writing input to a backlogged partition, as a multiple of `idleMs`. Without a limit, records
+ * that the program filters out could look like a backlog that never shrinks.
  */
 const starvedPeriods = 5;
 
@@ -31,8 +31,8 @@ export function countRecordsToWrite(inputPartition: InputPartition, input: Input
   const backlog = own.length - 1 - own.findLastIndex(isReached);
   const size = paceMs > slowProcessingThresholdMs ? 1 : burst;
   if (backlog <= size) return size;
-  // A larger backlog normally pauses writing. However, a record that the program filtered out has no output, and so
-  // counts as backlog until its offset is committed. Therefore resume writing if the program is idle.
+  // The partition has a backlog, so write more input only if the program seems idle. The backlog may not be real: a
+  // record that the program filters out looks unprocessed until its offset is committed.
   const waitedMs = nowMs - (own.at(-1)?.sentMs ?? 0);
   const isIdle = waitedMs > idleMs && (nowMs - progressMs > idleMs || waitedMs > starvedPeriods * idleMs);
   return isConnected && isIdle ? size : 0;

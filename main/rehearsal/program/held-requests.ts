@@ -80,8 +80,8 @@ export async function holdNextMessage(
 ): Promise<ActiveFault | null> {
   const message = when === 'before' ? 'request' : 'answer';
   if (isAtStart) {
-    // A request that is sent only at startup can be triggered only by killing and restarting the program. Let the
-    // program finish its backlog first, so that this restart cannot lose or duplicate records.
+    // The program sends this request only at startup, so it must be restarted. Let it finish its backlog first, so that
+    // the restart itself cannot lose or duplicate records.
     await program.drain();
     await program.kill();
   }
@@ -99,8 +99,8 @@ export async function holdNextMessage(
     program.instances.start();
   }
   const find = (): ActiveFault | null => holds.active.find(({ held }) => held !== undefined) ?? null;
-  // Used to stop waiting for a startup request. Once the newly started process is handling records, its startup is over
-  // and the request will not come.
+  // Stop waiting for a request that is sent only at startup (`isAtStart`) once the restarted program is processing
+  // records.
   const isPastStart = (): boolean => isAtStart && program.handlesAllSince(program.instances.startedMs);
   const stopWatching = disturbance === 'kill' && when === 'after' ? killOnceHeld(program, find) : null;
   try {
@@ -112,11 +112,11 @@ export async function holdNextMessage(
 }
 
 /**
- * Kills the tested program as soon as a broker holds the response to its request. Returns a function that cancels the
- * watch.
+ * Kills the program under test as soon as `find` reports that a broker has intercepted a response. Returns a function
+ * that stops the polling.
  *
- * The kill must follow within milliseconds. Otherwise a program that commits offsets before writing its output would
- * have time to finish the write, and the bug would go unnoticed.
+ * The kill must come within milliseconds. Otherwise a program that commits before writing its output would finish the
+ * write, hiding the bug.
  */
 function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => ActiveFault | null): () => void {
   const { clock } = world.runtime;

@@ -83,10 +83,7 @@ export class InputRecordFeed {
   partitions: readonly InputPartition[] = [];
   /** Describes why the latest `send` command failed. Null if it succeeded. */
   sendFailure: string | null = null;
-  /**
-   * Maps each string that identifies an input record to the record's id. The strings are the id itself and, if it
-   * contains the id, the record's key.
-   */
+  /** Finds an input record's id by the id itself or by the record's key. Only keys that contain the id are indexed. */
   readonly #ids = new Map<string, string>();
   readonly #encoders = new Map<string, (identity: RecordIdentity) => EncodedRecord>();
   /** The running `send` commands, with their start times. */
@@ -168,8 +165,8 @@ export class InputRecordFeed {
   }
 
   /**
-   * Writes one extra record. Resolves with the record, or with null if it was not acknowledged. To send an earlier
-   * record again, pass its `number`: the copy has the same `{number}` in its templates, but a new id.
+   * Writes one extra record. Resolves with the record, or with null if it was not acknowledged. Pass an earlier
+   * record's `number` to resend that record under a new id.
    */
   async writeOne({ topic, partition }: InputPartition, number: number | null): Promise<InputRecord | null> {
     const { send } = this.#options.plan;

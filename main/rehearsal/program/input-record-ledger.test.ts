@@ -25,7 +25,7 @@ test('a record forwarded to a retry topic stays pending until its offset in that
   expect(forwardedTo('orders-retry', ['orders', 'orders-retry']).isPassed(input)).toBe(true);
 });
 
-test('a record sent to a dead-letter topic is finished, even if the program under test reads that topic', () => {
+test('a record sent to a dead-letter topic counts as processed, even if the program also consumes that topic', () => {
   const ledger = forwardedTo('orders-dlt', ['orders']);
   expect(ledger.resultsOf(input)).toHaveLength(1);
   expect(ledger.isPassed(input)).toBe(true);

@@ -52,7 +52,7 @@ export class InputRecordLedger {
     return [...this.#options.feed.records.values()].filter(({ id }) => !this.#excluded.has(id));
   }
 
-  /** The input records that were not yet checked for loss and duplication in the latest call to `endTrial`. */
+  /** The input records added since the last call to `endTrial`. */
   get newRecords(): readonly InputRecord[] {
     return this.records.filter(({ id }) => !this.#judged.has(id));
   }
@@ -137,9 +137,8 @@ export class InputRecordLedger {
   }
 
   /**
-   * Ends one fault-injection trial, so that later trials count only new losses and duplicates. Returns a function that
-   * gives this trial's counts. It rechecks the losses on each call, because the program under test may process a record
-   * late.
+   * Ends one fault test, so that later tests count only new losses and duplicates. Returns a getter for this test's
+   * counts, because a record that looks lost now may still be processed later.
    */
   endTrial(records: readonly InputRecord[]): () => DeliveryOutcomeCounts {
     const before = this.#judged;

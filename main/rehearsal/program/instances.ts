@@ -153,8 +153,8 @@ export class ProgramInstances {
   }
 
   async #restart(kills: number): Promise<void> {
-    // A call to `kill` cancels any scheduled restart. Also skip the restart while another instance is running, because
-    // `beforeRestart` would remove that instance from its consumer group.
+    // Do not restart if `kill` was called since the restart was scheduled, or if another instance is running.
+    // `beforeRestart` removes every member from the program's consumer groups, including live ones.
     const isNeeded = (): boolean => kills === this.#kills && this.running === 0;
     if (!isNeeded()) return;
     // `beforeRestart` removes the old process from its consumer group. If that fails, the new process only has to wait

@@ -51,8 +51,8 @@ export type ExpectedOutputRules = {
    */
   readonly patterns: readonly OutputCountsByTopic[];
   /**
-   * Whether duplicate output must be detected. If so, an input record with suspiciously many outputs is sent again
-   * after the fault. Any outputs beyond those of the resent copy are duplicates.
+   * Whether to look for duplicates. If true, an input record that may have too many outputs is sent again after the
+   * fault, to learn how many it should have.
    */
   readonly countsDuplicates: boolean;
 };
@@ -83,8 +83,8 @@ export function classifyInputRecord(record: InputRecordWithOutput, rules: Expect
   if (control === null) return { state: 'needs control' };
   const expected = countOutputsByTopic(control.results);
   if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
-  // `expected` is the output of a copy of the record that was resent after the fault. If it is empty, the program may
-  // have dropped the copy as a duplicate. In that case compare with the normal output counts (`complete`), if known.
+  // The resent record shows how many outputs to expect. But if it produced none, the program may have dropped it as a
+  // duplicate, so fall back to the program's usual output counts when they match.
   return compare(actual, expected.size === 0 ? (complete ?? expected) : expected);
 }
 
@@ -156,11 +156,11 @@ function covers(more: OutputCountsByTopic, fewer: OutputCountsByTopic): boolean 
 }
 
 /**
- * Checks whether an input record has all of its output. `patterns` lists the per-topic output counts that are normal
- * for the program. Returns a pattern that `actual` satisfies, or null if more output may follow.
+ * Checks whether an input record's output (`actual`) is complete. `patterns` lists the program's normal output counts.
+ * For example, if a record normally produces one or two outputs, two is complete, but after one or none, more may
+ * follow.
  *
- * Only the largest non-empty patterns qualify: if records normally produce one or two outputs, seeing one does not
- * prove that the output is complete.
+ * Returns the pattern that was reached, or null if more output may follow.
  */
 function findCompletePattern(
   actual: OutputCountsByTopic,

@@ -23,7 +23,6 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
 test('attributes a group to the tested program if the group is new or reads one of its input topics', () => {
   const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
   expect(findGroupsOfProgram(groups, ['orders'], new Set(['shop']))).toEqual(['service', 'service-2']);
-  // `service` was active before the tested program started, but still counts as one of its groups because it reads the
-  // input topic.
+  // The group `service` predates the program, but is still included because it reads the input topic `orders`.
   expect(findGroupsOfProgram(groups, ['orders'], new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
 });

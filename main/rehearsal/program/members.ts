@@ -15,8 +15,8 @@ import type { Clock } from '../../runtime/runtime.ts';
 const leaving = -1;
 
 /**
- * Returns the groups assumed to belong to the program under test: those that read one of its input topics, and those
- * that are not in `earlier`, the groups that had members before it started.
+ * Returns the groups assumed to belong to the program under test: any group that is new or reads one of its input
+ * topics. `earlier` lists the groups that had members before the program started.
  */
 export function findGroupsOfProgram(
   groups: readonly GroupView[],

@@ -35,8 +35,10 @@ export function extractCommits(api: string, fields: readonly MessageField[], atM
 }
 
 /**
- * Returns the commit with which the record first became committed. If several groups have committed offsets for its
- * partition, this is the commit of the slowest group. Returns null until all of those groups have committed the record.
+ * Returns the earliest commit that covers the record, or null if there is none.
+ *
+ * If several groups commit offsets for the partition, all of them must cover the record, and the result comes from the
+ * last group to do so.
  */
 export function findFirstCommit(
   commits: readonly ObservedCommit[],

@@ -9,19 +9,15 @@ export type ProgramTimeouts = {
    * of 45 s.
    */
   readonly stallMs: number;
-  /**
-   * A shorter alternative to `stallMs`. It applies if the program under test is neither making progress nor sending any
-   * requests.
-   */
+  /** The program under test counts as stalled after this long with no progress and no Kafka requests. */
   readonly silenceMs: number;
   /** How long to wait for an expected event in a running program, such as its next offset commit. */
   readonly reachMs: number;
   /** How long a new process may take to start. */
   readonly startMs: number;
   /**
-   * The maximum time for which the brokers hold back the tested program's Produce requests before it is killed. A
-   * program that does not wait for acknowledgements commits its offsets in the meantime, so the kill loses records and
-   * reveals the bug.
+   * How long to delay a program's Produce requests before killing the program. If it commits offsets without waiting
+   * for those writes, the kill loses records.
    */
   readonly overtakeMs: number;
   /** After this long without progress, the program is given more records, in case it is waiting for a full batch. */

@@ -57,7 +57,7 @@ test.each([0, 6_999_000, 1_800_000_123_456])(
   },
 );
 
-test('a resent record gets a new id with the same low digits, so that modulo filters treat it alike', () => {
+test('a resent record gets a new id with the same remainders as the original, such as id % 10', () => {
   const idOf = createRecordIdGenerator('integer', 1_800_000_000_000, []);
   const ids = [idOf(16, null), idOf(17, 16), idOf(18, 16)].map(Number);
   expect(new Set(ids).size).toBe(3);
@@ -69,7 +69,7 @@ test('does not reuse a record id that appears inside the key of an existing reco
   expect(createRecordIdGenerator('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
 });
 
-test('sequential record ids start at record-00001, and are rejected if an earlier run left ids of that form', () => {
+test('sequential ids start at record-00001, and createRecordIdGenerator throws if an earlier run used such ids', () => {
   expect(firstIds(createRecordIdGenerator('sequential', 5, ['record-300001']))).toEqual([
     'record-00001',
     'record-00002',

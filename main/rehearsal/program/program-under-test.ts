@@ -309,8 +309,8 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
         results.copies.has(record.id) || (record.offset !== null && ledger.usesCommits && ledger.isPassed(record)),
       nowMs: this.#wallMs,
       progressMs: results.lastSeenMs,
-      // A program without an input topic (`plan.send` is set) may not connect to Kafka until it has a record to
-      // process, so treat it as connected.
+      // A program that gets its input from the `plan.send` command might not connect to Kafka until its first record
+      // arrives, so do not wait for a connection.
       isConnected: this.isConnected || this.plan.send !== null,
       paceMs: this.times.paceMs,
       idleMs: this.timeouts.idleMs,

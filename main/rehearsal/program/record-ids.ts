@@ -5,8 +5,8 @@ import type { RecordIdKind } from '../../contract/program-settings.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
 /**
- * A numeric id is a multiple of this size plus the record's sequence number. A resent record gets a different multiple.
- * The size is divisible by many small numbers, so that a filter such as `id % 10` gives the same result for both ids.
+ * A numeric id is `block * blockSize + sequenceNumber`. Resending a record changes only `block`, and this size has many
+ * small divisors, so a program that filters on `id % 10` treats the copy like the original.
  */
 const blockSize = 300_000;
 /**

@@ -32,10 +32,7 @@ export type ProgramOutputRecord = {
    * commit.
    */
   readonly seenMs: number;
-  /**
-   * The latest wall-clock time at which this output is known not to have existed yet. It is a lower bound for the time
-   * of the write.
-   */
+  /** A lower bound for the wall-clock time at which this output was written. */
   readonly absentUntilMs: number;
   /** The id of the producer that wrote the result, or −1 if the producer is not idempotent. */
   readonly producerId: number;
@@ -110,8 +107,8 @@ export class ProgramOutputCollector {
   }
 
   /**
-   * The number of outputs that belong to no input record, summed over the output topics and the external sink. Ids in
-   * `earlierIds` are not counted.
+   * The number of outputs whose id matches none of this run's input records. Ids that the `plan.check` command already
+   * listed before the run are not counted.
    */
   get foreign(): number {
     return this.#foreignInTopics + this.#foreignInCheck;
@@ -255,11 +252,11 @@ export class ProgramOutputCollector {
   }
 
   /**
-   * Runs the user's `plan.check` command and returns the ids that it prints: the records that reached an external sink,
-   * such as a database.
+   * Runs the user's `plan.check` command, which prints the ids of the records stored in an external system, such as a
+   * database. Returns those ids.
    *
-   * A failure is tolerated at first, because the program under test may not have created its table yet. It is fatal
-   * once the command has listed a record of this run, or if the command cannot be started.
+   * The command may fail at first because the program under test has not created its table yet. Failures are therefore
+   * tolerated until it has listed a record of this run. A missing command always throws.
    */
   async #runCheck(): Promise<readonly string[]> {
     const { plan, commands } = this.#options;

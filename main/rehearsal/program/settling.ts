@@ -1,7 +1,7 @@
 // Waits until each input record of the program under test is known to be handled, lost or duplicated.
 //
-// Missing or extra output does not prove an error: the program may, for example, filter out that record on purpose. In
-// that case the record is resent under a new id, and the output of that copy (the "control") shows what to expect.
+// A record with no output may have been lost, or the program may filter it out on purpose. To tell which, the record is
+// sent again under a new id, and the two outputs are compared. The code calls this copy the "control".
 
 import { slowProcessingThresholdMs } from './feed-pace.ts';
 import type { ProgramUnderTestContext } from './observed-program.ts';
@@ -14,8 +14,7 @@ import { inputPartitionName, type InputRecord } from './input-record-feed.ts';
 const fillerMax = 32;
 
 /**
- * Waits until each record is known to be handled, lost or duplicated. A record with unexpected output is resent for
- * comparison. Returns false if the program under test stalls.
+ * Waits until each record is known to be handled, lost or duplicated. Returns false if the program under test stalls.
  */
 export async function waitForRecordOutcomes(
   program: ProgramUnderTestContext,
@@ -34,9 +33,7 @@ export async function waitForRecordOutcomes(
   }
 }
 
-/**
- * Sends a copy of each record that differs from it only in its id. Returns false if a copy is not acknowledged in time.
- */
+/** Sends each record again, unchanged except for a new id. Returns false if a write is not acknowledged in time. */
 export async function resendRecordsWithNewIds(
   program: ProgramUnderTestContext,
   records: readonly InputRecord[],
@@ -53,9 +50,8 @@ export async function resendRecordsWithNewIds(
 }
 
 /**
- * Waits until the program under test has written all its output for the input records that `findAwaited` returns, and
- * marks them as finished. `findAwaited` must leave out finished records, because the wait ends when it returns none.
- * Returns false if the program stalls.
+ * Waits until the program under test has written all its output for a set of input records, and marks them as finished.
+ * `findAwaited` is polled for the records that are still unfinished. Returns false if the program stalls.
  */
 export function waitForFinalOutput(
   program: ProgramUnderTestContext,
@@ -76,9 +72,8 @@ export function waitForFinalOutput(
     }
     const graceMs = program.lateResultMs;
     const due = awaited.filter(({ id }) => nowMs - (passedMs.get(id) ?? Infinity) >= graceMs);
-    // The program under test has consumed the `due` records, so read all its output before marking them as finished.
-    // That output may show that it forwarded a record to a retry topic and has yet to consume it there, so check
-    // `isPassed` again.
+    // Read the output topics to the end before treating a consumed record as finished. The read may reveal that the
+    // record is now waiting in a retry topic, so check `isPassed` again afterwards.
     if (due.length > 0 && !conversation.isWriting && (await results.readToEnd())) {
       for (const record of due) if (ledger.isPassed(record)) ledger.markFinished(record);
     }

@@ -11,8 +11,8 @@ export type FaultTrialResult = {
   /** The wall-clock time at which the fault began, or null if it could not be injected. */
   readonly struckMs: number | null;
   /**
-   * The wall-clock time at which the fault took effect: when the program under test was killed, or for other faults
-   * when the fault began. 0 if there is no such time.
+   * The later of two wall-clock times: when the fault began and, for a kill or SIGTERM fault, when the program under
+   * test was last killed. Not meaningful (possibly 0) if no fault was injected.
    */
   readonly lastMs: number;
   /**

@@ -93,8 +93,7 @@ function findEarlyCommitsOf(program: ProgramUnderTestContext, records: readonly 
 }
 
 /**
- * Returns the latest time at which some of the program's output for this input record is known to have been still
- * missing, or 0 if the record has no output.
+ * Returns a lower bound for the time at which the program wrote its last output for `record`, or 0 if it wrote none.
  */
 function findAbsenceEnd({ ledger }: ProgramUnderTestContext, record: InputRecord): number {
   return Math.max(0, ...ledger.resultsOf(record).map(({ absentUntilMs }) => absentUntilMs));

@@ -34,8 +34,8 @@ export const blockedWriteThresholdMs = 250;
 /** A group counts as blocked once it has read nothing for this long despite a backlog. */
 const unreadFromMs = 500;
 /**
- * The minimum duration of a write outage that can be labeled "slow" instead of "blocked". A shorter one has too few
- * samples to distinguish the two.
+ * Write outages shorter than this are always classified as blocked, because there is too little data to tell whether
+ * writes were merely slow.
  */
 const slowFromMs = 2000;
 /**
@@ -126,8 +126,8 @@ function sampleWriteGaps(name: string, samples: readonly DrillSample[]): readonl
     }
     before = { atMs, acknowledged, failed };
   }
-  // Writes never recovered. The outage is ongoing if the latest sample still shows blocked writes. Otherwise, for
-  // example if the producer was stopped, it ends at the last sample that did.
+  // Handle an outage that no acknowledgement ended. It is still ongoing if the latest sample shows blocked writes. If
+  // not (the producer was stopped, for example), it ends at `untilMs`.
   if (open !== null) gaps.push(sampledGap(open.fromMs, open.untilMs < before.atMs ? open.untilMs : null));
   return gaps;
 }
@@ -154,9 +154,8 @@ export function listNamesInSamples(of: 'producers' | 'groups' | 'topics', sample
 }
 
 /**
- * Classifies a producer's longest period of late acknowledgements. If writes are `blocked`, one record waits for about
- * the whole period. If the period is long and every record was acknowledged in less than half of it, writes kept
- * completing and were only `slow`.
+ * Tells whether writes were blocked or only slow during a producer's longest outage. For example, if no record in a 10
+ * s outage failed or waited more than 1 s, writes kept completing and were only slow.
  */
 export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;

@@ -35,9 +35,8 @@ export class DrillCommentaryGenerator {
   #fault: JournalEvent | null = null;
 
   /**
-   * `topics` are the drill's topics. Events about other topics are ignored. On a cluster that has other users, a drill
-   * prefixes its topics and groups with `drill-`. So if the topics have that prefix, events about groups without it are
-   * ignored as well.
+   * Ignores events about topics other than `topics`. If those topics use the `drill-` prefix, as they do on a shared
+   * cluster, groups without that prefix are ignored too.
    */
   constructor(topics: readonly string[]) {
     this.#topics = topics;

@@ -47,7 +47,7 @@ it('splits the longest write outage into phases, including those of a controller
   expect(outage?.ms).toBe(wait.toMs - 1141);
 });
 
-it('if writes were already waiting before the fault, that time is the first phase of the outage', () => {
+it('an outage that starts 200 ms before the fault begins with an "earlier" phase of 200 ms', () => {
   const outage = findLongestElectionOutage({ elections: [partition], gaps: [{ ...wait, fromMs: 941 }] });
   expect(outage?.phases[0]).toMatchObject({ name: 'earlier', ms: 200 });
   expect(outage?.ms).toBe(wait.toMs - 941);

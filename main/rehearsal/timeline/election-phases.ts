@@ -79,8 +79,8 @@ type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
  */
 const faultToleranceMs = 250;
 /**
- * The minimum length of the "earlier" phase, the part of a producer's wait that precedes the fault. Anything shorter is
- * normal request latency.
+ * If a write outage began at least this long before the fault, that part is shown as a separate phase. A shorter
+ * interval is normal request latency.
  */
 const earlierFromMs = 50;
 

@@ -15,7 +15,7 @@ type Term = { readonly fromMs: number; readonly leader: number; readonly epoch: 
 /** A period in which a broker was frozen or dead. Only a frozen leader can continue its term afterwards. */
 type Absence = { readonly fromMs: number; readonly toMs: number | null; readonly isDead: boolean };
 
-/** If a run has more partitions than this, the timeline omits those whose leader never changed or went down. */
+/** If there are more partitions than this, the timeline shows only those whose leader changed or went down. */
 const stablePartitionsMax = 3;
 const partitionsMax = 8;
 

@@ -5,10 +5,7 @@ import { nextDrillAfter } from './course.ts';
 
 export type NextDrillSuggestion =
   | { readonly kind: 'drill'; readonly name: string; readonly lesson: string }
-  /**
-   * An incident, in which the user must diagnose a hidden fault. It is suggested when the built-in course has no next
-   * drill.
-   */
+  /** Suggests a troubleshooting exercise with a hidden fault. Used when there is no next drill to suggest. */
   | { readonly kind: 'incident'; readonly text: string };
 
 export function suggestNextDrill({ drill, verdict }: Pick<DrillRunRecord, 'drill' | 'verdict'>): NextDrillSuggestion {

@@ -198,7 +198,7 @@ class GroupHistoryBuilder {
     wallMs: number,
     entry: Extract<JournalEntry, { kind: 'group.stable' | 'group.empty' }>,
   ): void {
-    // If the event that triggered the rebalance was not seen, the duration of the rebalance is unknown.
+    // If the start of this rebalance was not seen (`#open` is null), record it at its end time and leave `tookMs` null.
     const begun = this.#open ?? Object.assign(this.#next, { id, wallMs });
     if (this.#open === null) {
       this.#rebalances.push(begun);

@@ -27,8 +27,7 @@ const spansOf = (...samples: readonly DrillSample[]) =>
 
 test("a producer's timeline row shows an outage while its records wait or are rejected", () => {
   expect(spansOf(sample(100, 10, 0), sample(600, 10, 0, 400), sample(700, 30, 0))).toEqual([[200, 700]]);
-  // Only a new acknowledgement shows that writes have recovered, so the outage includes the sample at 300 ms, in which
-  // nothing changed.
+  // No write fails between 200 and 300 ms, but none is acknowledged either, so the outage continues.
   const refused = [sample(100, 10, 0), sample(200, 10, 5), sample(300, 10, 5), sample(400, 10, 9)];
   expect(spansOf(...refused, sample(500, 12, 9))).toEqual([[100, 500]]);
   expect(spansOf(...refused)).toEqual([[100, null]]);

@@ -75,8 +75,8 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
         marks.push({ atMs, shape: 'tick', tone: 'muted', text });
         break;
       case 'transaction.prepared':
-        // Begin events are rate-limited. If this transaction had none, take its start time from the
-        // `transaction.prepared` event.
+        // The broker records `transaction.began` for only a sample of transactions. If it is missing, use the start
+        // time in this event.
         open ??= { fromMs: atMs - Math.max(0, wallMs - entry.startedWallMs), preparedMs: null, text };
         open.preparedMs = atMs;
         marks.push({ atMs, shape: 'tick', tone: entry.decision === 'commit' ? 'ok' : 'degraded', text });

@@ -36,8 +36,8 @@ export function buildDrillResultHeadline(verdict: DrillVerdict): DrillResultHead
     };
   }
   const unmet = expectations
-    // An incident's `status` already shows whether the user found and fixed the cause, so leave those two metrics out
-    // of `unmet`.
+    // Leave out `diagnosisMs` and `repairMs`: the headline's status already shows whether the fault was found and
+    // fixed.
     .filter((each) => !each.passed && !(incident && /^(diagnosisMs|repairMs)$/.test(each.measure)))
     .map(
       ({ measure, actual, expected }) =>

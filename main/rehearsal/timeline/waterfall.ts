@@ -129,8 +129,8 @@ export function splitOutageIntoPhases(outage: ClientObservedOutage, endMs: numbe
   const phases: OutagePhase[] = [
     { name: 'unnoticed', fromMs: begin, toMs: errorAtMs },
     { name: 'deciding', fromMs: errorAtMs, toMs: decided },
-    // If the leader changed, the client spends this part of the outage finding the new one (`learning`). Otherwise it
-    // is just waiting for responses (`unanswered`).
+    // `learning` is the time that the client takes to discover a new leader. If there is no sign of a leader change,
+    // the same interval is labeled `unanswered`.
     { name: election === null && leaderAtMs === null ? 'unanswered' : 'learning', fromMs: decided, toMs: refusedFrom },
     // Only the leader returns NOT_ENOUGH_REPLICAS, so the first such error proves that the client has found the leader.
     // The `refused` phase starts there, even if the client reports the new leader later.

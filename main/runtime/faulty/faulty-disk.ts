@@ -38,8 +38,8 @@ export class FaultyDisk implements Disk {
   #usedBytes = 0;
   #hasLostPower = false;
   /**
-   * The paths of the marker files that store the OS boot id (see `markPower`). A simulated power loss does not change
-   * the boot id, so `losePower` deletes these files instead.
+   * Paths of the marker files written by `markPower`. `losePower` deletes them, because a restarted broker assumes a
+   * power loss when its marker is missing.
    */
   readonly #powerMarks = new Set<string>();
 
@@ -83,8 +83,8 @@ export class FaultyDisk implements Disk {
       file.close();
     }
     this.#directoryChanges.rollBack(this.#base, torn);
-    // A restarted broker detects a power loss by comparing the OS boot id with the one saved in a marker file. A
-    // simulated power loss does not reboot the machine, so delete the markers instead.
+    // Delete the marker files so that the restarted broker runs full log recovery. An intact marker would indicate that
+    // the machine never lost power.
     for (const path of this.#powerMarks) this.#base.remove(path);
     return { lostFiles, lostBytes };
   }
@@ -144,9 +144,8 @@ export class FaultyDisk implements Disk {
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#base.remove(path);
     this.#files.delete(path);
-    // A simulated power loss can undo a removal only from an in-memory copy of the contents, and there is none for a
-    // directory or a large file. In that case, mark the removal as durable. Directory changes become durable in order,
-    // so mark all earlier changes as durable too.
+    // Directories and large files are not backed up, so a simulated power loss cannot bring them back. Treat their
+    // removal as durable, along with every earlier directory change.
     if (contents === null) this.#directoryChanges.markDurableUpTo(this.#directoryChanges.mark);
     else this.#directoryChanges.add({ kind: 'removed', path, contents });
   }
@@ -165,8 +164,8 @@ export class FaultyDisk implements Disk {
     if (!this.#base.exists(path)) return;
     const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#files.delete(path);
-    // `#directoryChanges` is the undo log for a simulated power loss. Record the removal there before the await below.
-    // Otherwise a concurrent rename could be recorded first, and the two would be undone in the wrong order.
+    // Update `#directoryChanges` before the `await`. A simulated power loss undoes the changes in reverse order, so a
+    // rename that happens during the wait must be recorded after this deletion.
     if (contents === null) this.#directoryChanges.markDurableUpTo(this.#directoryChanges.mark);
     else this.#directoryChanges.add({ kind: 'removed', path, contents });
     await this.#base.discard(path);

@@ -14,8 +14,8 @@ export type FaultyFileDependencies = {
   directoryChangeMark(): number;
   markDirectoryChangesDurable(mark: number): void;
   /**
-   * Reports additional memory that this file uses to keep overwritten or truncated data, which a simulated power loss
-   * restores. The disk uses these reports to limit that memory across all files.
+   * Counts `bytes` toward the memory limit for undo data: the copies of old file contents that are kept to simulate a
+   * power loss.
    */
   addSavedBytes(bytes: number): void;
 };

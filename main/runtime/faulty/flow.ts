@@ -91,8 +91,8 @@ export class InFlightDataQueue {
   }
 
   /**
-   * Recomputes the arrival times of the queued data after the link's faults have changed. While the link is down,
-   * nothing arrives. Otherwise an arrival time can only move earlier, and the data stays in order.
+   * Reschedules the data in flight when the link's faults change. Removing a delay speeds that data up, but adding a
+   * delay does not slow it down. A cut link stops it entirely.
    */
   #recomputeArrivals(): void {
     let before = 0;

@@ -124,8 +124,8 @@ export class InterceptingConnection implements Connection {
   }
 
   /**
-   * Delivers the buffered data up to the first request that an injected fault intercepts, or whose header is
-   * incomplete. Pass `passesFirst` when releasing an intercepted request, so that it is not intercepted again.
+   * Delivers buffered requests until one has to wait, for example because a fault intercepts it. If `passesFirst` is
+   * true, the first request has just been released and is not intercepted again.
    */
   #deliver(passesFirst: boolean): void {
     const bytes = Buffer.concat(this.#unread);

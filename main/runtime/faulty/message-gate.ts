@@ -19,8 +19,8 @@ export type InterceptedMessage = {
 
 export type MessageInterceptorOptions = {
   /**
-   * Maps a request's client id to its sender: a broker id, or `'clients'` for an ordinary client. Returns null for a
-   * client that Highwater itself uses, which a fault matches only by its exact client id.
+   * Identifies the sender of a request: a broker id, `'clients'` for an ordinary client, or null for one of Highwater's
+   * own clients. Faults skip Highwater's own clients unless they specify the client id.
    */
   readonly senderOf: (clientId: string | null) => LinkEnd | null;
   readonly onIntercepted: (message: InterceptedMessage) => void;

@@ -20,10 +20,7 @@ export class NewDirectoryCache {
     this.#path = null;
   }
 
-  /**
-   * Whether the path exists. Returns null (unknown) if the cache was invalidated or the path is not directly inside the
-   * most recently created directory.
-   */
+  /** Whether `path` exists, or null if that is unknown and the caller must check the disk. */
   exists(path: string): boolean | null {
     const name = this.#nameOf(path);
     return name === null ? null : this.#names.has(name);

@@ -63,10 +63,11 @@ export class UnsyncedFileTracker {
   }
 
   /**
-   * Records that `addedBytes` more memory holds copies of overwritten data, and enforces the limit `keptBytesMax`.
+   * Adds to the running total of memory used for undo data (copies of old file contents, kept to simulate a power
+   * loss).
    *
-   * Syncs free such copies without reporting it, so the total is recounted when it exceeds the limit. If it is still
-   * above half of the limit, all files are treated as synced, which frees every copy.
+   * Syncs free undo data without lowering the total, so it is recounted when it exceeds `keptBytesMax`. If the true
+   * total is over half that limit, all files are treated as synced to free the memory.
    */
   addSavedBytes(addedBytes: number): void {
     this.#keptBytes += addedBytes;

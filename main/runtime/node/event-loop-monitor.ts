@@ -34,8 +34,8 @@ export class EventLoopMonitor {
           this.begin();
           action();
         }),
-      // Do not use `begin` here. It stops timing in a `setImmediate` callback, but `soon` callbacks already run in that
-      // phase, so the measurement would extend into the next event-loop iteration.
+      // Time these callbacks directly. They run from `setImmediate`, so ending the measurement with another
+      // `setImmediate` would include the next event-loop iteration.
       soon: (action) =>
         clock.soon(() => {
           const beganMs = performance.now();

@@ -19,7 +19,7 @@ test('on Windows, retries until another program has released the file', () => {
   expect([held.tries, waitedMs]).toEqual([5, 18]);
 });
 
-test('retryWhileInUse eventually gives up, and does not retry other errors or on other platforms', () => {
+test('retryWhileInUse retries only file-in-use errors, only on Windows, and for less than a second', () => {
   const waits: number[] = [];
   const wait = (ms: number): void => void waits.push(ms);
   expect(() => retryWhileInUse(heldFor(100).action, true, wait)).toThrow('not permitted');

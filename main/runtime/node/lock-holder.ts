@@ -83,7 +83,7 @@ function hasStartedLater(pid: number, start: string, path: string, checks: Proce
   const writtenMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (writtenMs < Date.now() - uptime() * 1000) return true;
   if (startNowMs === null || startNowMs <= writtenMs + startToleranceMs) return false;
-  // The process seems to have started after the lock file was written, which suggests that the pid was reused. But a
-  // wall clock change could have the same effect, so assume that a Highwater process still owns the lock.
+  // The process appears to be newer than the lock file, but a wall clock change could also cause that. Treat the pid as
+  // reused only if its command line does not mention Highwater.
   return !/highwater/i.test(lookUpProcess(pid)?.commandLine ?? '');
 }

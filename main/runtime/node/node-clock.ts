@@ -1,6 +1,7 @@
-// The real clock. A Node timer may fire up to a millisecond early relative to the monotonic clock. An action must never
-// run before its deadline, so a timer that fires early is set again. To make that rare, timers of 50 ms or more get an
-// extra millisecond. This saves a quarter of an idle broker's wake-ups.
+// The real clock, built on Node timers.
+//
+// A Node timer can fire up to 1 ms early. It is then set again, so that no action runs before its deadline. Timers of
+// 50 ms or more are padded by 1 ms to avoid that second wake-up, which cuts an idle broker's wake-ups by a quarter.
 
 import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../runtime.ts';

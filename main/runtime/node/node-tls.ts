@@ -75,9 +75,8 @@ export class TlsAcceptor {
   }
 
   /**
-   * Returns the connection that a TLS socket belongs to, or null if its handshake has already ended. It is looked up by
-   * the underlying TCP socket (Node's private `_parent` property). The remote address and port are a less reliable
-   * fallback: a failed socket may no longer have them.
+   * Finds the connection for `socket` among the handshakes in progress, or returns null. Prefers Node's private
+   * `_parent` property (the underlying TCP socket), because a failed socket may have lost its remote address and port.
    */
   #connectionOf(socket: TLSSocket): NodeTlsConnection | null {
     const { _parent: raw } = socket as unknown as { _parent?: Socket | null };

@@ -37,10 +37,8 @@ export function isMarkerFromCurrentBoot(path: string): boolean {
 }
 
 /**
- * Returns the text to store in the marker file that is open as `descriptor`. The text identifies the current boot, the
- * device and the file's inode, so it changes after a reboot and differs for a copy of the file.
- *
- * Returns null if a power loss cannot be detected on this system or file system.
+ * Returns a fingerprint of the current OS boot, the disk and the open file. A saved fingerprint stops matching after a
+ * reboot, or if the file is copied. Returns null where no reliable fingerprint is available, such as on Windows.
  */
 function markContents(descriptor: number): string | null {
   const bootId = currentBootId();

@@ -203,7 +203,7 @@ describe('SimulatedDisk faults', () => {
   });
 });
 
-test('a case-insensitive disk finds names in any case and lists them as created or last renamed', () => {
+test('a case-insensitive disk ignores case in lookups but preserves it in listings', () => {
   const { world, disk } = newDisk();
   world.disk(1).ignoresCase = true;
   disk().makeDirectory('/data/Orders');

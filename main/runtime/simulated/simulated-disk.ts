@@ -128,8 +128,7 @@ export class SimulatedDisk {
   }
 
   #applyPowerLoss(directory: SimulatedDirectory, torn: Random | null): void {
-    // When the power loss is simulated as partial (`torn`), one coin flip keeps or discards all of this directory's
-    // unsynced entry changes. A rename within the directory therefore stays atomic.
+    // Keep or discard a directory's unsynced changes as a whole, so that a rename within the directory stays atomic.
     const isKept = torn !== null && torn.below(2) === 0;
     if (directory.durableNames !== null && !isKept) directory.names = directory.durableNames;
     directory.durableNames = null;

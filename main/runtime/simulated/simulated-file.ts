@@ -3,7 +3,7 @@
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/** On average, one in this many unsynced pages that survive a power loss is corrupted. */
+/** When a simulated power loss keeps an unsynced page, it corrupts that page with a probability of 1 in 8. */
 const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
@@ -67,8 +67,8 @@ export class SimulatedFile {
    */
   #syncedSize = 0;
   /**
-   * The last synced contents, which a simulated power loss rolls back to. They are copied before the first overwrite or
-   * truncation, so this is null if the file has only grown since the last sync. `filled` may omit trailing zeros.
+   * A snapshot of the file as of its last sync, used to simulate a power loss. Null if the file has only grown since
+   * that sync. The contents are the bytes in `filled`, padded with zeros up to `size`.
    */
   #durable: { readonly size: number; readonly filled: Buffer } | null = null;
   /**

@@ -135,7 +135,7 @@ services:
   expect(readClientConfig(text, 'shop')).toMatchObject({ mechanism: 'PLAIN', keyStore: null });
 });
 
-test('reads the bootstrap address from KAFKA_ADVERTISED_HOST_NAME, and from a comma-separated list that ends in acks=all', () => {
+test('reads the address from KAFKA_ADVERTISED_HOST_NAME, and does not mistake a trailing acks=all for a bootstrap server', () => {
   const compose = 'services:\n  kafka:\n    environment:\n      - KAFKA_ADVERTISED_HOST_NAME=a.example';
   expect(readClientConfig(compose)?.bootstrap).toBe('a.example:9092');
   expect(readClientConfig('bootstrap.servers=a.example:1, b.example:1, acks=all')?.bootstrap).toBe(
@@ -217,7 +217,7 @@ test.each([
   ['JavaScript', `const kafka = new Kafka({\n  brokers: ['a.example:1'],\n  sasl: { password: process.env.PW },\n})`],
   ['a shell command', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD="$(cat /run/secret)"'],
   ['a shell variable', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD=$PW'],
-])('leaves the password empty and marks it as unresolved when its value is code (%s)', (_, text) => {
+])('reports the password as unresolved when it comes from a variable or an expression (%s)', (_, text) => {
   const expected = { bootstrap: 'a.example:1', password: null, placeholders: ['sasl.password'] };
   expect(readClientConfig(text)).toMatchObject(expected);
 });

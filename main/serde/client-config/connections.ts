@@ -68,9 +68,8 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
 function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const shared = Math.max(...anchors.map((anchor) => commonPrefixLength(scope, anchor.scope)));
   const rest = scope.slice(shared);
-  // Never give one container's variables to another container's connection. In a flattened key such as
-  // `services.producer.environment.KAFKA_PASSWORD`, the container name "producer" would otherwise pass as a generic
-  // Kafka word.
+  // A container's environment variables apply only to that container. For example,
+  // `services.producer.environment.KAFKA_PASSWORD` must not be paired with the brokers of `services.shop`.
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
   if (isOtherContainer || !rest.every(isStructuralKeySegment)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);

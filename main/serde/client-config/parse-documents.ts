@@ -119,10 +119,7 @@ function flattenDocument(root: unknown): readonly ConfigDocument[] {
   return [entries, ...embedded];
 }
 
-/**
- * Whether a value under a key that looks like a file name really is an embedded file. It must have several lines and
- * must not be a JAAS entry, whose key `jaas.config` only resembles a file name.
- */
+/** Whether `text` looks like the contents of a config file: it has several lines and is not a JAAS login entry. */
 const isFileContent = (text: string): boolean =>
   text.includes('\n') && !/^\s*(?:KafkaClient\s*\{\s*)?[\w.$]+\s+required\b/.test(text);
 

@@ -30,8 +30,8 @@ export function entriesByProfile(documents: readonly ConfigDocument[]): Readonly
 }
 
 /**
- * Names the profile to list for one AND group of a Spring profile expression: `prod & eu` gives `prod,eu`. `!test`
- * gives `test`, because the `default` profile is always listed and already covers "not test".
+ * Turns a Spring profile condition into a profile name that the user can select: `prod & eu` becomes `prod,eu`. For
+ * `!test`, the name is `test`, so that the user can also select the case in which the condition is false.
  */
 function profileNameOf(terms: readonly string[]): string {
   const required = terms.filter((term) => !term.startsWith('!'));

@@ -62,9 +62,9 @@ export function decodeAwsGluePayload(bytes: Uint8Array): DecodeResult {
 }
 
 /**
- * Detects MessagePack or CBOR. Random bytes are often valid in these formats, so only a map with printable keys or a
- * list is accepted. A list must take more than 4 bytes and not exactly 8, because 4 or 8 bytes are more likely an int
- * or a long.
+ * Tries to decode the bytes as MessagePack or CBOR, or returns null. Random bytes are often valid in these formats, so
+ * only arrays and maps are considered. Map keys must be printable. Arrays of up to 4 bytes or exactly 8 are rejected,
+ * because those bytes are more likely an integer.
  */
 function guessStructure(bytes: Uint8Array): DecodeResult | null {
   const [first = 0] = bytes;

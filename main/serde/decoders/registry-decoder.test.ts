@@ -104,7 +104,7 @@ test.each([
   },
 );
 
-test('does not mark 8 bytes as a guess if the topic’s schema fits, and decodes framed JSON despite an unknown schema id', () => {
+test('trusts the topic’s own schema for an 8-byte value, and decodes JSON even if its schema id is unknown', () => {
   expect(read('0000000001020261').guess).toBeUndefined();
   expect(read('00000000197b7d')).toMatchObject({ text: '{}', problem: null });
 });

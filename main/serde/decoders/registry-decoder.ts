@@ -41,8 +41,8 @@ const compiledMax = 200;
  * Decodes a key or value, given the result of looking up its schema. Bytes that cannot be decoded are usually returned
  * as hex with the reason.
  *
- * An int64 whose first byte is zero looks like Confluent's framing with three bytes of payload. If no suitable schema
- * is found, 8 bytes may therefore be decoded as an int64 and marked as a guess.
+ * A small int64 starts with a zero byte, just as Confluent's wire format does, so 8-byte inputs are ambiguous and get
+ * extra checks.
  */
 export function decodeWithSchemaLookup(framed: FramedKeyOrValue, lookup: SchemaLookupResult): DecodeResult {
   const { part, bytes, header } = framed;

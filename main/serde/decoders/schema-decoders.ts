@@ -34,11 +34,9 @@ export type SavedSchema = {
    */
   readonly message: string | null;
   /**
-   * True for a schema that was fetched from a registry. The first .proto file in `text` is then the main file rather
-   * than an import.
+   * Whether the first .proto file in `text` is the main file rather than an import.
    *
-   * Such a schema is also decoded strictly. For example, Avro data that fails to decode is not retried without its
-   * schema id prefix.
+   * Only schemas fetched from a registry set this flag, so the decoders also use it to recognize those schemas.
    */
   readonly isMainFirst?: boolean;
 };
@@ -171,8 +169,8 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
       if (type.kind === 'bytes') return reading(addLengthPrefix(bytes.subarray(confluentFramingBytes)), 0, note);
       return reading(bytes, confluentFramingBytes, note);
     } catch (framed) {
-      // Retry the bytes as plain Avro only for a pasted schema. A registry schema was found through the record's schema
-      // id, so the prefix is genuine.
+      // Plain Avro data can start with bytes that look like a schema id, so retry from the first byte. Do not retry for
+      // a registry schema (`isMainFirst`), because the record's id is known to be real.
       if (!(framed instanceof SchemaDecodeError) || isMainFirst === true) throw framed;
       try {
         return reading(bytes, 0, null);

@@ -80,8 +80,8 @@ export function createMessageGenerator(
     if (key.kind !== 'field') {
       return { key: generatedKey && generatedKey.bytes(generatedKey.value), value: generated.bytes(generated.value) };
     }
-    // The record key comes from a field of the value, but only `keyCount` distinct keys may occur. Take that field from
-    // a second value that is seeded by the key's number, so that the same number always gives the same key.
+    // The key is copied from a field such as `customerId`, so that field must be limited to `keyCount` distinct values.
+    // Regenerate the field from one of `keyCount` fixed seeds.
     const keyFieldValue = memberOf(makeValue(randomOfKey(), null).value, key.field);
     const value =
       keyFieldValue === undefined || !isObject(generated.value)
@@ -94,10 +94,7 @@ export function createMessageGenerator(
   };
 }
 
-/**
- * Parses a generated string value as JSON if possible. A template produces only text, and the record key can be copied
- * only from a field of a parsed object.
- */
+/** Parses generated text as JSON, so that its fields can be accessed. Anything else is returned unchanged. */
 function withFields(generated: ReturnType<MakePart>): ReturnType<MakePart> {
   if (typeof generated.value !== 'string') return generated;
   try {

@@ -11,8 +11,8 @@ type Limits = {
   readonly optionalDepth: number;
   readonly valuesMax: number;
   /**
-   * The maximum number of values that may come from reusing a schema node, as later array items and recursive fields
-   * do. The first use of each node is free, so that a schema with many fields still gets all of them.
+   * Limits the growth caused by arrays and recursion. Each schema node may generate one value for free, and every
+   * further value counts toward this limit.
    */
   readonly repeatsMax: number;
 };

@@ -29,11 +29,11 @@ const attemptsMax = 30;
 const [withoutExamplesFrom, minimalFrom] = [20, 25];
 
 /**
- * Returns a function that generates valid values for a schema. Both functions throw InvalidSchema if the schema is
- * unusable.
+ * Creates a generator of random values that match `schema`. An unusable schema causes InvalidSchema, either here or
+ * during generation.
  *
- * `message` is the Protobuf message type, or null for the first one. Values are chosen to suit field names, so `name`
- * supplies one for a schema without fields, such as a plain string.
+ * `message` is the Protobuf message type, or null for the first one. `name` is treated as the field name of the
+ * top-level value, because field names guide what is generated.
  */
 export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): ValueGenerator {
   const { kind, text } = schema;

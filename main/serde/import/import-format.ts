@@ -105,8 +105,8 @@ export function detectLineAndColumnLayout(form: ImportFormat, beginning: string)
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
   const columns = normalizeColumnNames((lines[0]?.cells ?? []).map((cell) => (hasHead ? cell : null)));
-  // Detect tables written as `a, b, c`, where the space after each separator is not part of the cell. Ignore lines with
-  // quotes, because the CSV parser has already dropped the space before a quoted cell.
+  // Collect the cells that follow a separator, to detect the style `a, b, c`. Lines with quotes would hide that style,
+  // because the parser strips the space in `a, "b"`.
   const following = lines.flatMap(({ cells, text }) => (text.includes('"') ? [] : cells.slice(1)));
   const table = {
     columns,
@@ -243,9 +243,8 @@ function shapeOf(cell: string): 'year' | 'date' | 'data' | 'text' {
 }
 
 /**
- * Whether a first line that contains numbers or dates could still be a header. It could if it numbers the columns
- * (`0,1,2`), or if one cell is of a different kind than all cells below it, such as the year `2024` above plain
- * numbers.
+ * Whether the first line could be a header even though it contains numbers or dates. Examples are column numbers
+ * (`0,1,2`), or the heading `2024-01-31` above a column of prices.
  */
 function mayNameColumns(names: readonly (string | null)[], others: readonly TableLine[]): boolean {
   const numbers = names.flatMap((name) => (name !== null && /^\s*\d+\s*$/.test(name) ? [Number(name)] : []));

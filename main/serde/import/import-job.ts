@@ -57,8 +57,7 @@ export async function* scanFile(source: ImportSource, choices: FileImportChoices
       yield* count(source, view);
       return;
     } catch (error) {
-      // Invalid UTF-8 appeared partway through the file. Restart the scan with the encoding that the error suggests:
-      // Windows-1252 or damaged UTF-8.
+      // The file turned out not to be valid UTF-8. Start over with the most likely encoding.
       if (!(error instanceof EncodingError)) throw error;
       view = await inspectFile(source, { ...choices, encoding: error.likely });
     }
@@ -74,9 +73,8 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
     const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
-      // Rows beyond the preview need their key's bytes only to check for a schema id prefix. Once any key without a
-      // prefix has been found (`unframed.key`), the check is over, so skip encoding further keys. The same applies to
-      // values.
+      // Pass `unframed` to skip needless encoding. After the preview rows, keys are encoded only to find out whether
+      // any key lacks a schema id, so one such key is enough. The same applies to values.
       const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
       if (record.problem !== null) {
         leftOut += 1;

@@ -50,10 +50,7 @@ const binaryFormats: readonly BinaryFormat[] = [
 
 /** The number of leading bytes that {@link rejectBinaryFile} needs. */
 export const binaryCheckSampleSize = 8192;
-/**
- * Unless it is UTF-16, a file in an unknown format counts as binary if it contains a zero byte and more than this
- * fraction of control characters. In compressed data, the fraction is about a tenth.
- */
+/** The fraction of control characters above which a file may be rejected as binary. Compressed data has about 10%. */
 const controlShareMax = 0.05;
 
 export function hasMagicBytes(bytes: Uint8Array, magic: string, at = 0): boolean {

@@ -10,8 +10,8 @@ type Shared = {
   readonly mode: MaskRules['mode'];
   readonly matchedPaths: Set<string>;
   /**
-   * Cache of cursors, keyed by their matching state. Fields with the same state share one cursor, so the cache stays
-   * bounded however many field names the records contain.
+   * Interns `MaskingRuleCursor` instances. Fields that the masking rules treat alike share one instance, so memory
+   * stays bounded however many field names the records contain.
    */
   readonly cursors: Map<string, MaskingRuleCursor>;
 };
@@ -39,8 +39,8 @@ export class MaskingRuleCursor {
   }
 
   /**
-   * Creates the cursor for the root of a record. Whenever one of `paths` matches a field below the root, the path's
-   * text is added to `matchedPaths`.
+   * Starts matching `paths` at the top level of a record. As `child` descends into the fields, each path that matches
+   * one is added to `matchedPaths`.
    */
   static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): MaskingRuleCursor {
     const partial = paths.map((path) => ({ path, at: 0 }));
@@ -56,8 +56,8 @@ export class MaskingRuleCursor {
     const key = alias === name ? name : `${name}\n${alias}`;
     const known = this.#children.get(key);
     if (known !== undefined) return known;
-    // Try the name and its alias as single path segments, and also the name split at its dots. The path
-    // `headers.trace.id` then matches a header named `trace.id`.
+    // A field name may contain dots, so also try it as several segments. The path `headers.trace.id` then matches a
+    // header named `trace.id`.
     const spellings = [[name], [alias], name.split('.')];
     const next = new Map<string, PartialMatch>();
     const step = (matches: readonly PartialMatch[], each: string) => advance(matches, each, this.#shared.mode);
@@ -121,8 +121,8 @@ function advance(matches: readonly PartialMatch[], name: string, mode: MaskRules
 }
 
 /**
- * Returns the positions in `path` from which matching can continue. A `**` can match zero field names, so the result
- * has `at` and each position that is reached by skipping consecutive `**` segments.
+ * Expands a position in `path` to allow for `**` matching nothing. For example, in `**.email`, position 0 expands to
+ * positions 0 and 1.
  */
 function withWildcardsSkipped(path: MaskPath, at: number): PartialMatch[] {
   return [{ path, at }, ...(path.segments[at]?.kind === 'any' ? withWildcardsSkipped(path, at + 1) : [])];

@@ -18,8 +18,8 @@ type AnySchema = Schema | boolean;
 
 const attemptsMax = 40;
 /**
- * Width of the range that a masked number is drawn from when the schema lacks a minimum or a maximum. It is counted in
- * steps between allowed values, so an unbounded integer gets 0 to 1000.
+ * Used to choose a bound when the schema lacks a minimum or a maximum. For example, an integer with neither is picked
+ * from 0 to 1000.
  */
 const openRangeSteps = 1000;
 
@@ -110,8 +110,8 @@ function childSchemas(schema: Schema, name: string | number): readonly AnySchema
 
 /** Yields other masked values to try, as JSON text, when the schemas reject the default masked value `usual`. */
 function* candidatesFor(masks: ScalarMasker, schemas: readonly Schema[], usual: string): Generator<string> {
-  // First try masking the rejected value again, several times. Masking maps different inputs to different outputs, so
-  // these values are less likely than random ones to collide with another input's masked value.
+  // First mask `usual` repeatedly, in the hope that one result fits the schema (cycle walking). Random values come
+  // last, because they are more likely to give two different inputs the same output.
   let repeated = usual;
   for (let attempt = 0; attempt < attemptsMax; attempt++) yield (repeated = maskJsonScalar(masks, repeated));
   const random = masks.permutation.random(`schema ${usual}`);
@@ -142,10 +142,8 @@ const formatPatterns: Readonly<Record<string, string>> = {
 };
 
 /**
- * Picks a number within the schemas' limits: `share` 0 gives the lowest allowed value, and a `share` near 1 gives the
- * highest.
- *
- * A range wider than 100 normally yields whole numbers. Set `isFine` to get decimal places there too.
+ * Picks a number between the schemas' minimum and maximum. `share` is a random number in [0, 1). A range wider than 100
+ * normally gives a whole number, unless `isFine` is true.
  */
 function numberInRange(schemas: readonly Schema[], share: number, isFine: boolean): string {
   const numbers = (...keywords: readonly string[]): number[] =>

@@ -27,7 +27,7 @@ export type PathSegment = { readonly kind: 'name'; readonly name: string } | { r
 
 export type MaskPath = {
   readonly text: string;
-  /** The topics that this masking path is limited to by a prefix such as `orders:`, or null for all topics. */
+  /** Matches the topics that this path applies to, such as `orders` for `orders:value.card`. Null means all topics. */
   readonly topics: RegExp | null;
   /** The first segment is always `key`, `value` or `headers`. */
   readonly segments: readonly PathSegment[];

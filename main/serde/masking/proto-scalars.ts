@@ -17,8 +17,8 @@ export function writeLengthDelimited(out: ByteWriter, bytes: Uint8Array): void {
 }
 
 /**
- * Reads one scalar, without its tag, and writes the masked value. Only strings and bytes are checked against the
- * masking rules in `field`. For a number or boolean, call this only if `field.masks` is true.
+ * Reads one Protobuf scalar, without its tag, and writes the masked value. Numbers and booleans are masked
+ * unconditionally, so for those the caller must check `field.masks` first.
  */
 export function maskProtoScalar(
   masks: ScalarMasker,

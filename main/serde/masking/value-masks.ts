@@ -91,10 +91,8 @@ export class ScalarMasker {
   }
 
   /**
-   * Masks an enum value by mapping it to one of `symbols`. Their order does not affect the mapping.
-   *
-   * The permutation never maps a value to itself, so with two symbols it would swap them, which is trivial to reverse.
-   * Both therefore map to the alphabetically first one.
+   * Masks an enum value by replacing it with one of `symbols`, regardless of their order. An enum with only two symbols
+   * always gives the alphabetically first, because swapping the two would hide nothing.
    */
   symbol(symbol: string, symbols: readonly string[]): string {
     const sorted = symbols.toSorted();

@@ -126,7 +126,7 @@ type AnySchema = {
 function settingsAt(schema: unknown, path: YamlPath): readonly string[] {
   const { entries, wrapped, item, value, options } = schema as AnySchema;
   if (wrapped !== undefined) return settingsAt(wrapped, path);
-  // For a union schema, return the keys of the first variant that allows any keys at this path.
+  // For a union, use the first variant that defines at least one setting at this path.
   if (Array.isArray(options))
     return options.map((each) => settingsAt(each, path)).find((each) => each.length > 0) ?? [];
   const [key, ...rest] = path;

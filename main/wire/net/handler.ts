@@ -34,8 +34,8 @@ export type RequestContext = Requester & {
   /** The raw request including its header but not the length prefix, for forwarding in an Envelope. */
   readonly requestFrame: Buffer;
   /**
-   * Returns the error code that fault injection has chosen for a topic, or NONE. Set only for ShareFetch and
-   * ShareAcknowledge, whose handlers must run even during a fault to advance the share session epoch.
+   * Returns the injected error code for a topic, or NONE. Only ShareFetch and ShareAcknowledge use this. Their handlers
+   * apply injected errors themselves, because skipping the handler would leave the share session epoch unchanged.
    */
   readonly injectedTopicError?: (topic: string) => number;
 };

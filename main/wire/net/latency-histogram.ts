@@ -8,8 +8,8 @@ const bucketsPerDoubling = 12;
  */
 const bucketCount = 31 * bucketsPerDoubling + 1;
 /**
- * How long latency samples are collected before a read starts a new time window. Five minutes approximates Kafka's
- * histograms, which give almost no weight to older samples.
+ * The minimum length of a sampling window. Five minutes approximates Kafka's histograms, which give almost no weight to
+ * older samples.
  */
 const windowMs = 300_000;
 

@@ -51,7 +51,8 @@ type NodeState = {
   /** The promise of the current connection attempt. It is kept after the attempt has succeeded. */
   client: Promise<RpcClient> | null;
   /**
-   * The client of the latest connection attempt, or null unless that attempt succeeded. Check `isOpen` before using it.
+   * The established connection, or null while connecting or after a failed attempt. It may have closed since, so check
+   * `isOpen`.
    */
   open: RpcClient | null;
   failureCount: number;

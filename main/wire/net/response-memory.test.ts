@@ -27,7 +27,7 @@ test('when unread responses exceed 128 MiB, closes the connection that has been 
   expect(lost).toEqual(['b']);
 });
 
-test('a single oversized response does not close its connection, but shrinks other fetch responses while unread', () => {
+test('one huge unread response lowers the fetch size limit but does not close the connection', () => {
   const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');

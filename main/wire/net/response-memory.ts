@@ -37,8 +37,8 @@ export class ResponseMemoryLimiter {
     else this.#holders.set(holder, bytes);
     while (this.#heldBytes > unreadBytesMax) {
       const [first] = this.#holders.keys();
-      // Close the longest-stalled connections to free memory. Stop at `holder` itself, because its client has not had
-      // time to read the new response.
+      // Close the longest-stalled connection, unless it is the one that this call is updating. That client may not have
+      // had time to read its response yet.
       if (first === undefined || first === holder) return;
       this.setUnreadBytes(first, 0);
       first.evict();

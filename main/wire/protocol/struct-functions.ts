@@ -35,9 +35,8 @@ export type StructCodecSpec = {
   /** Reads the `count` tagged fields at the end of the struct. Null in versions without tagged fields. */
   readonly readTagged: ((reader: WireReader, values: StructValues, count: number) => void) | null;
   /**
-   * Writes the tagged fields, and throws if a field would be lost because this version lacks it (ignorable fields are
-   * dropped). The generated write function calls this only if such fields are set. Otherwise it writes the tag count of
-   * 0 itself, in flexible versions.
+   * Writes the struct's tagged fields. Also throws if a non-ignorable field would be lost because this version lacks
+   * it. Called only if a field with a null `codec`, or `unknownTaggedFields`, is set.
    */
   readonly writeRest: Write<StructValues>;
 };

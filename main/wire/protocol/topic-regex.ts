@@ -47,7 +47,7 @@ const parts =
  * compiling, because 300 such terms take seconds to compile.
  */
 function stepsOf(source: string): number {
-  /** A stack of step counts: one for the whole expression, and one for each parenthesized group that is still open. */
+  /** The estimated size so far of the whole expression, followed by that of each unclosed parenthesized group. */
   const groups = [0];
   let last = 0;
   const add = (steps: number): void => {

@@ -108,9 +108,8 @@ export class WireReader {
     throw new ProtocolError(`64-bit integer ${value} is outside ±(2^53−1)`);
   }
 
-  // Implements `int64Saturating` for the `wide` option: large values are returned as bigints instead of being clamped.
-  // Where a Kafka field defaults to 2^63−1, the schemas here default to the number 2^53−1. A real 2^53−1 on the wire is
-  // therefore also returned as a bigint, so that it is not mistaken for that default.
+  // Reads an int64 exactly, as a bigint if its magnitude is 2^53−1 or more. The number 2^53−1 itself is never returned,
+  // because this codebase uses it to represent Kafka's Long.MAX_VALUE defaults.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);

@@ -6,9 +6,8 @@ import { createNativeLibraryLoader } from './native-library.ts';
 
 const nativeFromBytes = 320;
 /**
- * The number of bytes to checksum in JavaScript before loading the native library. Only ranges of at least
- * `nativeFromBytes` count. Loading takes 10 ms, while this many bytes take only 1 to 2 ms, so a process that handles
- * little data never loads the library.
+ * Loading the native library takes 10 ms, so it is deferred until the calls that could use it total this many bytes.
+ * Until then, the JavaScript version costs only 1 to 2 ms in all.
  */
 const loadAfterBytes = 512 * 1024;
 

@@ -26,7 +26,7 @@ test('flattens a pasted create-connector request into a config, without rounding
 });
 
 test.each(['{"a": ', '[]', '{"a": {"b": 1}}', '{"a": 1, "a": 2}'])(
-  'setting a key does not change a connector draft whose text is the invalid config %s',
+  'ConnectorDraft.set does nothing while the config text is invalid: %s',
   (text) => {
     const draft = new ConnectorDraft(stored);
     draft.text = text;

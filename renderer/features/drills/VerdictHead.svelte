@@ -10,8 +10,8 @@
 
   const { status, parts, unmet } = $derived(buildDrillResultHeadline(verdict));
   /**
-   * The takeaway to display, which applies only to a run that passed. If the result has an `incident` report,
-   * `IncidentReport` displays the takeaway instead.
+   * The lesson that the drill teaches, shown only if the drill passed. For an incident, `IncidentReport` shows it
+   * instead.
    */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>

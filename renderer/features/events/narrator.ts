@@ -49,8 +49,7 @@ function appendTimeSinceFault(sentence: string, event: JournalEvent, recent: rea
   const delay = formatDuration(since);
   const afterFault = `${delay} after ${describeFaultAsClause(fault.entry)}`;
   if (event.entry.kind !== 'client.recovered') return `${sentence.replace(/\.$/, '')}, ${afterFault}.`;
-  // Writes are usually blocked from the moment of the fault, so `outage` would only repeat `delay`. Mention it only if
-  // it differs.
+  // Omit the outage duration if it equals the time since the fault, which the sentence already gives.
   const outage = formatDuration(event.entry.unavailableMs);
   return `Writes resumed ${afterFault}.${outage === delay ? '' : ` They were blocked for ${outage}.`}`;
 }

@@ -18,8 +18,8 @@ const alwaysShown: ReadonlySet<JournalKind> = new Set([
 ]);
 
 /**
- * Whether an event is routine and may be collapsed: it has a low display weight, or occurred during cluster startup (up
- * to `readyWallMs`). Failures, `cluster.ready` and the kinds in `alwaysShown` are never routine.
+ * Whether an event is unimportant enough to be collapsed in the event list. Most events during cluster startup (up to
+ * `readyWallMs`) count as routine.
  */
 function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolean {
   const { tone, weight } = eventStyleOf(entry);
@@ -28,9 +28,8 @@ function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolea
 }
 
 /**
- * Builds the rows of the event list from `bursts` (groups of related events), which must be ordered newest first. Two
- * or more consecutive minor or startup bursts collapse into one row, which is expanded if `opened` contains any of
- * their keys.
+ * Builds the rows of the event list, collapsing consecutive routine entries into one expandable row. `bursts` are
+ * groups of related events, newest first. `opened` holds the keys of the bursts that the user has expanded.
  */
 export function collapseRoutineEvents(
   bursts: readonly EventBurst[],

@@ -81,8 +81,8 @@ export function planFaults(
       wanted.push(...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
-    // A fault that affects an edited link is removed entirely (see `touched`), although it may also cover unedited
-    // links. Re-create its effect on each of those links.
+    // This link was not edited, but it may share a fault with a link that was. That fault is about to be cleared, so
+    // add a copy for this link.
     for (const { fault } of touched) {
       if (!affectsLink(fault, link.from, link.to)) continue;
       const { brokerId: _, peer: __, direction: ___, ...what } = fault;

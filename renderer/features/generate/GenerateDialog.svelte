@@ -90,8 +90,7 @@
           value={form.subject ?? ''}
           onchange={({ currentTarget }) => {
             const { value } = currentTarget;
-            // Restore the previous selection. `chooseSubject` switches to the new subject only once its schema has
-            // loaded.
+            // Keep showing the old subject until the new one's schema has loaded, because loading may fail.
             currentTarget.value = form.subject ?? '';
             void form.chooseSubject(value || null);
           }}

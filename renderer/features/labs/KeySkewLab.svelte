@@ -34,16 +34,16 @@
   const brokerIdsText = $derived(JSON.stringify(chooseBrokersForKeySkew(model.current)));
   const setup = $derived(readKeySkewSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
   const streamText = $derived(JSON.stringify(setup.stream));
-  // Svelte compares strings by value, so going through `streamText` rehashes the keys only when the key distribution
-  // changes.
+  // Listing the keys is expensive. Depend on the JSON text of `setup.stream`, so that changes to other parts of `setup`
+  // do not trigger a recomputation.
   const keys = $derived(listKeysByTraffic(JSON.parse(streamText) as typeof setup.stream));
   const fixedLayout = $derived(readProposedKeySkewFix(query, setup.layout));
   const before = $derived(computeKeyLoadDistribution(setup, keys));
   const after = $derived(computeKeyLoadDistribution(setup, keys, fixedLayout));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
-   * A suggestion to add consumers, which keeps each key's records in order. It is offered when the proposed fix splits
-   * hot keys although more consumers would be enough. Otherwise it is null.
+   * A suggestion to add consumers instead of splitting hot keys, which would break per-key ordering. Null if the user
+   * is not splitting keys, or if the suggestion does not apply.
    */
   const cheaper = $derived.by(() => {
     const fix =

@@ -160,10 +160,10 @@ const keyHeightMin = 18;
 export const flowDiagramViewBoxWidth = 100;
 
 /**
- * Lays out the Sankey diagram of records flowing from keys to partitions.
+ * Lays out the Sankey diagram of records flowing from keys to partitions. Each partition has one row, and `rowOf`
+ * returns its index.
  *
- * `most` is the fraction of all records that fills a partition's row. With 0.5, a partition that receives a quarter of
- * the records is half full. `rowOf` returns the row index of a partition.
+ * `most` sets the scale: with 0.5, a partition that receives 50% of the records is drawn at full row height.
  */
 export function layOutFlowDiagram(
   flows: KeyLoadDistribution['flows'],

@@ -32,10 +32,7 @@ export type ParsedKeyList = {
   readonly lines: number;
   /** Number of distinct keys that were dropped because the list exceeded its size limit, `keyListLengthMax`. */
   readonly leftOut: number;
-  /**
-   * Number of lines with an unreadable value in the count column. Each such line counts as one record. An input without
-   * a count column has no such lines.
-   */
+  /** The number of lines whose count could not be parsed and defaulted to 1. Zero if the input has no count column. */
   readonly uncounted: number;
 };
 

@@ -4,7 +4,7 @@
 export type PartitionRankedByLoad = {
   readonly partition: number;
   readonly share: number;
-  /** The fraction of all records in this partition plus all partitions ranked below it by load. */
+  /** The running total of `share`, from the least loaded partition up to and including this one. */
   readonly cumulative: number;
 };
 

@@ -23,6 +23,6 @@ test('a tombstone has a null value and the key of an earlier update', () => {
   expect(tombstoneRecord(23).value).toBeNull();
 });
 
-test('the retention and compaction demo topics are recognized by name as created by the app', () => {
+test('isDrillOrLabResource recognizes the topic of every cleanup scenario', () => {
   expect(cleanupScenarios.filter(({ topic }) => !isDrillOrLabResource(topic))).toEqual([]);
 });

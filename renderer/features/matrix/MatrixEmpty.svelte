@@ -14,8 +14,7 @@
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
   /**
-   * Whether the search skipped internal topics. It never does under the "Under-replicated" and "No leader" filters,
-   * which ignore the preference to hide them.
+   * Whether internal topics are left out of the search. Health filters such as "Under-replicated" always include them.
    */
   const excludesInternal = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const searchedCount = $derived(

@@ -119,8 +119,7 @@
     box-shadow: inset 0 0 0 2px var(--accent);
   }
   /*
-   * Show the status label in full or not at all. A label that is too wide wraps to a second line, which the fixed
-   * height cuts off.
+   * Hide a status label that does not fit. The whole label wraps onto a second line, which is outside the visible 16px.
    */
   .word {
     height: 16px;

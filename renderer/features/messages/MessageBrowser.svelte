@@ -169,8 +169,8 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // The number of offsets beyond the loaded messages, once the list is paused or has reached the end. With
-  // read_committed, a list at its end reports 0, because the remaining offsets may belong to open transactions.
+  // Estimates how many newer messages have not been loaded yet. Skip the estimate when a read_committed consumer has
+  // caught up, because the remaining offsets may belong to open transactions.
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {

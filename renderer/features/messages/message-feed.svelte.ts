@@ -348,8 +348,8 @@ export class MessageFeed {
       const response = await (isFirst
         ? this.#responses.request('messages.read', input)
         : this.#bridge.request('messages.read', input));
-      // Discard the response if the query was replaced or stopped, or the view is paused. Resuming requests the same
-      // records again.
+      // Discard the response if the query was replaced or stopped, or the view is paused. No records are skipped by a
+      // pause, because `positions` is not advanced.
       if (number !== this.#generation || this.paused) return true;
       const moved = response.positions.some((one, index) => one.offset !== this.positions[index]?.offset);
       this.positions = response.positions;

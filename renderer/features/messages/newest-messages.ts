@@ -122,8 +122,8 @@ export async function* readNewestMessages(
 }
 
 /**
- * Caps each partition's start position at its offset in `until`, where the previous round of the backward search
- * started. A start position is computed as "N offsets before the log end", so new writes can move it past `until`.
+ * Caps each partition's position at its offset in `until`, so that the range from `positions` to `until` is never
+ * reversed. Positions are counted back from the log end, so new writes can push them past `until`.
  */
 function clampPositions(
   positions: readonly PartitionOffset[],

@@ -25,7 +25,7 @@ test.each(['customer-911', 'kil', 'sigkill', 'kill-switch', 'kill the lights', '
   },
 );
 
-test('a command that contains every typed word ranks higher than the message search', () => {
+test('ranks a command that contains every typed word above the "Search <topic>" command', () => {
   expect(labelsFor('broker 2')).toEqual(['Open broker 2', 'Search orders']);
 });
 

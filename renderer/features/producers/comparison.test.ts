@@ -69,7 +69,7 @@ it('reports data loss if even one record is lost after a leader is killed', () =
   expect(describeLeaderKillOutcome(result('a', 1), true)?.tone).toBe('ok');
 });
 
-it("attributes a loss-free leader kill to chance if the producer's settings are unsafe", () => {
+it('reports "Nothing lost … by chance" if a producer with unsafe settings loses no records', () => {
   expect(describeLeaderKillOutcome(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',

@@ -237,8 +237,8 @@ export function formatProducerSetting(name: string, value: string): string {
 
 /**
  * Summarizes what happened to a producer's records when a leader was killed, or returns null if that test was not run.
- * `isSafe` is false if the producer's settings allow loss, duplicates or reordering. If none of these occurred anyway,
- * the summary says that this was by chance.
+ * Pass `isSafe: false` if the producer's settings allow loss, duplicates or reordering, so that a clean result is
+ * labeled "by chance".
  */
 export function describeLeaderKillOutcome(
   result: ProducerPresetBenchmarkResult,

@@ -33,7 +33,8 @@ export type Election = {
   readonly steps: readonly ElectionStep[];
   readonly winner: number | null;
   /**
-   * The id of the previous leader, if the election had no winner and a node returned to that leader. Otherwise null.
+   * The id of the existing leader, if the election ended without a winner and a node resumed following that leader.
+   * Otherwise null.
    */
   readonly kept: number | null;
   readonly beganMs: number;
@@ -73,8 +74,7 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // Whether the node is returning to an existing leader. A new leader always has a higher epoch, so the leader of the
-    // epoch in which this election began is not new. Nor is a leader whose win was already seen.
+    // Whether the node follows a leader that was already elected, as it does after losing a pre-vote.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (isCandidacy) current.followed = null;

@@ -15,8 +15,8 @@
 
   let seekPositionMs = $state<number | null>(null);
   /**
-   * The replay position. It defaults to the end of the last step, which measures the outage, so that the diagram shows
-   * the cluster while the brokers are down.
+   * The replay position. Defaults to the end of the rehearsal's last step, so that the diagram shows the cluster while
+   * the brokers are down.
    */
   const atMs = $derived(seekPositionMs ?? Math.round(run.steps.at(-1)?.endMs ?? 0));
   const onseek = (ms: number): void => void (seekPositionMs = Math.max(0, Math.round(ms)));

@@ -41,8 +41,7 @@
   const own = $derived(chosen.map((key) => requests.filter(({ client }) => client === key)));
   const firstMs = $derived(Math.min(...own.map(([first]) => first?.wallMs ?? Infinity)));
   /**
-   * The latest faults that occurred after one of the two compared clients sent its first recorded request, newest
-   * first.
+   * The most recent faults, newest first. Faults that precede all recorded requests of the two clients are left out.
    */
   const faults = $derived(
     model.current.events

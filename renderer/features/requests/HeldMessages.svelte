@@ -54,8 +54,8 @@
 
   const message = new RequestState<Message | null>();
   /**
-   * The id of the `hold` fault for which this page last requested the intercepted message's fields. They are available
-   * only while the message is held, so for any other finished hold the page reports them as unavailable.
+   * The id of the fault whose intercepted message was last requested from the broker. A message cannot be loaded after
+   * it is released or dropped.
    */
   let requestedId = $state<string | null>(null);
   const limits = new RequestState<ReadonlyMap<string, number>>();

@@ -32,16 +32,13 @@
   const clientIds = $derived([
     ...new Set(clients.flatMap(({ kind, clientId }) => (kind === 'client' && clientId !== null ? [clientId] : []))),
   ]);
-  // `link` is a network link in the form `from:to`. Brokers send only responses to clients, so `1:clients` sets the
-  // form to hold broker 1's response to a client request.
+  // `link` is `from:to`. For `1:clients`, the form preselects broker 1's response to a client request, because brokers
+  // never send requests to clients.
   const [source = 'clients', target = ''] = untrack(() => link).split(':');
   const isToClients = target === 'clients';
   /** The sender: `clients`, a broker id, or `client ` followed by a client id. */
   let from = $state(isToClients || !/^\d+$/.test(source) ? 'clients' : source);
-  /**
-   * The id of the receiving broker, or 0 if none is chosen yet. If the sender is a client, it defaults to the broker
-   * that received the sender's last request for the selected API.
-   */
+  /** The id of the broker that receives the request, or 0 if none is chosen yet. */
   let to = $state(Number(isToClients ? source : target));
   let api = $state('Produce');
   let message = $state<MessageHold['message']>(isToClients ? 'answer' : 'request');

@@ -19,8 +19,7 @@ export type RequestSummaryLine = {
   readonly isFailed: boolean;
   readonly count: number;
   /**
-   * In `ClientRequestAnalysis.steps`, the duration of the slowest request on this line. In the result of
-   * `summarizeRequests`, the duration of the first one.
+   * The duration of the slowest of the merged requests. `summarizeRequests` keeps the first request's duration instead.
    */
   readonly tookMs: number;
 };
@@ -157,8 +156,8 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
   for (const request of requests.toSorted((a, b) => endOf(a) - endOf(b))) {
     const isWrong = request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
     if (isWrong) sinceMs ??= endOf(request);
-    // A successful Metadata request ends the stale period. So does a successful produce or fetch (`work`), because a
-    // client can learn the new leader without a Metadata request (KIP-951).
+    // The client's metadata is current again after a successful Metadata request. A successful produce or fetch also
+    // counts, because a client can learn the new leader without a Metadata request (KIP-951).
     else if (sinceMs !== null && isDone(request) && (request.api === 'Metadata' || request.api === work)) {
       sum = (sum ?? 0) + endOf(request) - sinceMs;
       sinceMs = null;

@@ -6,8 +6,8 @@ import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 export type EffectOfHoldingMessage = {
   readonly says: string;
   /**
-   * The name of the broker timeout config to count down while the request or response is delayed, or null if none
-   * applies.
+   * The broker config for the timeout that the delay can trigger, such as `replica.lag.time.max.ms`, or null if there
+   * is none.
    */
   readonly limit: string | null;
 };

@@ -85,8 +85,6 @@ function mergeRequests(
   for (const request of arrived) {
     if (request.id > clearedTo && request.wallMs >= oldest) newer.set(request.id, request);
   }
-  // Look up updates in a map of the few new requests. Building a map of the thousands of known requests for every
-  // update would be slower.
   const merged = known.map((request) => {
     const now = newer.get(request.id) ?? request;
     newer.delete(request.id);

@@ -34,8 +34,8 @@ export function buildDiagramCaption(input: ClusterDiagramInput, scene: Scene): D
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
-  // `hasWorkload` lets the caption report that the built-in load generator's writes have resumed. That would be
-  // misleading while any producer is still blocked.
+  // Suppress the "Writes resumed" caption while any producer is still blocked, or if the built-in load generator writes
+  // to another topic.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
   const moment = findClusterDiagramMoments(
     { ...input, groupIds, hasWorkload },
@@ -122,8 +122,8 @@ function describeMoment(moment: ClusterDiagramMoment, input: ClusterDiagramInput
     return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
-  // The generator ignores most consumer groups when all the topic names start with `drill-`. Add an empty topic name so
-  // that no group is ignored.
+  // If every topic passed here starts with `drill-`, only consumer groups with that prefix are described. The extra
+  // `''` lacks the prefix, which turns that filter off.
   const sentence = new DrillCommentaryGenerator([scene.topic, '']).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }

@@ -5,8 +5,8 @@ import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../..
 import type { ClusterDiagramInput } from './stage-state.ts';
 
 /**
- * An event overrides the sampled cluster state only if it happened at most this long before the sample. Older events
- * are already reflected in the sample, and applying them again could restore outdated state.
+ * How far a sample of the cluster state is assumed to lag behind the brokers' events, at most. Older events are already
+ * reflected in the sample and must not override it.
  */
 const reportDelayMsMax = 2000;
 

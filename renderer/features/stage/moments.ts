@@ -7,8 +7,7 @@ import type { DiagramClientEvent, ClusterDiagramInput } from './stage-state.ts';
 /** Consecutive events of the same category share one caption and one replay step if they are at most this far apart. */
 const mergeMs = 80;
 /**
- * If a broker process changes state or a fault starts or ends within this time after a drill's step, the caption
- * describes that effect instead of the step.
+ * A drill step is not reported separately if a process or fault event, such as a broker kill, follows within this time.
  */
 const effectMs = 400;
 
@@ -45,10 +44,7 @@ const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
 
 type MomentsInput = Pick<ClusterDiagramInput, 'events' | 'marks' | 'topic'> & {
   readonly groupIds: readonly string[];
-  /**
-   * True to report when the built-in load generator's writes resume (`client.recovered`). Set it only if the generator
-   * writes to `topic`, because that event does not name a topic.
-   */
+  /** Whether the built-in load generator writes to `topic`. If false, its `client.recovered` events are ignored. */
   readonly hasWorkload?: boolean;
 };
 

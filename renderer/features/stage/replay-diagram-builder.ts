@@ -20,8 +20,8 @@ export class ReplayDiagramBuilder {
 
   constructor(run: DrillReplayData) {
     this.#run = run;
-    // Time events by `atMs`, the whole milliseconds since the start of the run. Seeking rounds to whole milliseconds,
-    // so a seek to an event at 10.4 ms would otherwise stop at 10 ms, before the event.
+    // Use `atMs`, which is in whole milliseconds, as each event's time. Seeking rounds to whole milliseconds, so a seek
+    // to an event at 10.4 ms would stop at 10 ms, before the event.
     this.#events = run.events
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
@@ -48,8 +48,8 @@ export class ReplayDiagramBuilder {
   at(atMs: number, topic: string, first = 0): ClusterDiagramState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
-    // Whether the number of lost records is known, which requires that the logs were read back. Runs saved by earlier
-    // versions have no `ledgers` field, so assume that it is known unless the run failed.
+    // Lost records can be counted only if the logs were read back. Runs saved by earlier versions have no `ledgers`
+    // field, so assume that their logs were read unless the run failed.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
       const own = verdict?.producers.find(({ producer }) => producer === name);

@@ -183,8 +183,8 @@ export function computeLinkSvgGeometry(
     const ys = [...layout.brokers.values()].map(({ y }) => y);
     const reach = Math.abs(distance) / Math.max(1, Math.max(...ys) - Math.min(...ys));
     const bulge = (layout.columns.groups.x - edge) * (0.12 + 0.78 * reach);
-    // The farther apart two brokers are, the closer to their vertical centers the curve between them attaches. Long
-    // curves then arc around short ones.
+    // Attach long curves nearer the middle of each broker's box, so that they arc around the short curves instead of
+    // crossing them.
     const inset = Math.sign(distance) * broker.height * (0.46 - 0.32 * reach);
     const [from, to] = [middleOf(other) + inset, middleOf(broker) - inset];
     return {

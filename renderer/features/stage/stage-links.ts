@@ -20,8 +20,8 @@ import {
 const fullMeshBrokersMax = 5;
 const replicationWindowMs = 600;
 /**
- * How long the line between two brokers is labeled "vote" while it also shows replication traffic. Keep it brief, or
- * that traffic could be mistaken for votes.
+ * How long the diagram labels a link "vote" if the link also carries replication traffic. Keep this short, or users
+ * could mistake that traffic for votes.
  */
 const voteOnBusyLinkMs = 500;
 

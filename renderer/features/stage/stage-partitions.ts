@@ -79,8 +79,8 @@ function buildReplica(
   if (next !== undefined) {
     const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
     if (isImminent && role !== 'leader') divergesAt = next.to;
-    // Whether the log is assumed not to change before its next truncation (known only in a replay). If so, that
-    // truncation shows the true log end offset, which a killed broker may never have reported.
+    // A killed broker may never have reported its final log end offset. If its log stays unchanged until the next
+    // truncation, that offset is `next.from`, the log end just before the truncation.
     const isUnchanged = isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader');
     if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
   }

@@ -23,8 +23,8 @@ export type ClusterDiagramInput = {
    */
   earlier(ageMs: number): ClusterModel | null;
   /**
-   * The cluster's events in time order. When a saved run is replayed, they include the events after `nowMs`, which the
-   * diagram uses to anticipate log truncations.
+   * The cluster's events in time order. In a replay, this includes events after `nowMs`, because a later truncation
+   * reveals which records have already diverged.
    */
   readonly events: readonly JournalEvent[];
   /**

@@ -14,8 +14,8 @@ const halfWidthRecords = 30;
  */
 const sharedWeight = 1.3;
 /**
- * The total weight at which a log fills the available width. Each offset range weighs about 0 to 1, depending on its
- * record count. A log with a lower total is drawn shorter, leaving room for new records.
+ * A log is drawn at full width once the relative widths of its offset ranges (about 0 to 1 each) add up to this value.
+ * Below that, the log is drawn shorter to leave room for new records.
  */
 const fullWeight = 2.1;
 
@@ -62,8 +62,7 @@ function createCellScale(partition: DiagramPartition, cells: number): (offset: n
   let cell = 0;
   offsets.forEach((offset, index) => {
     sum += weights[index] ?? 0;
-    // Advance by at least one cell, so that even a single record is visible. The next line limits the advance, to leave
-    // room for the remaining offset ranges.
+    // Draw each offset range at least one cell wide, so that even a single record is visible.
     const wanted = Math.max(cell + 1, Math.round((sum / total) * cells));
     cell = Math.max(cell, Math.min(wanted, cells - (offsets.length - 1 - index)));
     boundaries.set(offset, cell);

@@ -12,10 +12,7 @@
     service: RegistryConnectionDraft;
     /** The name of the service, which most field labels start with. */
     noun: string;
-    /**
-     * Passed to the certificate fields, which use it to open a JKS or PKCS #12 key store that the user chooses. The
-     * connection's settings are not read.
-     */
+    /** Used only to open JKS and PKCS #12 key stores and to look up their passwords. */
     draft: ConnectionDraft;
     /** Whether to show Confluent Cloud's "Logical cluster" and "Identity pool" fields for token logins. */
     hasCloudIds?: boolean;

@@ -50,8 +50,8 @@ export class ConnectionDraft {
   readonly #request: WorkspaceActions['request'];
   #configSource: ConfigSource | null = null;
   /**
-   * The last imported configuration that described a cluster. If set, importing another cluster's configuration first
-   * clears the form's address, login and certificate fields.
+   * The last imported client configuration for a cluster. Kept so that its values can be cleared from the form when
+   * another one is imported.
    */
   #imported: ClientConfig | null = null;
   #profileImport: Promise<unknown> = Promise.resolve();

@@ -13,8 +13,8 @@ import { splitUrlCredentials } from '../../../main/serde/client-config/read-regi
 export type SharedRegistry = { readonly settings: RegistrySettings; readonly usedBy: readonly string[] };
 
 /**
- * Returns the schema registries that were given a name for sharing, each with the cluster connections that use it.
- * Ignores the connection whose id is `except`.
+ * Lists the schema registries that can be shared between cluster connections, which are those that have a name. Ignores
+ * the connection whose id is `except`.
  */
 export function listSharedSchemaRegistries(
   all: readonly WorkspaceView[],
@@ -36,8 +36,8 @@ export class RegistryConnectionDraft {
 
   name = $state('');
   /**
-   * The schema registry of another cluster connection that the user chose to reuse, or null. Its settings cannot be
-   * edited until the form has been saved.
+   * Set if the user chose to reuse another cluster connection's schema registry, otherwise null. A reused registry's
+   * settings cannot be edited until the form is saved.
    */
   joined = $state.raw<SharedRegistry | null>(null);
   url = $state('');

@@ -41,8 +41,7 @@ const reasons: readonly Reason[] = [
   },
   { at: /an empty password \(AlterUserScram/, because: notValidated },
   { at: /an operation nobody knows \(Incremental/, because: kafkaFails },
-  // The remaining entries cover randomly generated requests. Their patterns match the request body, which is included
-  // as JSON in the difference's location.
+  // The remaining patterns are for randomly generated requests, and match against the request body as JSON.
   { at: /"records":null.*\(Produce/, because: kafkaFails },
   { at: /"ownerPrincipalType":null,"ownerPrincipalName":"[^"].*\(CreateDelegationToken/, because: kafkaFails },
   { at: /"shareAcquireMode":(?:-|[2-9]|\d\d).*\(ShareFetch/, because: kafkaFails },

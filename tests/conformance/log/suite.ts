@@ -105,9 +105,8 @@ function segmentStep(log: PartitionLog, step: JsonObject): string | null {
 }
 
 /**
- * Returns a verification guard so that Highwater's log accepts a transactional batch, or null for a marker or a
- * non-transactional batch. The expected results come from a Kafka run with transaction verification off, in which no
- * write was rejected as unverified.
+ * Returns a verification guard that lets a transactional batch pass transaction verification, or null for any other
+ * write. This mimics Kafka with verification turned off, which is how the expected results were recorded.
  */
 function guardFor(log: PartitionLog, step: JsonObject): ReturnType<PartitionLog['startVerification']> {
   if (step['do'] === 'marker') return null;

@@ -58,8 +58,8 @@ function valueFromJson(field: Field, json: Json): unknown {
   }
   if (field.kind === 'bytes' || field.kind === 'records') return Buffer.from(json as string, 'base64');
   if (field.kind === 'int64Exact') return BigInt(json as number | bigint);
-  // Pass 2^53−1 as a bigint. As a number, the codec would mistake it for the field's default, because the schemas use
-  // 2^53−1 to represent a default of Long.MAX_VALUE.
+  // The schemas use the number 2^53−1 to represent a default of Long.MAX_VALUE. Convert a real 2^53−1 to a bigint, so
+  // that the codec does not mistake it for that default.
   if (field.kind === 'int64Saturating' && json === Number.MAX_SAFE_INTEGER) return BigInt(json);
   return json;
 }

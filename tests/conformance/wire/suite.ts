@@ -52,8 +52,8 @@ function allMessages(): ReadonlyMap<string, MessageSchema<unknown>> {
 }
 
 /**
- * Whether a Fetch test vector has a high watermark of Number.MAX_SAFE_INTEGER. The codec uses that number to represent
- * the field's default, Long.MAX_VALUE, so such a vector round-trips only when large integers are decoded as bigints.
+ * Whether a Fetch test vector has a high watermark of 2^53−1. Such a vector must be decoded with bigints, because the
+ * codec reserves the number 2^53−1 for the field's default.
  */
 function holdsEngineDefault(line: JsonObject): boolean {
   return (

@@ -286,8 +286,7 @@ async function run(random: Random): Promise<number> {
     readOnly: false,
   } as const;
   const secrets = { password: null, privateKey: null };
-  // Opening may fail: no bytes are corrupted yet, but the fake cluster already answers most APIs with random field
-  // values.
+  // Connecting is allowed to fail, because the fake cluster answers most APIs with random field values from the start.
   const made = await ask('opening the cluster', () =>
     ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
   );

@@ -19,9 +19,9 @@ const quietMs = 8000;
 const topicCount = 3;
 
 /**
- * Returns false, which vetoes the corruption, if it raises the high watermark in a Fetch response. No checksum protects
- * that field, so a follower of the metadata log would treat uncommitted records as committed. It would then fail an
- * assertion if it had to truncate them.
+ * Returns false if a corrupted Fetch response has a higher high watermark than the original. The fuzzer must not send
+ * such a response: no checksum protects that field, so a follower of the metadata log would commit records too early
+ * and fail an assertion when it truncates them.
  */
 function keepsHighWatermarkSafe({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;

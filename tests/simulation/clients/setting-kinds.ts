@@ -73,8 +73,8 @@ const anyOperation = 1;
 const allow = 3;
 const anyPermission = 1;
 /**
- * Treats a topic's ACL as a setting whose value is the ACL's host. The host never varies, because CreateAcls with
- * another host would add a second ACL instead of replacing the first.
+ * Treats a topic's ACL as a setting that is either present or absent. It always uses the same host, because CreateAcls
+ * with another host would add a second ACL instead of replacing the first.
  */
 const acl: ClusterSettingKind = {
   name: 'ACL of topic',
@@ -100,7 +100,8 @@ const acl: ClusterSettingKind = {
 };
 
 function config(name: string, resourceType: number, setting: string, least: number): ClusterSettingKind {
-  // This test changes only the cluster-wide default of a broker config, which has an empty resource name.
+  // Broker configs are set only as a cluster-wide default here, so there is a single resource to change, not one per
+  // broker.
   const isSingle = resourceType === brokerResource;
   return {
     name,

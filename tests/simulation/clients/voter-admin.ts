@@ -47,8 +47,8 @@ export type VoterAdminOptions = {
    */
   readonly onLeaving: (leader: number) => void;
   /**
-   * If true, the client stops changing voters once a removal has taken longer than `slowRemovalMs`, and resumes after
-   * the cluster has recovered. Otherwise a later change could hide a wrong voter set from the checks.
+   * If true, pause voter changes after a removal that takes longer than `slowRemovalMs`, until the cluster has
+   * recovered. This keeps later changes from masking a bug in that removal.
    */
   readonly isPatient: boolean;
 };
@@ -108,8 +108,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Adds or removes voters. If there is an observer, it usually adds one, because some bugs appear only with a large
-   * voter set.
+   * Adds or removes voters at random. Prefers promoting an observer to a voter, because some bugs appear only with a
+   * large voter set.
    */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
     const { random, nowMs: askedMs } = this.#client;

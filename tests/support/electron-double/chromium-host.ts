@@ -68,8 +68,8 @@ export class ChromiumHost {
   }
 
   /**
-   * Opens a blank page for a window. Chromium's startup page is not reused for this, because the browser could exit
-   * when its last page is closed.
+   * Opens a new blank page for a window. Chromium's startup page is left open and unused, so that closing the last
+   * window does not make the browser exit.
    */
   async openPage(owner: WebContentsCallbacks, origin: string): Promise<Page> {
     const context = this.#context;

@@ -1,6 +1,5 @@
-// ACL checks for the controller listener. Each API in this file requires a permission on the cluster resource. They
-// include the requests between nodes and most administrative requests. The checks for topics and configs are in other
-// files.
+// ACL checks for the controller listener's APIs that require a permission on the cluster resource, such as Vote,
+// BrokerHeartbeat and UnregisterBroker.
 
 import { addRaftVoterApi } from '../../../wire/protocol/messages/add-raft-voter.ts';
 import { allocateProducerIdsApi } from '../../../wire/protocol/messages/allocate-producer-ids.ts';

@@ -166,7 +166,10 @@ const describeClusterGuard: AuthorizationGuard<DescribeClusterRequest, DescribeC
       : response,
   );
 
-/** As in Kafka, DescribeCluster requires the cluster's ALTER permission only on the controller listener. */
+/**
+ * As in Kafka, DescribeCluster on the controller listener requires ALTER on the cluster. On the client listener, it
+ * does not.
+ */
 export const controllerMetadataGuards: readonly ApiWithAuthorizationGuard[] = [
   defineGuard(describeClusterApi, (access, context, request, serve) =>
     access.cluster(context, AclOperation.ALTER)

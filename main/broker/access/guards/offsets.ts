@@ -156,8 +156,8 @@ function filterOf(access: AccessControl, context: AuthorizationContext, group: R
   const same = (groupResponse: GroupResponse): GroupResponse => groupResponse;
   if (!access.group(context, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };
   if (topics === null) {
-    // The client requested the offsets of all topics. Omit from the response the topics that the client may not
-    // describe. Check the name, which the handler sets in every version, because a deleted topic's id is unknown.
+    // The client requested the offsets of all topics, so filter the response to the topics that it may describe. The
+    // handler sets `name` even in versions that identify topics by id.
     const isShown = ({ name }: TopicResponse): boolean => access.topic(context, AclOperation.DESCRIBE, name ?? '');
     const merge = (groupResponse: GroupResponse): GroupResponse => ({
       ...groupResponse,

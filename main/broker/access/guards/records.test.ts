@@ -70,7 +70,7 @@ describe('Produce guard', () => {
     expect(written).toEqual(['mine']);
   });
 
-  it('with acks=0 and one denied topic, a failed write to the authorized topic rejects the response promise', async () => {
+  it("with acks=0, the handler's error reaches the caller even if another topic is denied", async () => {
     const access = await createTestAccessControl(given);
     const request = {
       transactionalId: null,

@@ -43,8 +43,8 @@ export const partitionDataGuards: readonly ApiWithAuthorizationGuard[] = [
     const nameOf = ({ name, topicId }: ProducedTopic): string | null =>
       context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
     const { allowed, refused } = splitByAuthorization(topicData, (topic) => {
-      // An unknown topic id must not reach the handler, which could still find a partition for it: the replicas of a
-      // deleted topic are removed later, and a topic can be created while the request is queued.
+      // Reject an unknown topic id here, because its ACLs cannot be checked. The handler might still accept the write,
+      // for example to a deleted topic whose replicas have not been removed yet.
       const name = nameOf(topic);
       return name !== null && access.topic(context, AclOperation.WRITE, name);
     });

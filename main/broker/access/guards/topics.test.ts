@@ -96,7 +96,7 @@ describe('topic guards on the controller listener', () => {
     ]);
   });
 
-  it('DeleteTopics authorizes a topic that a second, invalid entry also names', async () => {
+  it('DeleteTopics still checks ACLs when an invalid entry (both name and id) repeats the topic', async () => {
     const topicId = topicIdOf('hidden');
     const invalid = { name: 'hidden', topicId };
     const request = { topics: [{ name: 'hidden', topicId: zeroUuid }, { name: null, topicId }, invalid] };
@@ -104,7 +104,7 @@ describe('topic guards on the controller listener', () => {
     expect(served?.topics).toEqual([invalid]);
   });
 
-  it('DeleteTopics without DELETE cannot remove a topic whose creation is not committed yet', async () => {
+  it('DeleteTopics from a client without the DELETE permission does not reach the handler for an unknown topic', async () => {
     const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC new'] };
     const request = { topicNames: ['new'] };
     const { served, answer } = await sendAsAlice(given, deleteTopicsApi, 5, request, undefined, 'controller');

@@ -33,8 +33,8 @@ const unknownTopicId = {
 };
 
 /**
- * Returns a predicate that is true for names that occur only once. Duplicate names skip authorization, so the handler
- * must reject every name that is a duplicate here.
+ * Returns a predicate that is true unless a name occurs more than once in `names`. The guards skip the ACL check for a
+ * repeated name, which is safe only because the handler rejects it as a duplicate.
  */
 function namedOnce(names: readonly (string | null)[]): (name: string | null) => boolean {
   const seen = new Set<string | null>();
@@ -65,13 +65,17 @@ export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
     if (access.cluster(context, AclOperation.DELETE)) return serve(request);
     const refusedByName = (name: string): boolean =>
       !access.topic(context, AclOperation.DESCRIBE, name) || !access.topic(context, AclOperation.DELETE, name);
-    // As in Kafka, a client with DESCRIBE learns that a topic does not exist. The handler must not get such a name,
-    // because it also sees topics whose creation is not committed yet, and would delete them.
+    // Builds the error for a topic that the client may not delete. As in Kafka, a client with DESCRIBE is told if the
+    // topic does not exist.
+    //
+    // Do not leave that error to the handler. The topic may have just been created and not be visible here yet, and the
+    // handler would delete it.
     const refusalByName = (name: string) =>
       access.topic(context, AclOperation.DESCRIBE, name) && !access.hasTopic(name)
         ? { name, topicId: zeroUuid, ...unknownTopic }
         : { name, topicId: zeroUuid, ...authorizationErrors.topic };
-    // An entry with both a name and an id is invalid, and the handler does not count it as a duplicate of another.
+    // Count duplicates exactly as the handler does, ignoring invalid entries that have both a name and an id. Otherwise
+    // a client could add such an entry to make a topic look like a duplicate and skip its ACL check.
     const valid = request.topics.filter(({ name, topicId }) => name === null || topicId === zeroUuid);
     const isNamedOnce = namedOnce([...request.topicNames, ...valid.map(({ name }) => name)]);
     const isIdOnce = namedOnce(valid.map(({ topicId }) => topicId));
@@ -79,7 +83,8 @@ export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
     const topics = splitByAuthorization(request.topics, ({ name, topicId }) => {
       if (name !== null) return topicId !== zeroUuid || !isNamedOnce(name) || !refusedByName(name);
       if (topicId === zeroUuid || !isIdOnce(topicId)) return true;
-      // An unknown id must not reach the handler either, because it may belong to an uncommitted topic.
+      // Reject an unknown topic id here. It may belong to a topic that was just created, which the handler would delete
+      // without an ACL check.
       const known = access.topicName(topicId);
       return known !== null && access.topic(context, AclOperation.DELETE, known);
     });

@@ -74,8 +74,8 @@ export class ClassicMemberAdapter {
       memberEpoch: -1,
       instanceId,
       reported: [],
-      // A dynamic member may be added whenever its member id is unknown. A static member counts as new only if it sends
-      // an empty member id, which it does when its process starts.
+      // `isNew` allows `memberFor` to create the member. A dynamic member can always be created. A static member can be
+      // created only if it sent an empty member id.
       isNew: instanceId === null || isNew,
       isClassic: true,
     };

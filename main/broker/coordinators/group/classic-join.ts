@@ -305,9 +305,8 @@ export class ClassicJoinHandler {
       // subscribed topics. `skipAssignment` tells it not to compute a new assignment (KIP-814).
       group.respondToJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
     } else {
-      // Clients before JoinGroup v9 do not support `skipAssignment`. Report the group leader's member id from before
-      // the rejoin. A rejoining leader now has a different id, so it does not recognize itself as the leader and
-      // computes no assignment.
+      // Before JoinGroup v9 there is no `skipAssignment`. To stop a rejoining leader from computing an assignment,
+      // report its old member id as the leader. The rejoin gave it a new id, so it acts as a follower.
       group.respondToJoin(member, { ...present, leader: leaderBefore ?? '', members: [] });
     }
   }

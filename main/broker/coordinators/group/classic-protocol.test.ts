@@ -233,7 +233,7 @@ describe('static members', () => {
     expect(again).toMatchObject({ leader: memberId, members: [], skipAssignment: false });
   });
 
-  it('are not removed after heartbeats stop until their session expires', async () => {
+  it('a static member that stops sending heartbeats is removed only when its session expires', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join({ ...asStatic, sessionTimeoutMs: 30_000 }));
     await harness.settle(harness.sync({ memberId: first.memberId ?? '', ...asStatic }));

@@ -287,9 +287,8 @@ export class ConsumerGroup {
   }
 
   setEpoch(epoch: number, metadataHash: bigint): UndoCallback {
-    // The undo function restores the epoch and the hash, but resets `metadataRefreshAtMs` to 0. If a topic change
-    // caused the epoch bump that is undone, the next heartbeat then detects that change again, instead of waiting for
-    // the periodic check.
+    // If this epoch change is undone, reset `metadataRefreshAtMs` so that the next heartbeat checks the subscribed
+    // topics again. Otherwise a topic change could go unnoticed until the next periodic check.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
     Object.assign(this, { epoch, metadataHash });
     return () => void Object.assign(this, before);

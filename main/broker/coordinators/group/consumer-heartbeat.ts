@@ -187,8 +187,8 @@ export class ConsumerHeartbeatHandler {
         : 'the subscribed topics changed';
       records.push(this.#membership.bumpEpochRecord(group, hash, why));
     }
-    // Schedule the next check of the subscribed topics. A new group is rebuilt from its records, which do not store
-    // this deadline, so its next heartbeat repeats the check. That is harmless.
+    // Schedule the next check of the subscribed topics. The deadline is not persisted, because losing it only causes an
+    // extra check.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;

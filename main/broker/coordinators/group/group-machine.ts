@@ -197,8 +197,8 @@ export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /**
-   * Logs the changes in partition ownership and group state that a record caused to the broker's event journal. Does
-   * nothing while the `__consumer_offsets` partition is loading.
+   * Writes partition ownership changes and completed rebalances to the broker's event journal. Does nothing while the
+   * `__consumer_offsets` partition is loading.
    */
   #journalRecord(group: ConsumerGroup | ShareGroup | StreamsGroup, record: GroupCoordinatorRecord): void {
     if (!this.groups.isTracking) return;

@@ -196,8 +196,8 @@ export class GroupMigration {
   ): GroupCoordinatorResult<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
-    // Delete the consumer group's records. The records in `before` have moved the replaced static member to a new
-    // member id, so its tombstones must use the new id.
+    // Build the tombstones that delete the consumer group. By the time they are applied, `joining` has taken the place
+    // of `replaced` in the group, so use the member id of `joining`.
     const tombstones = group
       .tombstones()
       .map((record) =>

@@ -24,8 +24,8 @@ type Change = {
   readonly before: OffsetAndMetadata | null;
   readonly beforeOffset: number;
   /**
-   * The offsets that this deletion removed from open transactions, by producer id, so that a rollback can restore them.
-   * Null if the change is not a deletion.
+   * Deleting an offset also discards the offsets that open transactions hold for the same group and partition. They are
+   * saved here by producer id, so that the deletion can be undone. Null for other changes.
    */
   readonly removedPending: ReadonlyMap<number, PendingOffset> | null;
 };

@@ -102,8 +102,7 @@ function advance(input: MemberReconciliationInput, memberEpoch: number): Consume
       epochs.set(partition, epoch);
     }
     const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
-    // The member can immediately take back a partition that it was revoking. That partition counts as owned, but only
-    // by this member.
+    // A partition is free if no member owns it, or if this member owns it and was in the process of revoking it.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;

@@ -40,7 +40,7 @@ it('drops offsets below the start offset', () => {
   expect(combineStateBatches([batch(0, 9)], [batch(10, 19, 2)], 12)).toEqual([batch(12, 19, 2)]);
 });
 
-it('a batch with a lower delivery count applies only to offsets that no existing batch covers', () => {
+it('where share state batches overlap, the higher delivery count wins, and the other batch fills the gaps', () => {
   const before = [batch(0, 4, 0, 2), batch(10, 14, 0, 2)];
   expect(combineStateBatches(before, [batch(2, 20, 0, 1)], -1)).toEqual([
     batch(0, 4, 0, 2),

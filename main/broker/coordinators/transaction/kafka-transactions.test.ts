@@ -60,7 +60,7 @@ it('replays Kafka’s transaction state changes and encodes the same records byt
   expect(count).toBeGreaterThan(10);
 });
 
-it('loads Kafka’s transaction logs, lists their transactional ids and accepts InitProducerId for one', async () => {
+it('loads transaction logs written by Kafka and can reinitialize a producer from them', async () => {
   for (const { bytes } of logs) {
     const harness = new TransactionHarness();
     harness.log.restore(bytes);

@@ -231,8 +231,8 @@ describe('timeouts, expiry and write failures', () => {
     await harness.world.runFor(2000);
     expect(await harness.state()).toBe('CompleteAbort');
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
-    // The timeout aborted the transaction and bumped the epoch. As in Kafka, EndTxn treats the previous epoch as a
-    // retry. This commit does not match the abort, so it fails with INVALID_TXN_STATE rather than PRODUCER_FENCED.
+    // As in Kafka, committing the timed-out transaction fails with INVALID_TXN_STATE, not PRODUCER_FENCED. The abort
+    // bumped the epoch, but EndTxn still accepts the previous epoch to allow for retries.
     expect(await harness.end(producer, true)).toMatchObject(invalidState);
     expect(await harness.add(producer)).toBe(ErrorCode.PRODUCER_FENCED);
   });

@@ -216,11 +216,10 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits up to `fencedWithinMs` until DescribeCluster no longer lists the broker. Without `includeFencedBrokers` that
-   * happens when it is fenced, and otherwise only when it is unregistered.
+   * Waits up to `fencedWithinMs` for the broker to be fenced, or to be unregistered if `includeFencedBrokers` is true.
    *
-   * Metadata records are applied in order, so the responding broker then also knows of every replica assigned before
-   * that change.
+   * Metadata records are applied in order, so the broker that answers DescribeCluster has by then also seen all earlier
+   * replica assignments.
    */
   #waitUntilUnlisted(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {

@@ -51,7 +51,7 @@ test('emptying the destination broker of an ongoing reassignment keeps the origi
   expect(await replicas()).toEqual([[1, 2]]);
 });
 
-test('a replica that is being added to a broker goes to another broker when the first is emptied', async () => {
+test('emptying a broker redirects its incoming replica to another broker', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 2, 5]);
   await settle(handover.drain(5, brokers(1, 2, 3, 4), watch));

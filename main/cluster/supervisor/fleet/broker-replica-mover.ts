@@ -119,10 +119,11 @@ export class BrokerReplicaMover {
   }
 
   /**
-   * Replaces ongoing reassignments that add a replica to the broker being emptied. Each is cancelled first, or the
-   * controller would keep waiting for that replica.
+   * Redirects ongoing reassignments away from the broker being emptied. Each is cancelled first, or the controller
+   * would keep waiting for the replica on that broker.
    *
-   * The replacement may change the replication factor, because the cancelled reassignment may have been doing so.
+   * Replication factor changes are allowed here, so that a redirected move from [1, 2] to [1, 2, 5] can still end with
+   * three replicas.
    */
   async #replaceReassignments(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(toCancellation));

@@ -54,8 +54,8 @@ export function convertDockerComposeToProject(
 }
 
 /**
- * Reports a Docker Compose service that is neither a broker nor a schema registry as not converted. Also reports the
- * keys that need other files or scripts, such as a broker's `env_file`, `volumes` and `command`.
+ * Warns about the parts of a Docker Compose service that the conversion ignores, such as a broker's `volumes` or an
+ * entire ZooKeeper service.
  */
 function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
   const reasons = {

@@ -99,7 +99,7 @@ test('the lenient policy allows adding a property to an open object', () => {
 
 const since2019 = { $schema: 'https://json-schema.org/draft/2019-09/schema' };
 
-test('accepts a Java-only regular expression in a new schema, and a malformed title in an already registered one', () => {
+test('accepts Java-only regex syntax, and tolerates a non-string title if the schema is already registered', () => {
   expect(() => parse({ pattern: '(?i)\\p{Alpha}++\\Q[\\E' })).not.toThrow();
   const kept = { references: [], isNew: false };
   expect(() => parseSchema('JSON', JSON.stringify({ ...since2019, title: 5 }), kept)).not.toThrow();

@@ -40,9 +40,8 @@ function augment<Item>(
   const steps: Step<Item>[] = [{ one: start, current: null, from: null }];
   const reached = new Set<Item>();
   for (const step of steps) {
-    // Call `fits` for every candidate, even after a match. For a new pair, `fits` only guesses true, and its guesses
-    // are verified in one batch before the schemas are compared again. Stopping at the first match would reject only
-    // one wrong guess per comparison.
+    // Do not stop at the first match. `fits` optimistically returns true for a pair it has not seen, and queues the
+    // pair for a real check. Queuing all candidates at once avoids repeating the whole schema comparison for each one.
     const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
     for (const other of partners) {
       const holder = holders.get(other);

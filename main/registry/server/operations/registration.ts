@@ -72,8 +72,8 @@ export class SchemaRegistrationService {
       options.deleted,
     );
     if (found !== null) return found;
-    // A schema registered without metadata inherits the previous version's metadata. So if the request has none, search
-    // again with the metadata of the subject's latest version.
+    // The schema was not found as sent. It may be stored with metadata inherited from an earlier version, so repeat the
+    // lookup with the latest version's metadata.
     const latest = this.#state.latest(subject);
     if (sent.metadata !== null || latest === null || latest.metadata === null) return null;
     const withMetadata = { ...sent, metadata: mergedMetadata(config, latest.metadata) };

@@ -137,8 +137,8 @@ export class AssignmentState {
 
   async commit(): Promise<void> {
     const { topic, groupId, history, plan, client, session } = this.#options;
-    // A member with max.poll.interval.ms commits only the positions saved at its last poll, as Kafka's auto-commit
-    // does. If it then exceeds the interval, all records of that poll are processed again.
+    // When `maxPollIntervalMs` is set, imitate Kafka's auto-commit: commit the positions saved at the start of the last
+    // poll. Records fetched since then stay uncommitted.
     const reached = plan.maxPollIntervalMs === null ? this.#positions : this.#polled;
     const moved = [...reached].filter(
       ([partition, position]) => this.#positions.has(partition) && this.#committed.get(partition) !== position,

@@ -55,8 +55,8 @@ export class Kip848Membership implements GroupMembership {
   }
 
   /**
-   * Picks up new partitions by triggering an immediate heartbeat. Under KIP-848, the coordinator detects and assigns
-   * them itself.
+   * Sends the next heartbeat early, to receive any newly added partitions of the topic sooner. Nothing else is needed,
+   * because a KIP-848 coordinator updates the assignment automatically.
    */
   refreshTopic(): void {
     this.#options.session.mustRejoin = true;

@@ -42,10 +42,7 @@ export class ConsumerPollLoop {
   readonly #options: ConsumerPollLoopOptions;
   #state: 'reading' | 'finishing' | 'gone' = 'reading';
   #isHanging = false;
-  /**
-   * Fetched records that still await processing. Used only when `worksInBackground` simulates a consumer with a worker
-   * thread.
-   */
+  /** The tail of the promise chain that processes fetched records in the background, simulating a worker thread. */
   #background: Promise<void> = Promise.resolve();
 
   constructor(options: ConsumerPollLoopOptions) {

@@ -18,8 +18,8 @@ export class LeaderDiscoveryTracker {
   readonly #searches = new Map<string, Search>();
 
   /**
-   * Notes a failed produce attempt, so that metadata refreshes are reported for this partition until a send succeeds.
-   * `leader` is the broker that the client believed to be the leader.
+   * Marks the partition as searching for its leader after a failed send to broker `leader`. The next acknowledgement
+   * clears the mark.
    */
   onSendFailed(topic: string, partition: number, leader: number): void {
     const key = `${topic}-${partition}`;

@@ -66,10 +66,7 @@ ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
   return renderReportPage({ title: run.title, kind: 'drill report', style, body, scriptSha256: player?.sha256 });
 }
 
-/**
- * Renders the drill's YAML source, the command that repeats the run, and a suggestion for which drill to run next. Do
- * not call it for an outage rehearsal.
- */
+/** Renders the drill's YAML source, the command that repeats the run, and a suggestion for which drill to run next. */
 function repeatHtml(run: DrillRunRecord): string {
   return `<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
 ${renderNextDrillHtml(run)}`;

@@ -145,8 +145,8 @@ function partitionElections(input: ElectionTimingInput, faults: readonly number[
       const acts = leading.find((each) => isSame(each.entry, entry) && each.entry.leaderEpoch === entry.leaderEpoch);
       const actsAtMs = Math.max(acts?.atMs ?? atMs, atMs);
       const nextAtMs = led.find((each) => isSame(each.entry, entry) && each.atMs > atMs)?.atMs ?? Infinity;
-      // Attribute an acknowledgement to the old leader if the same client later received NOT_LEADER_OR_FOLLOWER, before
-      // the next election. That error shows that the client had not yet switched to the new leader.
+      // The old leader can still acknowledge writes after the election. If the client gets NOT_LEADER_OR_FOLLOWER
+      // afterwards, it had not switched leaders yet. Errors after the next election are ignored.
       const isOfOldLeader = ({ client, atMs: answeredMs }: Acknowledgement): boolean =>
         input.notLeaderErrors.some(
           (each) =>

@@ -47,7 +47,7 @@ test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s sess
   }
 });
 
-test('lists request.timeout.ms as a shortened timeout only if a broker was paused for longer than its value', () => {
+test('findTimeoutsBelowKafkaDefaults reports request.timeout.ms only if a broker pause was long enough to time out requests', () => {
   const frozenFor = (ms: number): JournalEvent[] => {
     const entry = { brokerId: 2, pid: 1 } as const;
     const [paused, resumed] = toEvents({ kind: 'process.paused', ...entry }, { kind: 'process.resumed', ...entry });

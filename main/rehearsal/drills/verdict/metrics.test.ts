@@ -33,7 +33,7 @@ test.each([
   },
 );
 
-test("known losses count toward the recordsLost total even if another program's count is unknown", () => {
+test('the recordsLost total is 2 if one program lost 2 records and a second has not finished', () => {
   const program = (lost: readonly string[], waiting: number) => ({
     counts: () => ({ records: 10, lost, twice: [], waiting }),
     standstills: 0,

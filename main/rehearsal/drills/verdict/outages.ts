@@ -5,7 +5,7 @@ import type { SentRecord } from '../../clients/paced-producer.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
-/** Writes count as unavailable while a record waits for an acknowledgement that takes at least this long. */
+/** An acknowledgement that takes at least this long is reported as a write outage. */
 const unavailableFromMs = 250;
 
 /**

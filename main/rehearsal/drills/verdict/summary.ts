@@ -10,8 +10,8 @@ export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
   /**
-   * The results of comparing metrics with their expected values. For an incident, omit the checks of the diagnosis and
-   * the repair, because the summary derives those from `incident`.
+   * Must not include the results of `checkIncidentExpectations`. The summary already reports that outcome from
+   * `incident`.
    */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,

@@ -12,8 +12,8 @@ export type KeyTrafficByPartition = {
   readonly key: string | null;
   readonly share: number;
   /**
-   * How this key's traffic is split over the partitions. Maps a partition number to a fraction of the topic's total
-   * traffic.
+   * Maps each partition that receives this entry's records to the amount it receives, as a fraction of all records in
+   * the topic. The values add up to `share`.
    */
   readonly to: ReadonlyMap<number, number>;
 };
@@ -165,8 +165,8 @@ const utilisationMax = 0.8;
 export type ConsumerGroupSizing = { readonly members: number; readonly busiest: number };
 
 /**
- * Returns the smallest number of consumers that can keep up when records are partitioned by their original keys,
- * without suffixes. Returns null if that would take more consumers than `membersMax` or than there are partitions.
+ * Returns the smallest number of consumers that can keep up without salting hot keys. Returns null if that number would
+ * exceed `membersMax` or the partition count.
  */
 export function findRequiredConsumerCount(
   setup: KeySkewLabSetup,

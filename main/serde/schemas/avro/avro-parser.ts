@@ -291,11 +291,11 @@ function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
 }
 
 /**
- * Returns a union branch's name, for detecting duplicates. As in Avro's Java library, a named type uses its full name,
- * and any other type uses its kind, such as "array".
+ * Returns the name used to detect duplicate branches in a union: the full name of a named type, or else a kind such as
+ * "array".
  *
- * A type reference is resolved in the namespace `space`, so "R" becomes "shop.R". If `space` is null, it is left as
- * written. This is for already registered schemas, which must still load even if they list both "R" and "shop.R".
+ * In the namespace `space` = "shop", the references "R" and "shop.R" are duplicates. Pass null to compare references as
+ * written, so that an already registered schema that lists both still loads.
  */
 function nameInUnion(branch: AvroType, schema: Json, space: string | null): string {
   if (branch.kind !== 'reference') return 'name' in branch ? fullName(branch.name) : branch.kind;

@@ -142,8 +142,8 @@ class AvroWriter {
     for (const [position, index] of candidates.entries()) {
       const problem = this.#tracker.attempt(() => this.#branch(branches, index, value));
       if (problem instanceof AmbiguousBranch) throw problem;
-      // If the next candidate is a record type, keep trying after a match: that type may fit better, or make the value
-      // ambiguous. A field's default value just takes the first match.
+      // A value can fit several record types of a union, so keep trying them after the first match, to find the best
+      // fit or detect ambiguity. Schema defaults are exempt and use the first matching branch.
       const hasNextRecordCandidate = !this.#isDefault && isRecord(branches[candidates[position + 1] ?? -1]);
       if (problem === null && written.size === 0 && !hasNextRecordCandidate) return;
       if (problem === null) written.set(index, this.out.sliceFrom(start));

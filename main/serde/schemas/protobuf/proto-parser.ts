@@ -76,8 +76,8 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // Only the schema registry parses a single file, and like Confluent's registry it rejects editions. The
-          // message encoder and decoder always set `isOneOfMany`, so they accept editions.
+          // Like Confluent's registry, reject Protobuf editions when a schema is registered (`parseProto`). They are
+          // accepted for encoding and decoding messages (`parseProtoFiles`, which sets `isOneOfMany`).
           if (!isOneOfMany) tokens.fail('editions can’t be registered as text. Use syntax = "proto3" or "proto2"');
           tokens.expect('=');
           syntax = tokens.text();

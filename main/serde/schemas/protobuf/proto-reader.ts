@@ -97,8 +97,8 @@ export class ProtoReader {
   }
 
   /**
-   * Decodes one value of a field. Any message field may be encoded as a proto2 group (between start and end tags),
-   * because a registered schema may declare such a group as an ordinary message.
+   * Decodes one value of a field. A nested message may be length-prefixed or enclosed in proto2 group tags. Both are
+   * accepted, because a schema from a registry may not show which one is used.
    */
   #single(reader: ByteReader, { number, type }: MessageField, wire: number, earlier?: unknown): unknown {
     if (type.kind === 'message' && wire === proto2GroupWireTypes.start)

@@ -110,8 +110,8 @@ describe('SaslAuthenticator states', () => {
     expect(response).toMatchObject({ errorCode: ErrorCode.NONE, errorMessage: '', sessionLifetimeMs: 0 });
     expect(client.source.principal).toBe('User:alice');
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
-    // Only a session that expires can be re-authenticated. On this one, a second SaslHandshake is served as an ordinary
-    // request, and its handler returns ILLEGAL_SASL_STATE.
+    // The session has no expiry, so a second SaslHandshake does not start re-authentication. It goes to the normal
+    // request handler, which returns ILLEGAL_SASL_STATE.
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
   });
 

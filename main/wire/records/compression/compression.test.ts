@@ -138,8 +138,8 @@ test("the native and WebAssembly LZ4 codecs read each other's blocks", () => {
     expect(portable.uncompressSync(native.compressSync(plain)).equals(plain)).toBe(true);
     expect(native.uncompressSync(portable.compressSync(plain)).equals(plain)).toBe(true);
   }
-  // A block passed to this codec starts with its uncompressed length in four bytes. An LZ4 frame gives only an upper
-  // bound for that length, so the decoder must accept a value that is too large.
+  // The 4-byte length prefix is only an upper bound on the uncompressed size, so overstating it must not break
+  // decompression.
   const packed = native.compressSync(text);
   packed.writeUInt32LE(text.length + 100_000);
   expect(portable.uncompressSync(packed).equals(text)).toBe(true);

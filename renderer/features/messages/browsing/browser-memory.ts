@@ -8,8 +8,8 @@ import { withRecentQuery } from './query-history.ts';
 
 const visitsMax = 30;
 /**
- * A query whose JSON is longer than this is not recorded as a visit. Queries can come from links, so their length is
- * otherwise unbounded.
+ * The maximum JSON length of a query that is stored in the browsing history. Queries can come from links, so their
+ * length is otherwise unbounded.
  */
 const queryLengthMax = 8_192;
 const visitsEntry = 'messages.visits';

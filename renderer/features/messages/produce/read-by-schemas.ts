@@ -64,8 +64,8 @@ async function readPart(
     return read === part ? unread : { part: read, header };
   }
   const id = schemaIdOf(part.given.bytes);
-  // The user's saved schema takes precedence over the registry. Decode with the schema id prefix stripped first, then
-  // decode the whole payload, because its first bytes may only look like a prefix.
+  // Try the user's saved schema before the registry's. If decoding fails with the schema id prefix stripped, retry with
+  // the whole payload, because its first bytes may only look like a prefix.
   for (const load of own === null ? [] : [id, null].map((one) => () => SchemaCodec.loadSaved(own, one))) {
     const writer = await loadWriterOrNull(load);
     const read = writer === null ? part : decodeKeyOrValueWithSchema(part, writer);

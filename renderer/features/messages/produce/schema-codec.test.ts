@@ -88,7 +88,7 @@ const sent = (draft: RecordDraft): readonly string[] => {
   ];
 };
 
-test('resends a value with a schema id header unchanged, and re-encodes it only after an edit', async () => {
+test('preserves the bytes of an unedited value whose schema id is in a header', async () => {
   // The value includes a field that is not in the schema. That field must be preserved too.
   const shown = await besideHeader('0a01787a0179', `${named}0202`);
   expect(shown.value).toMatchObject({ message: 's.B', naming: 'header' });

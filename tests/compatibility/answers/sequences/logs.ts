@@ -227,9 +227,9 @@ class Log {
       'message.timestamp.before.max.ms': '9223372036854775807',
     });
     const { side } = this.#walk;
-    // Give the final records future timestamps so that each one rolls a new segment. Rolling compares a record's
-    // timestamp with the segment's first timestamp, which is the current time if the segment starts with a transaction
-    // marker.
+    // Each final record must roll a new segment, so its timestamp must be more than `segment.ms` after the active
+    // segment's first timestamp. Use future timestamps, because that segment may start with a transaction marker, which
+    // has the current time.
     let timestamp = Date.now();
     const last = async (key: string): Promise<void> => {
       timestamp += hourMs / 5;

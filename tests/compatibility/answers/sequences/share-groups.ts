@@ -94,8 +94,8 @@ class Group {
       minBytes: 1,
       maxRecords,
       batchSize: 100,
-      // Acquire mode 0 takes whole batches, and mode 1 takes at most `maxRecords`. `mark` is `<test name>-<seed>`, so
-      // seeds that end in 1 test mode 1.
+      // Test both acquire modes: 0 takes whole batches, and 1 takes at most `maxRecords`. The last digit of the random
+      // seed, which ends `mark`, selects the mode.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:
         isFirst || rows.length > 0

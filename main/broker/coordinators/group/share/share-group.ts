@@ -152,8 +152,8 @@ export class ShareGroup {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
-    // A rollback may discard the epoch bump for a topic change. Reset `metadataRefreshAtMs`, so that the next heartbeat
-    // checks the topics again and repeats the bump.
+    // If this change is undone, reset `metadataRefreshAtMs` so that the next heartbeat checks the subscribed topics
+    // again. Otherwise a topic change could go unnoticed until the next periodic check.
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 

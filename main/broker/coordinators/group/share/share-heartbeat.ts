@@ -187,8 +187,8 @@ export class ShareHeartbeatHandler {
   }
 
   /**
-   * Whether the target assignment is out of date, usually because the share state of more partitions has been
-   * initialized. Returns false if a new assignment is already due, because another epoch bump is then unnecessary.
+   * Whether the group epoch must be bumped because the target assignment does not match the partitions that are
+   * initialized at the share coordinator. Returns false if an earlier bump is still waiting for its assignment.
    */
   #isInitializedUnassigned(group: ShareGroup): boolean {
     if (group.assignmentEpoch < group.epoch || group.isEmpty) return false;

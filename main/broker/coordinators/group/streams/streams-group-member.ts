@@ -129,8 +129,8 @@ export function streamsMemberStateCode(state: StreamsMemberState): number {
 
 /**
  * Decodes a stored member state. Kafka stores stable, unrevoked and unreleased as 1, 2 and 3, but earlier Highwater
- * versions stored them as 0, 1 and 2. Both can be read, because a member is unrevoked exactly if it has tasks to
- * revoke.
+ * versions used 0, 1 and 2. Codes 1 and 2 are therefore ambiguous. They mean unrevoked if the member has tasks to
+ * revoke. Otherwise 1 means stable and 2 means unreleased.
  */
 function stateOf(code: number, hasTasksToRevoke: boolean): StreamsMemberState {
   if (code < 0 || code > stateCodes.unreleased) return 'unknown';

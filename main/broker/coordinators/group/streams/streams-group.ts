@@ -268,8 +268,8 @@ export class StreamsGroup {
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
     Object.assign(this, values);
-    // A rollback may discard the epoch bump for a topic change. Reset `metadataRefreshAtMs`, so that the next heartbeat
-    // checks the topics again and repeats the bump.
+    // If this change is undone, reset `metadataRefreshAtMs` so that the next heartbeat checks the topics again.
+    // Otherwise a topic change could go unnoticed until the next periodic check.
     return () =>
       void Object.assign(this, {
         ...epochs,

@@ -242,8 +242,8 @@ export class StreamsHeartbeatHandler {
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs: this.#targets.settingsOf(groupId).heartbeatIntervalMs,
       ...(includesTasks ? toStoredTasksByRole(member.assigned) : {}),
-      // A new group starts with endpoint epoch 0. If this request creates the group, `group` is only a temporary
-      // object, so its endpoint epoch must not be sent.
+      // Send 0 if this request creates the group. In that case `group` is a temporary object, and the group that gets
+      // stored starts at endpoint epoch 0.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
       partitionsByUserEndpoint: includesEndpoints
         ? listPartitionsByUserEndpoint([...others, member], configured, this.#context.image())

@@ -227,7 +227,7 @@ it('a restarted application sees partitions that were added while it was stopped
   expect(a.tasks).toEqual([0, 1, 2, 3]);
 });
 
-it('a member gets the tasks of newly added partitions on its next heartbeat after a failed log append', async () => {
+it('retries assigning tasks for new partitions on the next heartbeat if the log append fails', async () => {
   const harness = await withWords(2);
   const a = new Member(harness, 'a');
   await a.join();

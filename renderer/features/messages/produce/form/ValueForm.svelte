@@ -23,8 +23,8 @@
   let { text = $bindable(), type, label, height, validate }: Props = $props();
 
   /**
-   * The form's value and the invalid JSON generated from it, while a free-form JSON field has a syntax error. The form
-   * renders this value, because it cannot parse that JSON back.
+   * Set while a raw JSON field in the form has a syntax error. The generated `text` cannot be parsed then, so the form
+   * renders `value` instead.
    */
   let unfinished = $state.raw<{ readonly text: string; readonly value: Json } | null>(null);
   const shown = $derived.by((): { readonly value: Json } | { readonly why: string } => {
