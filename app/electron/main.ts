@@ -13,7 +13,7 @@ import { isAppUrl, registerAppScheme, serveRendererFiles } from './app-protocol.
 import { findDeepLink, deepLinkScheme } from './deep-links.ts';
 import { serveApiOverIpc } from './ipc-host.ts';
 import { prepareLocalDataDir } from './local-data-dir.ts';
-import { prepareAppOfferingFreePorts } from './port-prompt.ts';
+import { prepareAppWithPortPrompt } from './port-prompt.ts';
 import { DesktopIntegration } from './shell.ts';
 import { parseStartOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
@@ -61,7 +61,7 @@ async function start(): Promise<void> {
   const root = isRootEphemeral
     ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`)
     : resolveWorkspacesDir(join(localData, 'clusters'));
-  const prepared = await prepareAppOfferingFreePorts({
+  const prepared = await prepareAppWithPortPrompt({
     engine: { ...options.engine, brokerScript },
     root,
     isRootEphemeral,

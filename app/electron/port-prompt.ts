@@ -12,7 +12,7 @@ import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
  * Calls `prepareApp`, and offers free ports if the default cluster's ports are in use. Returns null if the user chooses
  * to quit.
  */
-export async function prepareAppOfferingFreePorts(
+export async function prepareAppWithPortPrompt(
   options: AppOptions,
 ): Promise<Awaited<ReturnType<typeof prepareApp>> | null> {
   try {

@@ -10,7 +10,7 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ProgramPlan } from '../rehearsal/program/program-plan.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { Engine } from './engine.ts';
-import { readProgramProjectAndSchema } from './project/program-setup.ts';
+import { readProgramSetupFiles } from './project/program-setup.ts';
 
 const partitionsDefault = 2;
 
@@ -22,7 +22,7 @@ const partitionsDefault = 2;
  * Throws ClusterError or ProjectFileError if highwater.yaml or a schema file is invalid.
  */
 export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
-  const { project } = readProgramProjectAndSchema(nodeRuntime().disk, plan);
+  const { project } = readProgramSetupFiles(nodeRuntime().disk, plan);
   const own = project?.topics.filter(({ name }) => [...plan.inputs, ...plan.outputs].includes(name)) ?? [];
   const counts = own.flatMap(({ partitions, replicaAssignment }) => partitions ?? replicaAssignment?.length ?? []);
   return given ?? Math.min(partitionsDefault, ...counts);

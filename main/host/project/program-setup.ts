@@ -24,10 +24,7 @@ type ProgramFiles = { readonly project: Project | null; readonly schema: Project
  * Reads and validates the project file and the schema file that are configured for the program under test. Throws
  * ClusterError or ProjectFileError.
  */
-export function readProgramProjectAndSchema(
-  disk: Disk,
-  { file, schema, message, directory }: ProgramPlan,
-): ProgramFiles {
+export function readProgramSetupFiles(disk: Disk, { file, schema, message, directory }: ProgramPlan): ProgramFiles {
   return {
     project: file === null ? null : readProject(disk, resolvePath(directory, file)),
     schema: schema === null ? null : readSchemaFile(disk, resolvePath(directory, schema), message),
@@ -42,7 +39,7 @@ export async function prepareClusterForProgram(
   { disk, handlers, enableRegistry, applyProject }: ProgramSetupContext,
   plan: ProgramPlan,
 ): Promise<ReadonlyMap<string, InputSchemas>> {
-  const { project, schema } = readProgramProjectAndSchema(disk, plan);
+  const { project, schema } = readProgramSetupFiles(disk, plan);
   const needsRegistry = schema !== null || plan.registryPort !== null || project?.cluster.schemaRegistry === true;
   if (needsRegistry || usesRegistryPlaceholder(plan)) await enableRegistry(plan.registryPort);
   if (project !== null) await applyProject(adaptProject(project, plan));

@@ -7,7 +7,12 @@
 
 import type { ConfigEntry } from './config-entry.ts';
 import { createPlaceholderResolver, type ResolvedValue } from './placeholders.ts';
-import { isStructuralKeySegment, recognizeSetting, splitIntoWords, type RecognizedSetting } from './setting-names.ts';
+import {
+  isBoilerplateConfigSegment,
+  recognizeSetting,
+  splitIntoWords,
+  type RecognizedSetting,
+} from './setting-names.ts';
 
 export type ResolvedSetting = RecognizedSetting & ResolvedValue & { readonly entry: ConfigEntry };
 
@@ -60,7 +65,7 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
   if (addresses.length > 0) return addresses;
   const others = settings.filter(({ name }) => !name.startsWith('aws.'));
   const first =
-    others.find(({ scope }) => scope.every(isStructuralKeySegment)) ??
+    others.find(({ scope }) => scope.every(isBoilerplateConfigSegment)) ??
     others.find(({ name, scope }) => !name.startsWith('ssl.') || scope.includes('kafka'));
   return first === undefined ? named('aws.access.key.id') : [first];
 }
@@ -71,11 +76,11 @@ function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[
   // A container's environment variables apply only to that container. For example,
   // `services.producer.environment.KAFKA_PASSWORD` must not be paired with the brokers of `services.shop`.
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
-  if (isOtherContainer || !rest.every(isStructuralKeySegment)) return [];
+  if (isOtherContainer || !rest.every(isBoilerplateConfigSegment)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
   // If several connections match the setting equally well, prefer those without a cluster name of their own. For
   // example, `kafka.sasl.password` is paired with `kafka.brokers`, not with `kafka.test.brokers`.
-  const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isStructuralKeySegment));
+  const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isBoilerplateConfigSegment));
   return direct.length > 0 ? direct : closest;
 }
 

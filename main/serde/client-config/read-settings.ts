@@ -10,7 +10,7 @@ import {
 } from './connections.ts';
 import { parseConfigDocuments } from './parse-documents.ts';
 import { defaultProfile, entriesByProfile } from './profiles.ts';
-import { isStructuralKeySegment } from './setting-names.ts';
+import { isBoilerplateConfigSegment } from './setting-names.ts';
 
 export type SelectedConnectionSettings = Pick<ImportedConnectionSettings, 'settings'> & {
   /** Every entry that applies under the selected Spring or Quarkus profile, including entries unrelated to Kafka. */
@@ -59,7 +59,7 @@ function choicesOf(profile: string, entries: readonly ConfigEntry[]): readonly C
   const shared = Math.min(...connections.map(({ scope }) => commonPrefixLength(scope, first?.scope ?? [])));
   const label = (words: readonly string[]): string => [...new Set(words)].join('-') || defaultProfile;
   const short = connections.map(({ scope }) =>
-    label(scope.slice(shared).filter((word) => !isStructuralKeySegment(word) && !structuralWords.has(word))),
+    label(scope.slice(shared).filter((word) => !isBoilerplateConfigSegment(word) && !structuralWords.has(word))),
   );
   const isShortUnique = new Set(short).size === short.length;
   return connections.map((connection, index) => {

@@ -119,7 +119,7 @@ const genericPathWords: ReadonlySet<string> = new Set(
    environment key value converter schema registry`.split(/\s+/),
 );
 
-export const isStructuralKeySegment = (word: string): boolean => genericPathWords.has(word);
+export const isBoilerplateConfigSegment = (word: string): boolean => genericPathWords.has(word);
 
 export type RecognizedSetting = {
   /** The setting's standard name, usually as in Kafka's or librdkafka's documentation. */

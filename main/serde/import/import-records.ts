@@ -4,7 +4,7 @@
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';
 import {
-  findDecodedMemberText,
+  extractDecodedFromBase64Wrapper,
   csvCellToBytes,
   jsonFieldToBytes,
   legacyCsvCellToBytes,
@@ -253,6 +253,6 @@ export type DecodedRecordJson = Readonly<Record<'key' | 'value', string | null>>
 
 export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedRecordJson {
   const decodedIn = (column: string | null): string | null =>
-    column === null || form.kind !== 'json' ? null : findDecodedMemberText(cells.get(column) ?? '');
+    column === null || form.kind !== 'json' ? null : extractDecodedFromBase64Wrapper(cells.get(column) ?? '');
   return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
 }

@@ -187,7 +187,7 @@ export function jsonFieldToBytes(text: string): Uint8Array | null {
 }
 
 /** Returns the JSON text of the "decoded" member of a {"base64":"…"} wrapper, or null if there is none. */
-export function findDecodedMemberText(text: string): string | null {
+export function extractDecodedFromBase64Wrapper(text: string): string | null {
   if (!/^\{\s*"base64"/.test(text)) return null;
   const members = jsonMembers(text) ?? [];
   return members.length === 2 && members[1]?.name === 'decoded' ? members[1].text : null;

@@ -21,7 +21,7 @@ const fullWeight = 2.1;
 
 export type ReplicaLogCellRange = { readonly from: number; readonly to: number };
 
-export type ReplicaLogCellRanges = {
+export type ReplicaDiagramLayout = {
   readonly committed: ReplicaLogCellRange;
   readonly uncommitted: ReplicaLogCellRange;
   readonly diverged: ReplicaLogCellRange;
@@ -74,7 +74,7 @@ export function mapOffsetsToDiagramCells(
   partition: DiagramPartition,
   replica: DiagramReplica,
   cells: number,
-): ReplicaLogCellRanges {
+): ReplicaDiagramLayout {
   const cellOf = createCellScale(partition, cells);
   const end = replica.logEndOffset ?? 0;
   const valid = replica.divergesAt ?? end;

@@ -129,7 +129,7 @@ export const partitionDataGuards: readonly ApiWithAuthorizationGuard[] = [
  * Returns NONE if the Fetch request may read the topic, and otherwise the error code for the topic's partitions.
  * `topicId` is the zero UUID when the topic is requested by name.
  */
-export type IsFetchDenied = (topicId: string, topic: string) => number;
+export type FetchAccessCheck = (topicId: string, topic: string) => number;
 
 /**
  * Builds the authorization check for a Fetch, or returns null if everything is allowed. Followers need CLUSTER_ACTION,
@@ -140,7 +140,7 @@ export function createFetchAccessCheck(
   access: AccessControl,
   context: AuthorizationContext,
   request: FetchRequest,
-): IsFetchDenied | null {
+): FetchAccessCheck | null {
   if (access.isSuperUser(context)) return null;
   if (request.replicaId >= 0 || request.replicaState.replicaId >= 0) {
     return access.cluster(context, AclOperation.CLUSTER_ACTION) ? null : () => errorCode;

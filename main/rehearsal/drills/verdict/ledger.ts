@@ -9,7 +9,7 @@ import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts'
 /** Maps `producer#number` to all the offsets at which that record is stored in the log. */
 export type OffsetsByRecord = ReadonlyMap<string, readonly number[]>;
 
-export type LedgerInput = {
+export type RecordOutcomeEvidence = {
   readonly copies: OffsetsByRecord;
   readonly history: readonly HistoryEvent[];
   readonly prefix: string;
@@ -41,7 +41,7 @@ export function buildOffsetsByRecord(logs: readonly FinalLog[]): OffsetsByRecord
 export function tallyRecordOutcomes(
   producers: Iterable<Pick<PacedProducer, 'plan' | 'sentRecords'>>,
   copiers: Iterable<Pick<CopierWorkload, 'plan' | 'copiesByInput'>>,
-  evidence: LedgerInput,
+  evidence: RecordOutcomeEvidence,
 ): readonly Ledger[] {
   const sent = [...producers].map((producer) => producerLedger(producer, evidence));
   const names = sent.flatMap(({ client, records }) => records.map(({ number }) => `${client}#${number}`));
@@ -57,7 +57,7 @@ export function tallyRecordOutcomes(
 
 function producerLedger(
   { plan, sentRecords }: Pick<PacedProducer, 'plan' | 'sentRecords'>,
-  evidence: LedgerInput,
+  evidence: RecordOutcomeEvidence,
 ): Ledger {
   const entries = new LedgerBuilder(plan.name);
   // With acks=0 the client marks a record as "acknowledged" as soon as it is sent, although no broker has confirmed it.
@@ -118,7 +118,7 @@ function responseText({ outcome, offset, error, isRefused }: SentRecord): string
  */
 function readersOf(
   names: ReadonlySet<string>,
-  { history, originMs }: LedgerInput,
+  { history, originMs }: RecordOutcomeEvidence,
 ): ReadonlyMap<string, LedgerRecord['readBy']> {
   const readers = new Map<string, LedgerRecord['readBy'][number][]>();
   for (const event of history) {
