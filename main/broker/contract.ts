@@ -172,7 +172,7 @@ export type BrokerCounters = {
 };
 
 /**
- * One connection to a broker, with its traffic totals since the broker was told to report its requests (the
+ * One connection to a broker, with its traffic totals since the broker was instructed to report its requests (the
  * `watch-requests` command).
  */
 export type ConnectionReport = {

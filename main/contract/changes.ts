@@ -8,8 +8,8 @@
 import type { ClusterEndpoint } from './contract.ts';
 
 /**
- * What a request does to the cluster. `none` is read-only, `change` modifies the cluster, and `loss` may also lose data
- * or offsets, revoke access or reduce availability.
+ * The effect of a request on the cluster. `none` is read-only, `change` modifies the cluster, and `loss` may also lose
+ * data or offsets, revoke access or reduce availability.
  */
 export type ImpactOnCluster = 'none' | 'change' | 'loss';
 

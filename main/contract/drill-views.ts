@@ -160,7 +160,7 @@ export type ClientOutage = {
 };
 
 export type ElectionRecord = {
-  /** What the election was for: a partition such as `orders-0`, or `quorum` for the active controller. */
+  /** The subject of the election: a partition such as `orders-0`, or `quorum` for the active controller. */
   readonly of: string;
   readonly epoch: number;
   readonly leader: number;

@@ -62,7 +62,7 @@ type StepPhrases = {
 
 type FaultKindRow<F extends Fault> = {
   /**
-   * What the fault applies to. 'link' is the traffic between a broker and a peer, in one or both directions. 'message'
+   * The target of the fault. 'link' is the traffic between a broker and a peer, in one or both directions. 'message'
    * is a single request from a peer, or its response.
    */
   readonly on: F extends { direction: FaultDirection }

@@ -124,8 +124,8 @@ export class Preferences {
     query.addEventListener('change', () => {
       this.systemDark = query.matches;
     });
-    // Use `$effect.pre` so that the theme is set before the components' effects run. Those that draw on a canvas read
-    // their colors from the document.
+    // Use `$effect.pre` so that the theme is set before the components' effects run. Components that draw on a canvas
+    // read their colors from the document.
     $effect.pre(() => {
       document.documentElement.dataset['theme'] = this.resolvedTheme;
       document.documentElement.dataset['density'] = this.density;

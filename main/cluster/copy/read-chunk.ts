@@ -85,7 +85,7 @@ export function createMasker(topic: string, rules: MaskRules, hash: KeyedHash): 
 }
 
 /**
- * Returns the masked record, or a string that says why the record must be skipped. A failed schema lookup throws
+ * Returns the masked record, or a string that explains why the record must be skipped. A failed schema lookup throws
  * ClusterError instead, so that a schema registry outage does not cause skipped records.
  */
 export function maskRecord(

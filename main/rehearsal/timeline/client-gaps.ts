@@ -154,8 +154,8 @@ export function listNamesInSamples(of: 'producers' | 'groups' | 'topics', sample
 }
 
 /**
- * Tells whether writes were blocked or only slow during a producer's longest outage. For example, if no record in a 10
- * s outage failed or waited more than 1 s, writes kept completing and were only slow.
+ * Determines whether writes were blocked or only slow during a producer's longest outage. For example, if no record in
+ * a 10 s outage failed or waited more than 1 s, writes kept completing and were only slow.
  */
 export function classifyWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;

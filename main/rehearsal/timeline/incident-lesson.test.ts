@@ -17,7 +17,7 @@ const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAt
   onCall: { noticedAtMs, diagnosedAtMs, diagnoses: [], repairs: [] },
 });
 
-test('the feedback after an incident says whether the user spent longest noticing, diagnosing or fixing it', () => {
+test('the feedback after an incident reports whether the user spent longest noticing, diagnosing or fixing it', () => {
   expect(formatIncidentFeedback(report(30_000, 40_000, 41_000))).toBe(
     'Most of the time (20.0 s) was spent noticing it. Visible sign: records fail.',
   );

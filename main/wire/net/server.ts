@@ -39,7 +39,7 @@ export type ServerLimits = ConnectionLimits &
     readonly queuedRequestBytesMax: number;
   };
 
-/** The default limits. Those that correspond to a Kafka setting have Kafka's default value. */
+/** The default limits. Limits that correspond to a Kafka setting have Kafka's default value. */
 export const defaultServerLimits: ServerLimits = {
   requestBytesMax: 104_857_600,
   connectionInFlightMax: 64,

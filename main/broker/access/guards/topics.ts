@@ -65,7 +65,7 @@ export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
     if (access.cluster(context, AclOperation.DELETE)) return serve(request);
     const refusedByName = (name: string): boolean =>
       !access.topic(context, AclOperation.DESCRIBE, name) || !access.topic(context, AclOperation.DELETE, name);
-    // Builds the error for a topic that the client may not delete. As in Kafka, a client with DESCRIBE is told if the
+    // Builds the error for a topic that the client may not delete. As in Kafka, a client with DESCRIBE learns if the
     // topic does not exist.
     //
     // Do not leave that error to the handler. The topic may have just been created and not be visible here yet, and the

@@ -101,7 +101,8 @@ export class PartitionOwnershipTracker {
     }
     const member = group.members.get(memberId);
     if (member === undefined) return [];
-    // A partition that the member was told to revoke still counts as owned until the member confirms the revocation.
+    // A partition that the member was instructed to revoke still counts as owned until the member confirms the
+    // revocation.
     const pending = resolvePartitionTopicNames(member.pendingRevocation, this.#image());
     return [...resolvePartitionTopicNames(member.assigned, this.#image()), ...pending];
   }

@@ -1,4 +1,4 @@
-// All scripted scenarios. Those that share a cluster setup run in this order. A scenario that lists all topics or
+// All scripted scenarios. Scenarios that share a cluster setup run in this order. A scenario that lists all topics or
 // groups must come early, before other scenarios create more of them.
 
 import type { RequestScenario } from '../side.ts';
