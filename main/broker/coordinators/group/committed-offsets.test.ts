@@ -186,6 +186,18 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(-1);
   });
 
+  it('of a recreated topic survive when a lagging coordinator learns that the old topic was deleted', async () => {
+    const harness = await GroupHarness.create();
+    harness.createTopics({ orders: 1 });
+    const outdated = harness.image;
+    harness.deleteAndCreateTopic('orders');
+    await harness.settle(harness.commit(3));
+    harness.image = outdated;
+    harness.deleteAndCreateTopic('orders');
+    await harness.world.runFor(1);
+    expect(await harness.committedOffset()).toBe(3);
+  });
+
   it('do not carry over to a topic that was recreated while the group had no coordinator', async () => {
     const harness = await GroupHarness.create();
     harness.createTopics({ orders: 1 });

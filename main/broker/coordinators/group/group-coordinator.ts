@@ -131,9 +131,7 @@ export class GroupCoordinator {
     for (const { topic, partition, registration } of following) {
       if (topic === offsetsTopic) this.onResignation(partition, registration.leaderEpoch);
     }
-    // Delete the committed offsets of every deleted topic. This is also right if the same delta recreates the topic,
-    // because the new topic cannot have commits yet.
-    const deleted = new Set([...delta.topics.deleted.values()].map(({ name }) => name));
+    const deleted = new Map([...delta.topics.deleted].map(([topicId, { name }]) => [name, topicId]));
     deleted.delete(offsetsTopic);
     this.#onTopicsChanged(delta.topics, image);
     if (deleted.size > 0) this.#deleteTopicOffsets(deleted);
@@ -178,9 +176,9 @@ export class GroupCoordinator {
     this.#runtime.onResignation(partition, leaderEpoch);
   }
 
-  #deleteTopicOffsets(topics: ReadonlySet<string>): void {
+  #deleteTopicOffsets(topicIdsByName: ReadonlyMap<string, string>): void {
     this.#runtime.writeToAllPartitions((machine) => ({
-      records: machine.offsets.tombstonesOfTopics(topics),
+      records: machine.offsets.tombstonesOfTopics(topicIdsByName),
       response: null,
       isAtomic: false,
     }));

@@ -215,24 +215,32 @@ export class GroupOffsetsHandler {
     );
   }
 
-  /** Returns tombstones for a group's offsets, optionally only for the given topics. */
-  tombstones(groupId: string, topics: ReadonlySet<string> | null = null): GroupCoordinatorRecord[] {
+  /** Returns tombstones for those of a group's offsets that `isSelected` accepts, by default for all. */
+  tombstones(
+    groupId: string,
+    isSelected: (topic: string, offset: OffsetAndMetadata) => boolean = () => true,
+  ): GroupCoordinatorRecord[] {
     const records: GroupCoordinatorRecord[] = [];
-    for (const [topic, partition] of this.#store.all(groupId, 'newest')) {
-      if (topics?.has(topic) !== false) records.push(offsetTombstone(groupId, topic, partition));
+    for (const [topic, partition, offset] of this.#store.all(groupId, 'newest')) {
+      if (isSelected(topic, offset)) records.push(offsetTombstone(groupId, topic, partition));
     }
-    for (const [topic, partition] of this.#store.allPending(groupId)) {
-      if (topics?.has(topic) === false || this.#store.get(groupId, topic, partition, 'newest') !== null) continue;
+    for (const [topic, partition, offset] of this.#store.allPending(groupId)) {
+      if (!isSelected(topic, offset) || this.#store.get(groupId, topic, partition, 'newest') !== null) continue;
       records.push(offsetTombstone(groupId, topic, partition));
     }
     return records;
   }
 
-  /** Returns tombstones for the given topics' offsets in all groups. */
-  tombstonesOfTopics(topics: ReadonlySet<string>): GroupCoordinatorRecord[] {
+  /**
+   * Returns tombstones for the offsets of deleted topics in all groups. Offsets that carry another topic id are kept,
+   * because they belong to a newer topic of the same name.
+   */
+  tombstonesOfTopics(topicIdsByName: ReadonlyMap<string, string>): GroupCoordinatorRecord[] {
+    const isDeleted = (topic: string, { topicId }: OffsetAndMetadata): boolean =>
+      topicIdsByName.has(topic) && (topicId === zeroUuid || topicId === topicIdsByName.get(topic));
     const records: GroupCoordinatorRecord[] = [];
     for (const { groupId } of this.#context.groups.values()) {
-      for (const record of this.tombstones(groupId, topics)) records.push(record);
+      for (const record of this.tombstones(groupId, isDeleted)) records.push(record);
     }
     return records;
   }

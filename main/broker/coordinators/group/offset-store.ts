@@ -161,10 +161,10 @@ export class OffsetStore {
   }
 
   /** Iterates over the group's partitions that have offsets in open transactions. */
-  *allPending(groupId: string): Generator<readonly [topic: string, partition: number]> {
+  *allPending(groupId: string): Generator<readonly [topic: string, partition: number, OffsetAndMetadata]> {
     for (const groups of this.#pending.values()) {
       for (const [topic, partitions] of groups.get(groupId) ?? []) {
-        for (const partition of partitions.keys()) yield [topic, partition];
+        for (const [partition, { value }] of partitions) yield [topic, partition, value];
       }
     }
   }
