@@ -9,6 +9,7 @@ import { wrapRoutesWithAuthorization } from './access/guarded-routes.ts';
 import { toBrokerId, type BrokerId } from '../core/ids.ts';
 import { createControllerRoutes } from './controller/controller-routes.ts';
 import { readGroupCoordinatorConfig } from './coordinators/group/group-config.ts';
+import { readShareCoordinatorConfig } from './coordinators/share/share-coordinator-config.ts';
 import type { LogDirectories } from './log/log-directories.ts';
 import type { LogDirectory } from './log/log-directory.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
@@ -232,7 +233,9 @@ class BrokerNode implements RunningBroker {
     // credentials, so valid logins would fail before then.
     await this.#servers.openForClients((protocol) => protocol !== 'PLAINTEXT');
     // Coordinators compress their records synchronously, so the codec must be loaded before they start.
-    if (readGroupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await loadCompressionCodec();
+    const { offsetsTopicCompression } = readGroupCoordinatorConfig(this.#settings);
+    const { stateTopicCompression } = readShareCoordinatorConfig(this.#settings);
+    if (offsetsTopicCompression === 'zstd' || stateTopicCompression === 'zstd') await loadCompressionCodec();
     // Publish metadata to the replicas only after this broker has read its own new registration. Older metadata may
     // still list the broker as a partition leader from before it crashed. If the broker lost the tail of a log (for
     // example in a power loss), leading even briefly would make its followers truncate their logs.
