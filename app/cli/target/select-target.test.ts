@@ -134,3 +134,12 @@ test('cluster list omits secrets, and fails if a saved cluster is unreadable', a
   expect(stdout).not.toContain('secret');
   expect([code, stderr]).toEqual([1, expect.stringContaining('is not JSON')]);
 });
+
+test('warns that --data is ignored when --bootstrap is also given', () => {
+  const warn = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+  const target = select('--data', home, '--bootstrap', 'kafka.test:9092');
+  const warnings = warn.mock.calls.flat();
+  warn.mockRestore();
+  expect(target.name).toBe('kafka.test:9092');
+  expect(warnings).toEqual(['highwater: --data is ignored because --bootstrap selects the cluster']);
+});

@@ -58,8 +58,8 @@ export function selectTarget(parsed: ParsedArguments, keyOption = 'key'): Cluste
 function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarget {
   const [cluster, data, bootstrap, file] = selectors.map((name) => stringOption(parsed, name));
   const given = selectors.filter((name) => name in parsed.values);
-  // Only one option may select the cluster. The exception is --bootstrap, which may be combined with --config-file or
-  // --data to override the address.
+  // Only one option may select the cluster. The exception is --bootstrap, which overrides the address in
+  // --config-file and takes precedence over --data.
   if (given.length > 1 && (cluster !== undefined || (data !== undefined && file !== undefined))) {
     throw new UsageError(`--${given.join(' and --')} cannot be used together`);
   }
@@ -78,6 +78,7 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarge
     return { kind: 'external', name: connection.settings.bootstrap, selector, connection, unusedSettings };
   }
   if (bootstrap !== undefined) {
+    if (data !== undefined) console.error('highwater: --data is ignored because --bootstrap selects the cluster');
     const connection = parseLoginOptions(parsed, bootstrap, keyOption);
     return { kind: 'external', name: bootstrap, selector: `--bootstrap ${bootstrap}`, connection };
   }
