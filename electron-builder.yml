@@ -25,7 +25,7 @@ extraResources:
 asar: true
 # The native packages are Node-API prebuilds, so nothing is compiled. Each platform is packaged on that platform.
 npmRebuild: false
-# Brokers are plain Node processes and cannot read the asar archive. Unpack their bundle, the packages that it loads,
+# Brokers run as plain Node processes from files outside the asar archive. Unpack their bundle, the packages that it loads,
 # and package.json, which marks their .js launcher as ESM. The drill files are unpacked next to them.
 asarUnpack:
   - dist/broker/**
