@@ -48,10 +48,12 @@ export class HealthEndpointHandlers {
   #check(observeMs: number | undefined): Promise<HealthCheckReport> {
     return this.#withClient(async (client) => {
       const pause = (ms: number) => this.#pause(ms);
-      this.#latestReport = buildHealthCheckReport(
+      const report = buildHealthCheckReport(
         await readHealthCheckInput(client, { clock: this.#clock, observeMs, pause }),
       );
-      return this.#latestReport;
+      // A rehearsal runs its own check without an observation period. That result is not shown, so do not export it.
+      if (observeMs !== 0) this.#latestReport = report;
+      return report;
     });
   }
 

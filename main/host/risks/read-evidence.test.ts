@@ -42,6 +42,7 @@ async function startCluster(properties: Record<string, string> = {}) {
     cluster,
     settle,
     access: new AccessAdmin(client, runtime).handlers(),
+    healthHandlers: () => new HealthEndpointHandlers(runtime.clock, () => connect()).handlers(),
     check: (credentials: typeof alice | null = null) =>
       settle(new HealthEndpointHandlers(runtime.clock, () => connect(credentials)).handlers()['health.check']({})),
     async create(name: string, numPartitions: number, settings: Record<string, string> = {}) {
@@ -198,4 +199,15 @@ test('data that the user has no permission to read is reported as not checked', 
   );
   expect(ids(denied)).toContain('restart-stops-writes');
   expect(denied.notChecked).toMatchObject([{ id: 'topics', subjects: ['secret'] }]);
+});
+
+test('the HTML export keeps the findings on screen after a rehearsal has run its own quick check', async () => {
+  const { create, settle, healthHandlers } = await startCluster();
+  const handlers = healthHandlers();
+  const exportHtml = () => settle(handlers['health.report']({ clusterName: 'local', without: [] }));
+  await settle(handlers['health.check']({}));
+  const before = await exportHtml();
+  await create('orders', 1, { 'unclean.leader.election.enable': 'true' });
+  await settle(handlers['health.check']({ observeMs: 0 }));
+  expect(await exportHtml()).toEqual(before);
 });
