@@ -610,11 +610,6 @@ export class ReplicaManager implements CoordinatorPartitionAccess {
     this.reports.watch(listener);
   }
 
-  /** Marks every replica as changed, so that a new telemetry subscriber gets the full state. */
-  reportAll(): void {
-    for (const partition of this.partitions()) this.reports.add(partition);
-  }
-
   /** Stops all replication and fails the pending requests. The logs stay open, because LogDirectory owns them. */
   close(): void {
     if (this.isClosed) return;
