@@ -141,7 +141,7 @@
   <Toolbar label="Filter events">
     <SearchBox
       value={text}
-      label="Words, orders-3, kind, id"
+      label="Search by text, partition, kind or id"
       width={280}
       oninput={(value) => router.setQuery({ q: value })}
     />

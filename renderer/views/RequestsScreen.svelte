@@ -166,7 +166,7 @@
     {
       id: 'waterfall',
       label: 'Waterfall',
-      width: selected === null ? 200 : 120,
+      width: selected === null ? 150 : 120,
       cell: barCell,
       tip: 'Filled: being processed. Outlined: waiting for replicas, records or members. Grey: behind earlier requests.',
     },
@@ -201,7 +201,7 @@
 
 {#snippet list()}
   <Toolbar label="Filter requests">
-    <SearchBox value={filter.text} label="Words, orders-3" width={180} oninput={(q) => router.setQuery({ q })} />
+    <SearchBox value={filter.text} label="Search requests" width={180} oninput={(q) => router.setQuery({ q })} />
     <label>
       <span class="visually-hidden">API</span>
       <select value={filter.api} onchange={(event) => router.setQuery({ api: event.currentTarget.value })}>

@@ -234,7 +234,7 @@ test('the Quorum and Events screens show the elections that follow killing the a
   await expect(app.getByRole('complementary', { name: 'Selected record' })).toContainText('"leader"');
 
   await go(app, 'Events');
-  await app.getByLabel('Words, orders-3, kind, id').fill('leader elected');
+  await app.getByLabel('Search by text, partition, kind or id').fill('leader elected');
   const events = app.getByRole('grid', { name: 'Events, newest first' });
   await events.getByRole('row').nth(1).click();
   const chosen = app.getByRole('complementary', { name: 'Selected event' });

@@ -8,6 +8,7 @@
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 
+  const unbreakablePhrase = /(\d[\d.,]* (?:ms|s|min)\b|broker \d+)/;
   const { status, parts, unmet } = $derived(buildDrillResultHeadline(verdict));
   /**
    * The lesson that the drill teaches, shown only if the drill passed. For an incident, `IncidentReport` shows it
@@ -25,7 +26,11 @@
   >
   <div>
     <p class="sentence">
-      {#each parts as { text, tone }, index (index)}<span class={tone}>{text}</span>{/each}
+      {#each parts as { text, tone }, index (index)}<span class={tone}
+          >{#each text.split(unbreakablePhrase) as piece, position (position)}<span class:unbroken={position % 2 === 1}
+              >{piece}</span
+            >{/each}</span
+        >{/each}
     </p>
     {#each unmet as text (text)}<p class="lost">{text}</p>{/each}
     {#if lesson !== undefined}<p class="lesson">{lesson}</p>{/if}
@@ -60,6 +65,9 @@
     font-size: var(--size-title);
     line-height: 22px;
     font-weight: 550;
+  }
+  .unbroken {
+    white-space: nowrap;
   }
   .lesson {
     color: var(--text-2);

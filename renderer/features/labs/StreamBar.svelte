@@ -106,7 +106,7 @@
 
 <style>
   .hot {
-    width: 300px;
+    width: 264px;
   }
   .slider {
     display: flex;

@@ -4,6 +4,7 @@
   import { formatByteRate, formatCount, formatDuration, formatRate, unknownValueText } from '../../text/format.ts';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import { countConnections, formatConnections, formatConnectionsByBroker } from './connection-text.ts';
 
   type Props = {
     clients: readonly ClientView[];
@@ -13,13 +14,6 @@
   };
   const { clients, chosen, bootstrap, onchoose }: Props = $props();
   let sort = $state<TableSortOrder | null>({ column: 'name', descending: false });
-
-  const connectionCount = ({ connections }: ClientView): number =>
-    connections.reduce((sum, { count }) => sum + count, 0);
-  const connectionText = ({ connections }: ClientView): string =>
-    connections.length === 0
-      ? 'gone'
-      : connections.map(({ brokerId, count }) => (count === 1 ? `${brokerId}` : `${brokerId}×${count}`)).join(' ');
 
   const columns: readonly Column<ClientView>[] = [
     {
@@ -60,11 +54,11 @@
     },
     {
       id: 'connections',
-      label: 'Connected to',
-      width: 112,
-      text: connectionText,
-      sortBy: connectionCount,
-      tip: 'Connected brokers, with the number of connections if there are several',
+      label: 'Connections',
+      width: 144,
+      cell: connectionsCell,
+      sortBy: (row) => countConnections(row.connections),
+      tip: 'The number of open connections, and the brokers that they go to',
     },
     {
       id: 'rate',
@@ -112,6 +106,9 @@
   ];
 </script>
 
+{#snippet connectionsCell({ connections }: ClientView)}
+  <span data-tip={formatConnectionsByBroker(connections) || undefined}>{formatConnections(connections)}</span>
+{/snippet}
 {#snippet errorsCell(row: ClientView)}<span class:lost={row.errors > 0}>{formatCount(row.errors)}</span>{/snippet}
 
 <DataTable
