@@ -49,7 +49,7 @@ function staticLucideIcons(): Plugin {
 
 export default defineConfig({
   root: fileURLToPath(new URL('.', import.meta.url)),
-  // Use relative URLs, because Electron serves the files under app:// and the browser host under its own path.
+  // Use relative URLs, so that the built files do not depend on the path at which they are served.
   base: './',
   plugins: [staticLucideIcons(), svelte({ configFile: false }), contentSecurityPolicy()],
   build: {
@@ -72,7 +72,7 @@ export default defineConfig({
         },
       },
     },
-    // Never inline fonts and icons, because data: URLs would need a looser content security policy.
+    // Never inline assets, because the content security policy does not allow fonts from data: URLs.
     assetsInlineLimit: 0,
     reportCompressedSize: false,
     chunkSizeWarningLimit: 1100,

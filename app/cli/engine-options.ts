@@ -28,8 +28,8 @@ import { UsageError } from './usage.ts';
 /**
  * Builds the options for starting a local cluster from the command line and the project file given with --file.
  *
- * `persistentDir` is the default data directory. It is not used with --data or --ephemeral, or if the project file has
- * a `name`.
+ * `persistentDir` is the data directory, unless --ephemeral selects a temporary one. If the project file has a `name`,
+ * the default is instead a directory of that name next to `persistentDir`, or in $HIGHWATER_HOME.
  */
 export function parseEngineOptions(
   parsed: ParsedArguments,

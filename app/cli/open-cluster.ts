@@ -69,8 +69,7 @@ export async function connectToCluster(
     runtime: nodeRuntime({ privateSockets }),
     settings: { ...settings, readOnly: readOnly || settings.readOnly },
     secrets,
-    // Pass no directory, so that this connection saves no state. Only the process that runs a cluster may write to its
-    // data directory.
+    // Pass no directory, so that this connection cannot overwrite the state that a running app or cluster has saved.
     path: null,
   }).catch((error: unknown) => {
     throw withCliAdvice(error, target);

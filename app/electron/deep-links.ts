@@ -49,7 +49,10 @@ export function findDeepLink(args: readonly string[]): DeepLink | null {
   return null;
 }
 
-/** Returns the route that opens a drill file. The route includes the file's text because the page cannot read files. */
+/**
+ * Returns the route that opens a drill file. The route includes the file's text because the page cannot open files by
+ * path.
+ */
 export function buildRouteForDrillFile(name: string, source: string): string {
   return `#/drills?${new URLSearchParams({ file: name, source }).toString()}`;
 }

@@ -9,7 +9,8 @@ const grantedPermissions: readonly string[] = ['clipboard-sanitized-write'];
 
 export type WebContentsRestrictionOptions = {
   /**
-   * Called with the URL of a file that was dropped on the page. The navigation that the drop would cause is blocked.
+   * Called with the URL of a dropped file if the page did not handle the drop. The navigation that the drop would cause
+   * is blocked.
    */
   onFileDropped(url: string): void;
 };

@@ -19,10 +19,7 @@ import { parseStartOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
 
 const distDir = join(__dirname, '..');
-/**
- * The broker script is outside the asar archive, because brokers run as plain Node processes, which cannot read the
- * archive.
- */
+/** In a packaged app, the broker script is outside the asar archive (see `asarUnpack` in electron-builder.yml). */
 const brokerScript = join(distDir, 'broker', 'process.js').replace('app.asar', 'app.asar.unpacked');
 const demoMessagesPerSecond = 200;
 /** Must match `appId` in electron-builder.yml. */

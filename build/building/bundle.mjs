@@ -27,9 +27,8 @@ const common = {
   platform: 'node',
   target: 'node20',
   minifySyntax: true,
-  // Minify whitespace to drop comments. V8 keeps the bundle's source in memory, and one non-ASCII character in a
-  // comment makes it store two bytes per character: 3.3 MB per process instead of 1.3 MB. Identifiers are kept and
-  // lines are short, so stack traces stay useful.
+  // Minify whitespace and drop comments, because V8 keeps the bundle's source in each process's memory. Identifiers are
+  // kept and lines are short, so stack traces stay useful.
   minifyWhitespace: true,
   lineLimit: 160,
   // The full license texts are in dist/THIRD-PARTY-LICENSES.txt.

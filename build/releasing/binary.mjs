@@ -85,7 +85,7 @@ try {
   copyFileSync(process.execPath, target);
   chmodSync(target, 0o755);
   // Injecting the files invalidates the executable's code signature. Remove the signature now and sign again
-  // afterwards, because macOS runs only signed executables.
+  // afterwards, because Apple silicon runs only signed code.
   if (isMac) execFileSync('codesign', ['--remove-signature', target]);
   const options = { sentinelFuse: fuse, ...(isMac ? { machoSegmentName: 'NODE_SEA' } : {}) };
   await inject(target, 'NODE_SEA_BLOB', readFileSync(config.output), options);

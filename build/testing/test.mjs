@@ -48,7 +48,7 @@ const stages = {
     runVitest('simulated clusters', 'simulation', ['--project', 'unit', 'tests/simulation/', allCores], {
       isBackground: true,
     }),
-  // Run all Playwright projects in one process, because loading the specs' imports takes as long as several tests.
+  // Run all Playwright projects with one command, because loading the specs' imports takes as long as several tests.
   pages: () => {
     const isWhole = requested.includes('pages');
     const projects = Object.entries(pageProjects).flatMap(([name, args]) => (isWhole || isRequested(name) ? args : []));

@@ -72,7 +72,10 @@ export type RunningBroker = {
 
 export type ProcessLogWriter = (text: string) => void;
 
-/** Starts the node and resolves once the broker is unfenced. Throws StartupError if it cannot start. */
+/**
+ * Starts the node and resolves once the broker is unfenced. Throws StartupError for problems such as invalid settings
+ * or a port in use. A failed registration terminates the node instead of throwing.
+ */
 export async function startBroker(
   config: BrokerProcessConfig,
   runtime: Runtime,

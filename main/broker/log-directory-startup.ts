@@ -88,8 +88,7 @@ function openOne(options: LogDirectoriesOptions, path: string, environment: Shar
       retentionCheckIntervalMs: settings.number('log.retention.check.interval.ms'),
       cleanerSettings: () => cleanerSettings(settings, image()),
       journal,
-      // One lock file covers all of the node's log directories, so the lock is acquired only when the first directory
-      // is opened.
+      // `lockFile` locks only the first directory. Every other directory is locked with a file inside that directory.
       ...(lockFile === null || environment !== null ? {} : { lockFile }),
       ...(environment === null ? {} : { environment }),
     });

@@ -1,5 +1,5 @@
 // Serves the `connect.*` endpoints of a cluster. The settings are read for every request, so that a change applies
-// while the cluster runs. The client is loaded only for clusters that have a Connect address.
+// while the cluster runs. The client is created on first use, and again after the settings change.
 
 import { classifyImpactOnCluster } from '../contract/changes.ts';
 import type { ConnectSettingsWithSecrets } from '../contract/connect-views.ts';

@@ -60,7 +60,10 @@ export type ConnectorOrTaskView = {
   readonly task: number | null;
   readonly state: string;
   readonly worker: string | null;
-  /** True if the worker is not known to be responsive, so that `state` may be outdated. */
+  /**
+   * True if the worker failed its health check or did not respond to it in time, so that `state` may be outdated. If
+   * the worker's address is not configured, true only if none of the configured workers is responsive.
+   */
   readonly isStale: boolean;
   /** The root cause from the stack trace: its last `Caused by:`, or its first exception. Null if there is no trace. */
   readonly rootCause: string | null;

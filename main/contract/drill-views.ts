@@ -253,8 +253,8 @@ export type LostRecord = {
  * Classifies a sent record by its copies in the final log:
  * - `once`: one copy
  * - `twice`: two or more copies
- * - `lost`: no copy. This includes writes that the broker rejected, so it does not always mean data loss.
- * - `unknown`: no copy, and the producer never learned whether the write succeeded
+ * - `lost`: no copy, and the write was acknowledged, rejected or sent with acks=0. It does not always mean data loss.
+ * - `unknown`: no copy, and the producer expected a response but never learned whether the write succeeded
  */
 export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
 

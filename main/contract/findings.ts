@@ -27,7 +27,7 @@ export type HealthCheckId = keyof typeof healthCheckNames;
  * The severities of a health finding, highest first:
  * - `critical`: the problem exists now, or one failure would take data offline or stop a cluster-wide service.
  * - `warning`: one failure would stop writes, or a problem is developing.
- * - `info`: the risk depends on conditions that a Kafka client cannot see.
+ * - `info`: the risk is unconfirmed or not urgent.
  */
 export const healthFindingSeverities = ['critical', 'warning', 'info'] as const;
 export type HealthFindingSeverity = (typeof healthFindingSeverities)[number];
@@ -50,7 +50,7 @@ export type HealthFinding = {
    * The evidence for the finding, as lines of text. Typically there is one line per affected topic, group or broker.
    */
   readonly details: readonly string[];
-  /** An outage that demonstrates the finding, or null if the finding is not about an outage. */
+  /** An outage that demonstrates the finding, or null if stopping brokers cannot demonstrate it. */
   readonly outage: { readonly brokers: readonly number[]; readonly rack: string | null } | null;
   readonly fix: HealthFindingFix;
 };

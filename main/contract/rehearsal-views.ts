@@ -19,7 +19,7 @@ export type RehearsalProgress = {
   readonly appliesFix: boolean;
   /** Describes the current preparation step, before the drill starts. */
   readonly activity: string;
-  /** Null until the clone is ready. */
+  /** Null until the clone is ready, and again once the rehearsal is over. */
   readonly drill: DrillProgress | null;
   readonly isOver: boolean;
 };

@@ -3,7 +3,10 @@
 export type BrokerSample = {
   /** Null if the broker is external and did not respond. */
   readonly messagesInPerSecond: number | null;
-  /** This and the following fields are null for external brokers, because Kafka does not report them to clients. */
+  /**
+   * Kafka does not report this and the following fields to clients. For an external broker they are null, or 0 if its
+   * state is `absent`.
+   */
   readonly bytesInPerSecond: number | null;
   readonly bytesOutPerSecond: number | null;
   readonly cpuShare: number | null;

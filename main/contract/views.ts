@@ -60,7 +60,10 @@ export type BrokerView = {
   readonly registration: 'fenced' | 'active' | 'controlled-shutdown' | null;
   readonly isController: boolean;
   readonly brokerEpoch: number | null;
-  /** Memory, CPU and byte rates are null for external brokers, because Kafka does not report them to clients. */
+  /**
+   * Kafka does not report memory, CPU and byte rates to clients. For an external broker they are null, or 0 if its
+   * state is `absent`.
+   */
   readonly residentBytes: number | null;
   /** The broker's longest event-loop stall in the last 30 to 60 seconds. Null or absent if unknown. */
   readonly longestPauseMs?: number | null;
@@ -85,8 +88,8 @@ export type ReplicaView = {
    */
   readonly state: 'leader' | 'in-sync' | 'lagging' | 'offline';
   /**
-   * The replica's log end offset, or null until the broker reports it. For a leader in an external cluster, this is the
-   * high watermark, because clients cannot see the real log end.
+   * The replica's log end offset, or null until the broker reports it. In an external cluster, it is null for
+   * followers, and for the leader it is the high watermark, because clients cannot see the real log end.
    */
   readonly logEndOffset: number | null;
   readonly highWatermark: number | null;
@@ -241,7 +244,10 @@ export type SecuredListenerView = {
   /** Null without TLS. */
   readonly tls: {
     readonly clientAuth: 'none' | 'requested' | 'required';
-    /** Paths of the generated CA and client certificates. Null if the user supplied the certificates. */
+    /**
+     * Paths of the generated CA and client certificates. Null if the user supplied the certificates, or if the cluster
+     * is external.
+     */
     readonly files: { readonly authority: string; readonly client: string } | null;
     /** When the brokers' certificate expires, in epoch milliseconds. Null if unknown. */
     readonly certificateEndsMs: number | null;

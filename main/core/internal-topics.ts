@@ -13,8 +13,8 @@ export const kafkaInternalTopics: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Whether Kafka itself regards the topic as internal, as the wire protocol reports in `isInternal`. Clients cannot
- * write to these topics.
+ * Whether Kafka itself regards the topic as internal, as the wire protocol reports in `isInternal`. Only a client with
+ * the id `__admin_client` can produce to these topics.
  */
 export function isInternalTopic(topic: string): boolean {
   return kafkaInternalTopics.has(topic);

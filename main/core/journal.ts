@@ -154,8 +154,8 @@ export type JournalEntry =
       readonly clientId: string;
       readonly protocol: 'classic' | 'consumer' | 'share' | 'streams';
       /**
-       * For a static member that has rejoined, its previous member id, whose partitions it inherits. Null for other
-       * members.
+       * For a static member that has rejoined a classic group, its previous member id, whose partitions it inherits.
+       * Null for other members, and in an external cluster.
        */
       readonly replaces: string | null;
     }

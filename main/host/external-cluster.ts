@@ -68,8 +68,9 @@ export class ExternalCluster implements LocalOrExternalCluster {
   readonly #readingClient: ClusterClient;
   readonly #healthCheckClient: ClusterClient;
   /**
-   * A separate client for requests that brokers forward to the controller. A broker responds in order on each
-   * connection, so a request that waits for a dead controller would block the requests behind it.
+   * A separate client for reading the quorum and polling reassignments, which brokers forward to the controller. A
+   * broker responds in order on each connection, so a request that waits for a dead controller would block the requests
+   * behind it.
    */
   readonly #controllerClient: ClusterClient;
   readonly #watcher: ClusterWatcher;
@@ -246,9 +247,7 @@ export class ExternalCluster implements LocalOrExternalCluster {
     };
   }
 
-  /**
-   * Does nothing for an external cluster. Only local clusters record the UI's URL, for CLI commands such as `status`.
-   */
+  /** Does nothing for an external cluster. Only local clusters record the UI's URL, in running.json. */
   setUiUrl(): void {}
 
   #ownHandlers(): Partial<EndpointHandlers> {

@@ -9,7 +9,7 @@ import type { ClientTlsSettings, ClientTlsContext, ServerTlsSettings, TlsContext
 export type Timer = { cancel(): void };
 
 export type Clock = {
-  /** Milliseconds since the Unix epoch. It may jump, so use it only for timestamps that are displayed or stored. */
+  /** Milliseconds since the Unix epoch. It may jump, so prefer `monotonicMs` for deadlines and durations. */
   wallMs(): number;
   /** Fractional milliseconds that never decrease. Use it for deadlines and durations. */
   monotonicMs(): number;

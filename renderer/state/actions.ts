@@ -73,7 +73,7 @@ export class ClusterActions {
     );
   }
 
-  /** Adds a broker. Throws if the request is refused, so that the dialog can show the error beside its fields. */
+  /** Adds a broker. Throws if the request is refused, so that the dialog can show the error. */
   async addBroker(input: InputOf<'broker.add'>): Promise<void> {
     const { brokerId } = await this.#bridge.request('broker.add', input);
     this.#notices.done(`Broker ${brokerId} has joined.`);

@@ -110,7 +110,7 @@
   );
   let chart: uPlot | null = null;
 
-  /** Formats only the time of day, because these charts cover short periods. */
+  /** Formats the time of day to the second, without the date. */
   const clockOf = (wallMs: number): string => formatTimeOfDayWithMillis(wallMs).slice(0, 8);
   const colourOf = (role: string): string =>
     getComputedStyle(document.documentElement).getPropertyValue(`--${role}`).trim();

@@ -52,7 +52,8 @@
     withBrokers,
     withHighwater,
   });
-  // Unsubscribe while paused, so that brokers stop reporting requests. The listed requests can still be opened.
+  // Unsubscribe while paused, so that brokers stop reporting requests. Listed requests that have completed can still be
+  // opened.
   $effect(() => (cluster.paused ? undefined : feed.follow()));
   $effect(() => (cluster.paused || !withBrokers ? undefined : feed.followBrokers()));
 

@@ -65,8 +65,8 @@ test('the demo resumes writing while the former partition leader is still cut of
   const workload = () => engine.view().workload;
   await engine.startWorkload(100);
   await handlers['workload.stop']({});
-  // Restart brokers 2 and 3 in turn. Each loses its leaderships when it stops, so broker 1 ends up leading every
-  // partition and the producer contacts no other broker.
+  // Restart brokers 2 and 3 in turn. Each loses its leaderships when it stops, so broker 1 ends up leading most
+  // partitions.
   for (const brokerId of [2, 3]) {
     await handlers['broker.stop']({ brokerId });
     await handlers['broker.start']({ brokerId });

@@ -91,8 +91,8 @@ test('a broker recovers from a corrupt index and a torn last batch without losin
   }
   await cluster.broker('start', victim.id);
   await cluster.until('it is back in every ISR', (status) => status.partitions.every((each) => each.isr.length === 3));
-  // Restart the other brokers so that the damaged broker becomes the leader. Reading the topic then shows whether it
-  // has recovered all records.
+  // Restart the other brokers so that the damaged broker takes over partitions as their leader. Reading the topic then
+  // shows whether it has recovered all records of those partitions.
   for (const other of cluster.ready.brokers.slice(1)) {
     await cluster.broker('stop', other.id);
     await cluster.broker('start', other.id);

@@ -93,7 +93,7 @@ export function formatAclCells(acl: AclView): readonly string[] {
 /**
  * Returns a filter that accepts the ACLs matching the given options.
  *
- * As in kafka-acls, a removal matches fewer ACLs than a listing:
+ * A removal matches fewer ACLs than a listing:
  * - DENY ACLs match only with --deny, so that removing a user's permissions keeps the user's restrictions.
  * - If a resource is named, prefixed ACLs match only with --prefix.
  */

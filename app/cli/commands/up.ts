@@ -97,7 +97,8 @@ export async function prepareClusters(
 ): Promise<{ workspaces: WorkspaceManager; engine: Engine }> {
   const engine = { ...parseEngineOptions(parsed, resolveDataDir(parsed)), brokerScript };
   for (const { message, severity } of checkBrokerConfigs(parseConfigOptions(parsed))) {
-    // Print only warnings here. Config errors are reported later, when they make the cluster's start fail.
+    // Print only warnings here. An invalid value or a managed setting is reported later, when it makes the cluster's
+    // start fail.
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;

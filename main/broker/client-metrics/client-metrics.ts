@@ -154,7 +154,6 @@ export class ClientMetrics {
     if (request.metrics.length === 0) return this.#completePush(instance, ErrorCode.NONE);
     const type = compressionTypeFromId(request.compressionType);
     if (isCompressionReady(type)) return this.#export(instance, type, request.metrics);
-    // Copy the payload, because the connection may reuse the request's buffer while the codec loads.
     const owned = Buffer.from(request.metrics);
     return loadCompressionCodec(type).then(() => this.#export(instance, type, owned));
   }

@@ -4,7 +4,8 @@
 // - Fetch on the controller listener (KIP-595), which carries the high watermark from version 18 on
 // - FetchSnapshot 0-1 (KIP-630)
 // - DescribeQuorum 0-2
-// - AddRaftVoter 0-1, RemoveRaftVoter 0 and UpdateRaftVoter 0 (KIP-853), rejected at kraft.version 0 as in Kafka
+// - AddRaftVoter 0-1 and RemoveRaftVoter 0 (KIP-853), rejected at kraft.version 0 as in Kafka
+// - UpdateRaftVoter 0 (KIP-853)
 
 import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';
 import { beginQuorumEpochApi } from '../../wire/protocol/messages/begin-quorum-epoch.ts';

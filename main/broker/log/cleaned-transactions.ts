@@ -16,8 +16,8 @@ export class CompactionTransactionTracker {
   readonly #onKeptMarker: (transaction: AbortedTransaction) => void;
 
   /**
-   * `onKeptMarker` is called for each abort marker that compaction must keep. The callback must copy the aborted
-   * transaction into the new segment's transaction index.
+   * `onKeptMarker` is called for each abort marker whose transaction still has batches in the log. The callback must
+   * copy the aborted transaction into the new segment's transaction index.
    */
   constructor(onKeptMarker: (transaction: AbortedTransaction) => void = () => undefined) {
     this.#onKeptMarker = onKeptMarker;

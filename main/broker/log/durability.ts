@@ -27,7 +27,10 @@ export type RecoveryPointTrackerOptions = {
 export class RecoveryPointTracker {
   readonly #options: RecoveryPointTrackerOptions;
   #recoveryPoint: Offset;
-  /** Incremented whenever batches are removed. A sync that overlaps a removal must not advance the recovery point. */
+  /**
+   * Incremented by each truncation and segment deletion, but not by compaction. A sync that overlaps such a removal
+   * must not advance the recovery point.
+   */
   #removalCount = 0;
   #lastFlushMs: number;
   #failure: DiskError | null = null;
@@ -146,8 +149,8 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * Invalidates any sync in progress, so that it does not advance the recovery point. Call it after removing batches or
-   * segments.
+   * Invalidates any sync or compaction pass in progress. Call it when truncating the log or deleting segments, but not
+   * when compaction replaces segments.
    */
   noteRemoval(): void {
     this.#removalCount++;

@@ -164,7 +164,7 @@ export class PooledFile {
     if (opening.syncs === 0) opening.file.close();
   }
 
-  /** Renames the file after closing it, because Windows cannot rename open files. A missing file is not an error. */
+  /** Closes the file and renames it. A missing file is not an error. */
   rename(to: string): void {
     this.close();
     this.#isKnownToExist = false;

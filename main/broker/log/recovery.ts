@@ -301,8 +301,8 @@ class Recovery {
   /**
    * Returns the index of the first segment that recovery must read. If the machine has not lost power, a rolled segment
    * is skipped when:
-   * - A producer snapshot exists at its end offset. The snapshot is written after the indexes and is deleted before any
-   *   index rebuild, so it proves that the indexes are complete.
+   * - A producer snapshot exists at its end offset. The snapshot is written after the indexes, and recovery deletes it
+   * before rebuilding them, so the indexes are assumed to be complete.
    * - Its last batch agrees with leader-epoch-checkpoint.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {

@@ -9,7 +9,7 @@ import type { TimestampOffset } from './time-index.ts';
 
 /**
  * Recovery always verifies the checksums in this many bytes at the end of a segment. It verifies the rest of the
- * segment only if the machine may have lost power.
+ * segment too, unless `hasKeptPower` is set.
  */
 const checkedTailBytes = 64 * 1024;
 

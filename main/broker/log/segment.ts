@@ -41,10 +41,7 @@ export type SharedSegmentResources = {
   readonly clock: Clock;
   /** Returns a uniform random number in [0, 1), which staggers the rolls of partitions that were created together. */
   readonly jitter: () => number;
-  /**
-   * Whether to preallocate index files. Many tests turn this off, because preallocated files use real memory on a
-   * simulated disk.
-   */
+  /** Whether to preallocate index files. Many tests turn this off. */
   readonly preallocateIndexes: boolean;
 };
 

@@ -28,7 +28,7 @@ const extraSyncsMs = 300;
 
 /**
  * Syncs the records of all logs. Returns the logs whose rebuildable files were left unsynced because the disk is slow.
- * A disk error is not thrown, but recorded as the log's `failure`.
+ * Disk errors are not thrown. A failed sync of the records is stored as the log's `failure`.
  */
 export async function syncLogsForShutdown(logs: readonly PartitionLog[], clock: Clock): Promise<Set<PartitionLog>> {
   const startedMs = clock.monotonicMs();

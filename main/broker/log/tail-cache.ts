@@ -201,10 +201,7 @@ export class LogTailCache {
     }
   }
 
-  /**
-   * Drops the cache entries that start before `offset`. Called after compaction has rewritten the log below that
-   * offset.
-   */
+  /** Drops the cache entries that start before `offset`. Called before a compacted segment replaces its sources. */
   dropBefore(offset: number): void {
     while ((this.#entries[this.#head]?.firstOffset ?? offset) < offset) this.dropOldest();
   }

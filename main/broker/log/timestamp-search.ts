@@ -9,8 +9,8 @@ import type { TimestampAndOffset, TimestampQuery } from './log-types.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * Resolves a ListOffsets query, or returns null if no record matches. Batches are decompressed as needed, so the zstd
- * codec must already be loaded.
+ * Resolves a ListOffsets query, or returns null if no record matches. Throws CodecNotLoadedError if a batch needs a
+ * compression codec that is not loaded yet.
  */
 export function findOffsetForTimestamp(
   query: TimestampQuery,

@@ -37,7 +37,10 @@ export type BrokerRegistration = {
   readonly inControlledShutdown: boolean;
   /** The ids of the broker's online log directories. */
   readonly directories: readonly string[];
-  /** The online directories that get no new replicas (KIP-1066). Null if the broker has never reported them. */
+  /**
+   * The online directories that get no new replicas (KIP-1066). Null if the broker has not reported them since it last
+   * registered.
+   */
   readonly cordonedDirectories: readonly string[] | null;
 };
 

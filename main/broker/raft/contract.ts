@@ -178,7 +178,7 @@ export type RaftNodeOptions<R> = {
   readonly clusterId: string;
   /** `directory.id` from meta.properties. */
   readonly directoryId: string;
-  /** Path of `__cluster_metadata-0`. Created if missing, but its parent must exist. */
+  /** Path of `__cluster_metadata-0`. Created if missing. */
   readonly directory: string;
   /** The configured voters. At kraft.version 1 the log defines the voter set, and this list only supplies addresses. */
   readonly voters: readonly Voter[];

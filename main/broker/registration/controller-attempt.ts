@@ -54,8 +54,7 @@ export function attemptControllerRequest<Q, P>(
   );
   const giveUp = (): Outcome<P> => {
     const known = outcomeWithoutResponse();
-    // Close the connection, so that the abandoned request cannot be sent later. A late response could otherwise also be
-    // mistaken for the response to the next request.
+    // Close the connection, so that the abandoned request cannot be sent later.
     lane.close(leaderId);
     return known;
   };

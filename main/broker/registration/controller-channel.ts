@@ -1,9 +1,9 @@
 // The broker's channel to the active controller. It finds the controller through raft. While no controller is
 // available, it retries until the caller's deadline.
 //
-// A request that may already have been applied is retried only if repeating it gives the same result and response.
-// Repeating CreateTopics, for example, would return TOPIC_ALREADY_EXISTS for the topic that the client has just
-// created.
+// A forwarded request that may already have been applied is retried only if repeating it gives the same result and
+// response. Repeating CreateTopics, for example, would return TOPIC_ALREADY_EXISTS for the topic that the client has
+// just created.
 
 import { addressToBytes } from '../../core/ip-address.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';

@@ -1,8 +1,8 @@
-// A lease that limits how long a broker may assume that it still leads its partitions.
+// A lease that limits how long a broker's coordinators may assume that the broker still leads their partitions.
 //
 // The lease ends one session timeout after the last acknowledged heartbeat was sent. The controller cannot expire the
-// broker's session before that time. A broker that was frozen or cut off from the network therefore stops trusting its
-// leadership even before it learns of new leaders.
+// broker's session before that time. The coordinators of a broker that was frozen or cut off from the network therefore
+// stop trusting its leadership even before it learns of new leaders.
 
 import type { Clock } from '../../runtime/runtime.ts';
 

@@ -62,7 +62,7 @@ import type { IsrCounters, TopicCounters } from './replication-counters.ts';
  */
 export type PartitionChangeKind = 'data' | 'watermark' | 'state';
 
-/** A fetch session entry, which is notified when its partition changes. */
+/** A fetch session entry or share partition, which is notified when its partition changes. */
 export type PartitionWatcher = {
   readonly isFollower: boolean;
   notify(change: PartitionChangeKind): void;

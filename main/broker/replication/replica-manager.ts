@@ -1,8 +1,8 @@
 // ReplicaManager is the entry point of replication and owns all partitions hosted by this broker. It applies metadata
 // changes, serves appends and fetches, and runs one fetcher per leader broker.
 //
-// Each change is applied synchronously. Waiting fetches are completed only by `completeDelayedActions`, so every operation that can
-// change a partition must call it last.
+// Each change is applied synchronously, but does not itself complete the waiting fetches. Every operation that can
+// change a partition must therefore call `completeDelayedActions` last.
 //
 // A partition belongs to at most one fetcher, and leaves it before this broker becomes the partition's leader.
 // Otherwise fetched and produced records could be appended to the same log.

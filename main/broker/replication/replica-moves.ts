@@ -154,8 +154,8 @@ export class ReplicaLogMover {
     this.#moves.delete(partition);
     const { epochEntries } = partition.log;
     const log = this.#options.logs.replaceByFuture(partition.log, future);
-    // Copying batches does not transfer leader epochs that have no records yet, so copy those now. A leader whose log
-    // lacks its own epoch would reject its followers' fetches.
+    // Copying batches does not transfer leader epochs that have no records yet, so copy those now. Otherwise a leader
+    // would reject any fetch whose last fetched epoch is newer than the epoch of the leader's last record.
     for (const { epoch, startOffset } of epochEntries) {
       if (epoch > (log.latestEpoch ?? -1)) log.assignEpoch(toLeaderEpoch(epoch), toOffset(startOffset));
     }

@@ -11,7 +11,10 @@ export const loggerNames = {
   node: 'kafka.server.KafkaRaftServer',
   /** The logger for general broker messages. */
   broker: 'kafka.server.BrokerServer',
-  /** Logs every request at DEBUG, and includes its body at TRACE. */
+  /**
+   * Logs requests at DEBUG, and includes their bodies at TRACE. ApiVersions and requests on the controller listener are
+   * not logged.
+   */
   requests: 'kafka.request.logger',
   /** The logger for authorization decisions. */
   access: 'kafka.authorizer.logger',

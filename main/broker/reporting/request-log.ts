@@ -12,8 +12,6 @@ export function wrapRoutesWithRequestLog(routes: readonly Route[], logger: Logge
       ...route,
       handler: (context, request) => {
         if (!logger.isEnabled('DEBUG')) return handler(context, request);
-        // Copy the request for logging before calling the handler, because the Produce handler modifies record batches
-        // in place.
         const loggedBody = logger.isEnabled('TRACE')
           ? { request: toLoggableValue(request, secretFields[api.name]) }
           : {};

@@ -1,4 +1,4 @@
-// Tests SharePartitionManager on a real partition log, with a stub share coordinator that accepts every request.
+// Tests SharePartitionManager on a real partition log, with a stub share coordinator that accepts every read and write.
 
 import { expect, it } from 'vitest';
 import { ReplicationTestCluster, testTopicId } from '../../../tests/support/replication-test-cluster.ts';

@@ -143,7 +143,6 @@ export class ShareSessionCache {
   memberOf(connectionId: string): { readonly groupId: string; readonly memberId: string } | null {
     const key = this.#byConnection.get(connectionId);
     const session = key === undefined ? undefined : this.#sessions.get(key);
-    // Compare the connection ids, because the member may have opened a newer session on another connection.
     return session?.connectionId === connectionId ? session : null;
   }
 

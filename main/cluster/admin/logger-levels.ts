@@ -20,7 +20,7 @@ export async function fetchBrokerLoggers(client: ClusterClient, brokerId: number
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Sets a logger's level. If `level` is null, the logger reverts to the root logger's level. Throws ClusterError. */
+/** Sets a logger's level. If `level` is null, the logger inherits its level again. Throws ClusterError. */
 export async function setLogLevel(
   client: ClusterClient,
   brokerId: number,

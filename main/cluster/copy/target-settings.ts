@@ -21,8 +21,8 @@ export type TargetConfigChanges = {
 
 const unlimitedMs = '9223372036854775807';
 /**
- * The minimum time that a copied record must have left before it expires in the target. If it has less, the copy makes
- * the topic's retention unlimited.
+ * If a copied record has less than this time, or less than half of `retention.ms`, left before it expires in the
+ * target, the copy makes the topic's retention unlimited.
  */
 const remainingRetentionMsMin = 30 * 60_000;
 /**

@@ -1,7 +1,7 @@
 // Tracks the reassignments of an external cluster.
 //
 // Replica lists come from a broker and reassignments from the controller, so the two disagree if a reassignment starts
-// or ends between the responses. A reassignment is therefore shown only while both list the same replicas.
+// or ends between the responses. A reassignment is therefore shown only if its replicas match the broker's list.
 
 import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';

@@ -69,10 +69,7 @@ class TreeReader {
   readonly #gaps: readonly number[];
   readonly #explain: FieldExplainer;
   recordCount = 0;
-  /**
-   * The broker keeps only a partial copy of a frame. This counts the bytes omitted from that copy up to the current
-   * position.
-   */
+  /** The broker may capture only part of a frame. This counts the bytes omitted up to the current position. */
   #omittedBytes = 0;
   #count = 0;
 

@@ -33,9 +33,9 @@ const trendMs = 15_000;
 const observationGapMsMax = 5 * 60_000;
 
 /**
- * Returns whether a partition with lag really has an unread record, or null if that has not been checked yet. Lag alone
- * does not prove it, because transaction markers and aborted records count as lag, and many clients never commit past
- * them.
+ * Returns whether a partition with lag has an unread record, or null if that has not been checked yet. A failed check
+ * returns true. Lag alone does not prove that a record is unread, because transaction markers and aborted records count
+ * as lag, and many clients never commit past them.
  */
 export type UnreadRecordCheck = (partition: GroupPartitionView) => boolean | null;
 

@@ -1,5 +1,5 @@
-// Parses and evaluates message filter expressions such as `value.amount > 100 and key startsWith "eu-"`. A small custom
-// language avoids eval, which the UI's content security policy forbids. The module does no I/O.
+// Parses and evaluates message filter expressions such as `value.amount > 100 and key startsWith "eu-"`. The module
+// does no I/O.
 //
 // - Logic: or, and, not
 // - Comparisons: ==, !=, <, <=, >, >=, is, contains, startsWith, endsWith, matches, in
@@ -62,9 +62,8 @@ export function compileFilter(text: string, timeZone?: TimeZone): RecordFilter {
 }
 
 /**
- * Compiles an expression such as `value.orderId` into a function that returns its value. Times and durations are
- * returned as strings, and so is a number that JavaScript cannot represent exactly. Throws FilterError if the
- * expression is invalid.
+ * Compiles an expression such as `value.orderId` into a function that returns its value. A time, a duration or a
+ * JsonNumber is returned as a string. Throws FilterError if the expression is invalid.
  */
 export function compileValueExpression(text: string): (scope: FilterVariables) => unknown {
   const evaluate = parse(text, undefined);

@@ -1,5 +1,5 @@
-// Produces generated test messages to a topic. The UI drives this by sending repeated requests, each for a given number
-// of messages, so generation stops when the page is closed.
+// Produces generated test messages to a topic. The UI or CLI sends repeated requests, each for a given number of
+// messages, so generation stops when that client exits.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageEndpointOutputs } from '../../contract/endpoints/messages.ts';

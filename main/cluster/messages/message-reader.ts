@@ -188,8 +188,8 @@ export class MessageReader {
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
       const stalled = await this.#fetchRound(readState, requested, Math.ceil(waitMs));
       const elapsedMs = this.#clock.monotonicMs() - startedMs;
-      // Callers treat a read in which no position advanced as a failure. So until one has advanced, keep waiting for a
-      // throttled or slow broker, even beyond `readBudgetMs`.
+      // Some callers, such as file export, treat a read in which no position advanced as a failure. So until one has
+      // advanced, keep waiting for a throttled or slow broker, even beyond `readBudgetMs`.
       const hasMoved = input.positions.some(({ partition, offset }) => positions.get(partition) !== offset);
       if (stalled.length > 0 && (hasMoved || readState.problems.size === 0)) {
         const pauseMs = stalled.length < requested.length ? 0 : this.#retryDelayMs(stalled);

@@ -16,7 +16,7 @@ export type ClusterControlOperations = {
   resume(brokerId: number): Promise<void>;
   /**
    * Injects a fault, such as a network cut, slow disk or clock skew. Resolves when every affected running broker has
-   * applied it. The fault persists across broker restarts until it is cleared.
+   * applied it, or after a short timeout. An active fault is applied again when a broker restarts.
    */
   addFault(fault: Fault): Promise<ActiveFault>;
   /** Clears one fault, and resolves when the affected brokers have applied the change. */

@@ -31,9 +31,9 @@ export class TopicCreationError extends ClusterError {
 }
 
 /**
- * Creates the topics, and waits until every partition has a leader and every reachable broker knows the topics. Returns
- * the names of the newly created topics. Throws ClusterError if a topic can't be created or does not become available
- * in time.
+ * Creates the topics and waits until every partition has a leader, then waits briefly for the reachable brokers to
+ * learn of the topics. Returns the names of the newly created topics. Throws ClusterError if a topic can't be created
+ * or does not become available in time.
  */
 export async function createStartupTopics(
   runtime: Runtime,

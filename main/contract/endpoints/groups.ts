@@ -23,7 +23,10 @@ const reset = v.object({
   target,
   /** Null selects every topic for which the group has offsets. */
   topic: v.nullable(v.string()),
-  /** Null selects all partitions. */
+  /**
+   * Null selects all partitions of `topic`. If `topic` is also null, only partitions with a committed offset are
+   * selected.
+   */
   partitions: v.nullable(v.pipe(v.array(v.pipe(position, v.minValue(0))), v.maxLength(10_000))),
 });
 

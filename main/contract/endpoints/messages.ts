@@ -148,8 +148,8 @@ export const messageEndpointInputs = {
     /** The key and value decoders. Both default to `auto`. */
     decoders: v.optional(decoderChoices),
     /**
-     * If true, `decoded` leaves out keys and values that needed no decoding, such as plain text. The response already
-     * has their raw bytes, so this makes an export's responses much smaller.
+     * If true, `decoded` leaves out keys and values that needed no decoding, such as plain text, or whose decoding
+     * failed. The response already has their raw bytes, so this makes an export's responses much smaller.
      */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
@@ -319,7 +319,7 @@ export type MessageView = RawMessageView & {
   readonly decoded: {
     /**
      * The decoded key and value. Each is null if there is nothing to decode: the record has no such part, or is a
-     * control record. With `omitVerbatim`, a part that needed no decoding, such as plain text, is null too.
+     * control record. With `omitVerbatim`, a part is also null if it needed no decoding or its decoding failed.
      */
     readonly key: DecodedKeyOrValue | null;
     readonly value: DecodedKeyOrValue | null;

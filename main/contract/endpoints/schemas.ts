@@ -42,8 +42,8 @@ export const schemaEndpointInputs = {
   'schemas.check': sentSchema,
   'schemas.register': sentSchema,
   /**
-   * Sets a compatibility level. A null `subject` sets the global level. A null `level` makes the subject use the global
-   * level again.
+   * Sets a compatibility level. A null `subject` sets the global level. A null `level` removes the subject's own level.
+   * The subject then uses the global level, unless its config has other settings: see `SubjectView.builtInLevel`.
    */
   'schemas.setLevel': v.object({ subject: v.nullable(subject), level: v.nullable(v.picklist(compatibilityLevels)) }),
   /** Soft-deletes a subject. Its schema ids still resolve, so existing messages remain readable. */

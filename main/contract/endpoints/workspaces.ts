@@ -127,7 +127,7 @@ export const workspaceEndpointInputs = {
   'workspaces.checkProject': v.object(projectFileSchemaFields),
   /** Creates a stopped cluster from a project file. Its first start adds the topics, schemas, seed records and ACLs. */
   'workspaces.createFromProject': v.object({ name, upload: projectUploadSchema }),
-  /** Returns the disk space that a reset or deletion would free. */
+  /** Returns the disk space that a reset would free. A deletion frees at least as much. */
   'workspaces.dataSize': v.object({ id }),
   /** Validates broker configs as Kafka would. */
   'workspaces.checkConfigs': v.object({ configs }),

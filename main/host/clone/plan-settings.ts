@@ -13,8 +13,8 @@ import { checkBrokerConfigs } from '../check-broker-configs.ts';
 import type { CloneDifferenceCollector } from './clone-difference-collector.ts';
 
 /**
- * Matches the configs whose default in Highwater differs from Kafka's. A clone must set them explicitly, even if the
- * source uses Kafka's default.
+ * Matches the replication configs, whose defaults in Highwater can differ from Kafka's. A clone must set them
+ * explicitly, even if the source uses Kafka's default.
  */
 const overriddenDefaultsPattern = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/;
 

@@ -44,8 +44,8 @@ export function checkpointStoreOf(directory: ClusterDirectory): CheckpointStore 
 }
 
 /**
- * Whether an interrupted clone can be resumed. It must have started copying records and saved a checkpoint. Without
- * one, starting over is just as fast.
+ * Whether an interrupted clone has saved a checkpoint from which to resume. Without one, starting over is just as fast.
+ * This does not check that the masking secret is still available.
  */
 export function canResumeClone(directory: ClusterDirectory): boolean {
   return directory.isUnfinishedClone && checkpointStoreOf(directory).read() !== null;

@@ -1,5 +1,5 @@
-// The schema of highwater.yaml. Its `cluster` and `topics` sections use the same keys as drill files.
-// docs/highwater.schema.json is generated from this schema, so editors show the descriptions below.
+// The schema of highwater.yaml. Its `cluster` and `topics` sections share some keys with drill files, such as `brokers`
+// and `partitions`. docs/highwater.schema.json is generated from this schema, so editors show the descriptions below.
 
 import * as v from 'valibot';
 import { aclOperations } from '../../contract/endpoints/access.ts';

@@ -19,7 +19,10 @@ export class HealthEndpointHandlers {
   readonly #clients = new Set<ClusterClient>();
   readonly #pauses = new Set<() => void>();
   #isClosed = false;
-  /** The result of the latest check. The HTML export reuses it, so that it matches the findings on screen. */
+  /**
+   * The result of the latest check, which the HTML export reuses. It may differ from the findings on screen, because an
+   * outage rehearsal also runs a check.
+   */
   #latestReport: HealthCheckReport | null = null;
 
   /** `connect` creates a new client for each health request, so that the large responses do not delay other screens. */

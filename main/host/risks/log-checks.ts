@@ -185,7 +185,6 @@ function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readon
       : [];
   });
   const future = timed.filter(({ timestamp }) => timestamp > shape.readWallMs + aheadMsMax);
-  // Ignore a largest timestamp of 0, because Kafka's retention then uses the segment file's modification time.
   const inSeconds = timed.filter(({ timestamp }) => timestamp > 0 && timestamp < secondsTimestampMax);
   const limitFix = (
     advice: string,

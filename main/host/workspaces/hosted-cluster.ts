@@ -10,6 +10,6 @@ export type LocalOrExternalCluster = {
   stop(): Promise<void>;
   api(): ClusterApi;
   figures(): WorkspaceMetrics;
-  /** Publishes the URL of the web UI, which `highwater status` prints. Does nothing for an external cluster. */
+  /** Records the URL of the web UI in the cluster's running.json. Does nothing for an external cluster. */
   setUiUrl(url: string): void;
 };

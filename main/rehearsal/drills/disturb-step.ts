@@ -8,8 +8,8 @@ import type { DrillAction } from './drill-plan.ts';
 
 /**
  * Injects a fault when the program under test sends the request that `moment` names, up to `tries` times. Returns a
- * summary of lost and duplicated records. Throws ClusterError if a try is inconclusive, so that a drill cannot pass
- * without having tested anything.
+ * summary of lost and duplicated records. Throws ClusterError if a try is inconclusive, but not if the program never
+ * sends the request.
  */
 export async function injectFaultWhenProgramSends(
   program: ProgramUnderTest,

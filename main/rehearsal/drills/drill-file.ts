@@ -301,8 +301,8 @@ export const drillFileSchema = v.pipe(
         profile: v.optional(v.picklist(['laptop', 'kafka']), 'laptop'),
         configs: v.optional(configsSchema, {}),
         /**
-         * Whether to start a schema registry. It is always started if the file defines clients that register schemas
-         * (`registrars`).
+         * Whether the drill's temporary cluster gets a schema registry. It always gets one if the file defines clients
+         * that register schemas (`registrars`). This setting has no effect if the drill runs on the current cluster.
          */
         schemaRegistry: v.optional(v.boolean(), false),
         /**

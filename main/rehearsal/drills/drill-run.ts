@@ -104,7 +104,10 @@ export class DrillRun {
   readonly #narrator: DrillCommentaryGenerator;
   readonly #progress = new RunProgress();
   #isAborted = false;
-  /** True once the run is only shutting down and computing its verdict. An abort is ignored from then on. */
+  /**
+   * True once the run is only shutting down and computing its verdict. An abort no longer interrupts the run, but still
+   * marks it as aborted.
+   */
   #isEnding = false;
   #nextSampleMs = 0;
 

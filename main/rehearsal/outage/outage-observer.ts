@@ -56,8 +56,8 @@ const roundPauseMs = 700;
 /** A probe failure is confirmed once it has occurred in this many consecutive rounds of probes. */
 const confirmingRounds = 3;
 /**
- * The maximum number of availability checks that `#each` runs concurrently. Each needs its own connection, because a
- * broker handles one request per connection at a time.
+ * The maximum number of availability checks that `#probeEach` runs concurrently. Each needs its own connection, because
+ * a broker handles one request per connection at a time.
  */
 const connectionsMax = 64;
 /**

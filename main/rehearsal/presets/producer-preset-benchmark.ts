@@ -67,7 +67,7 @@ export class ProducerPresetBenchmark {
     return this.#options.preset;
   }
 
-  /** Creates the topic and sends unmeasured records, which absorb the cost of JIT compilation and connection setup. */
+  /** Creates the topic and sends unmeasured records, which absorb the cost of JIT compilation. */
   async warmUp(): Promise<void> {
     this.#options.onPhase('warm-up');
     const { client, runtime, replicationFactor } = this.#options;

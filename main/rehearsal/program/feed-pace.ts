@@ -8,7 +8,7 @@ export type InputPacingState = {
   /** Whether the program has written a result for the record or has committed past it. */
   readonly isReached: (record: InputRecord) => boolean;
   readonly nowMs: number;
-  /** The wall-clock time at which the tested program last wrote an output record. */
+  /** The wall-clock time at which the tested program's newest output record was read. */
   readonly progressMs: number;
   /** False while a new process has not sent a request yet. */
   readonly isConnected: boolean;

@@ -6,8 +6,8 @@ import type { ActiveFault, Fault } from '../../core/faults.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
 /**
- * The time after which a broker releases a held message by itself. This is only a safety net, because the test releases
- * the message explicitly. It is long so that it does not expire while a slow program is starting.
+ * The time after which the supervisor releases a held message. This is only a safety net, because the test releases the
+ * message explicitly. It is long so that it does not expire while a slow program is starting.
  */
 const holdMsMax = 600_000;
 const watchMs = 3;

@@ -98,7 +98,7 @@ export class InputRecordLedger {
 
   /**
    * Whether the program under test has consumed the record. If it forwarded the record to a retry topic, it must have
-   * consumed that copy too.
+   * consumed that copy too. Always true for a record whose write has not been acknowledged.
    */
   isPassed(record: InputRecord): boolean {
     const { feed, results, positions } = this.#options;

@@ -79,7 +79,7 @@ export class InterceptingConnection implements Connection {
       if (from === chunks.length) return this.#base.write(chunks);
       if (from > 0) this.#base.write(chunks.slice(0, from));
     }
-    // Copy the chunks, because the caller may reuse them after `write` returns.
+    // Queue the data until the held response is released.
     this.#unsent.push(Buffer.concat(chunks.slice(from)));
     return bytesOf(this.#unsent) < unsentBytesMax;
   }

@@ -24,8 +24,8 @@ const backlogMax = 511;
 type BufferSource = () => Buffer;
 
 function bufferSource(): BufferSource {
-  // On Windows, give each socket its own buffer, because the buffer is passed to the kernel before data arrives. On
-  // other systems all sockets can share one buffer, because each read is followed immediately by its callback.
+  // On Windows, each socket gets its own buffer. On other systems all sockets share one, which is safe because each
+  // read is followed immediately by its callback.
   if (process.platform === 'win32') return () => Buffer.allocUnsafeSlow(readBytesMax);
   const shared = Buffer.allocUnsafeSlow(readBytesMax);
   return () => shared;

@@ -41,7 +41,8 @@ function optimizerFlags(): readonly string[] {
 
 /**
  * Returns the flag that disables V8's memory reducer, whose idle-time garbage collections took a third of the CPU in a
- * cluster's first 30 seconds. A broker forces a single collection instead (see idle-memory.ts).
+ * cluster's first 30 seconds. Instead, an idle broker forces a collection when its memory use has grown (see
+ * idle-memory.ts).
  *
  * From V8 version 12 on, the reducer stays enabled, because there it is the only thing that releases empty pages (13 MB
  * per broker).

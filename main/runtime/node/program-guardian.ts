@@ -125,8 +125,8 @@ export class ProgramWatchdog {
       : ['/bin/sh', ['-c', posixGuardian, 'highwater-guardian', this.#variable]];
     const child = spawn(file, args, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows, windowsHide: true });
     child.on('error', (error) => process.emitWarning(`programs may outlive a killed probe: ${error.message}`));
-    // A write error means that the child process has exited. Ignore it, because the child is only a fallback that
-    // cleans up if Highwater is killed.
+    // A write error means that the watchdog process has exited. Ignore it, because programs can still run without the
+    // watchdog, although their processes may be left behind.
     child.stdin.on('error', () => undefined);
     child.unref();
     if (child.stdin instanceof Socket) child.stdin.unref();

@@ -17,7 +17,10 @@ const files = [
   '/etc/ssl/cert.pem',
 ];
 
-/** Returns the authorities as PEM. They are read on every call, because the user may have just added one. */
+/**
+ * Returns the authorities as PEM. Files are read on every call, because the user may have just added a certificate. The
+ * system store is read only once per process, because Node caches the result of `getCACertificates`.
+ */
 export function readTrustedCaCertificates(): string[] {
   const tls = loadTlsModule();
   // `getCACertificates` exists since Node.js 22.15. It can also read the macOS keychain and the Windows certificate

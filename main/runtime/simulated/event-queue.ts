@@ -9,8 +9,8 @@ export type QueuedEvent = {
    */
   action: (() => void) | null;
   /**
-   * The incarnation (one run, from start to death) of the simulated node that scheduled the event. The event is dropped
-   * if that incarnation ends first. Null for events scheduled by the simulation itself.
+   * The incarnation (one run, from start to death) of the simulated node on which the event runs. The event is dropped
+   * if that incarnation ends first. Null for events that belong to no node.
    */
   readonly owner: EventSchedulingNode | null;
 };

@@ -45,8 +45,8 @@ export class SizeBudget {
   }
 
   /**
-   * Whether the generator should prefer union branches that do not nest further. Always false on the first attempt. On
-   * a retry after an oversized value, it is true beyond `optionalDepth`.
+   * Whether the generator should prefer union branches that do not nest further. True beyond `optionalDepth`, but only
+   * if that limit is below `usualDepth`, as on a retry after an oversized value.
    */
   prefersLeaves(depth: number): boolean {
     return this.#limits.optionalDepth < usualDepth && this.isDeep(depth);

@@ -16,7 +16,7 @@ export const templateExample = `{
 
 const placeholderPattern = /\{\{\s*(.*?)\s*\}\}/g;
 
-/** Fills in a template's placeholders. `key` replaces {{key}}, and is null for a message without a key. */
+/** Fills in a template's placeholders. `key` replaces {{key}}, which becomes empty if `key` is null. */
 export function fillTemplate(template: string, random: RandomSource, key: string | null): string {
   const values = new FieldValueGenerator(random);
   return template.replace(placeholderPattern, (_place, inside: string) => {

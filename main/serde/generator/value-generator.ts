@@ -32,8 +32,8 @@ const [withoutExamplesFrom, minimalFrom] = [20, 25];
  * Creates a generator of random values that match `schema`. An unusable schema causes InvalidSchema, either here or
  * during generation.
  *
- * `message` is the Protobuf message type, or null for the first one. `name` is treated as the field name of the
- * top-level value, because field names guide what is generated.
+ * `message` is the Protobuf message type, or null for the first one. For Avro and JSON Schema, `name` is treated as the
+ * field name of the top-level value, because field names guide what is generated.
  */
 export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): ValueGenerator {
   const { kind, text } = schema;

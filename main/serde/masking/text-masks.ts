@@ -17,8 +17,8 @@ const ipv4Pattern = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
 const timePattern =
   /^(?:(\d{4}-\d\d-\d\d)(?:$|([T ])))?(?:(\d\d:\d\d:\d\d)((?:\.\d{1,9})?(?:Z|[+-]\d\d(?::?\d\d)?)?))?$/;
 /**
- * Text up to this length is masked with a one-to-one mapping, so that different short keys stay different. That would
- * be slow for longer text, which is replaced with pseudorandom characters.
+ * Text up to this length is normally masked with `KeyedPermutation.next`, which keeps different short keys different.
+ * Longer text is replaced with pseudorandom characters.
  */
 const permutedLengthMax = 24;
 

@@ -35,8 +35,8 @@ export async function httpGet({ clock, network, url, timeoutMs, bytesMax }: Http
 }
 
 /**
- * Returns the TLS context for an https URL, or null for plain http. The context trusts the platform's default
- * certificate authorities.
+ * Returns the TLS context for an https URL, or null for plain http. The context trusts Node's bundled certificate
+ * authorities and those in `NODE_EXTRA_CA_CERTS`.
  */
 function tlsFor({ protocol }: URL, network: Network): ClientTlsContext | null {
   if (protocol !== 'https:') return null;

@@ -6,7 +6,7 @@ import type { DecodedRequest, RequestSource } from './router.ts';
 
 /**
  * Callbacks that observe the progress of one request. If the connection closes first, the remaining callbacks are
- * skipped and `RequestTap.closed` is called.
+ * skipped and `RequestTap.onConnectionClosed` is called.
  */
 export type RequestProgressCallbacks = {
   /** Called when the handler returns a promise, which means that the response is delayed. */

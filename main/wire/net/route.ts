@@ -13,8 +13,8 @@ export type RouteOptions = {
   readonly listeners?: readonly ListenerKind[];
   /**
    * If true, a request may start before earlier requests on its connection have completed, provided that their routes
-   * set this option too. Kafka guarantees that requests take effect in order. So set this only if the handler makes its
-   * changes synchronously, like the log append in Produce.
+   * set this option too. Kafka guarantees that requests take effect in order. So set this only if the handler itself
+   * keeps its changes in request order, as Produce does with its appends.
    *
    * Any other request waits until all earlier requests have completed. Responses are always sent in request order.
    */

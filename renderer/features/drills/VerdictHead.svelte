@@ -10,10 +10,7 @@
 
   const unbreakablePhrase = /(\d[\d.,]* (?:ms|s|min)\b|broker \d+)/;
   const { status, parts, unmet } = $derived(buildDrillResultHeadline(verdict));
-  /**
-   * The lesson that the drill teaches, shown only if the drill passed. For an incident, `IncidentReport` shows it
-   * instead.
-   */
+  /** The lesson that the drill teaches, shown only if the drill passed and was not an incident. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
 </script>
 

@@ -40,7 +40,7 @@
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 3000 : 15_000);
   /**
    * Returns the ids of the listed groups that have the most lag. "Time behind" is measured only for these groups,
-   * because it costs one fetch per lagging partition.
+   * because it requires fetching records from every lagging partition.
    */
   const measuredIds = (): readonly string[] =>
     rows

@@ -10,7 +10,7 @@ export type PartitionLoadRow = {
   readonly perSecond: number;
   /** Fraction of all records. */
   readonly share: number;
-  /** The partition's leader, or null if the load is computed for consumers only, without modelling brokers. */
+  /** The partition's leader, or null in a prediction that does not model brokers. */
   readonly leader: number | null;
   /** The measured consumer lag, or null if the diagram shows a prediction instead of a live run. */
   readonly lag: number | null;

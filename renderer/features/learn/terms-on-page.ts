@@ -21,8 +21,8 @@ const explain = ({ name, explanation }: GlossaryTerm, box: DOMRect): TermExplana
 };
 
 /**
- * Whether the text looks like a dotted config name, such as `retention.ms`. Config names are the only monospace text
- * that gets glossary tooltips.
+ * Whether the text looks like a dotted config name, such as `retention.ms`. In `.mono` elements, only config names get
+ * glossary tooltips.
  */
 const isConfigName = (text: string): boolean => /^[a-z]+(\.[a-z]+)+$/.test(text.trim());
 

@@ -20,8 +20,8 @@
 
   const allTopics = $derived(model.current.topics);
   const workloadTopic = $derived(model.current.facts.workload.running ? model.current.facts.workload.topic : null);
-  // The default topic to show. It is recomputed only when the topic list or the workload's topic changes, so that the
-  // diagram does not switch topics with every burst of traffic.
+  // The default topic to show. It is recomputed only when topic metadata (including partition leaders) or the
+  // workload's topic changes, so that the diagram does not switch topics with every burst of traffic.
   const fallback = $derived.by(() => {
     void [allTopics, workloadTopic];
     return untrack(() => findDefaultDiagramTopic(model.current));

@@ -14,7 +14,8 @@
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
   /**
-   * Whether internal topics are left out of the search. Health filters such as "Under-replicated" always include them.
+   * Whether to report internal topics as hidden and leave them out of `searchedCount`. Health filters such as
+   * "Under-replicated" always include them.
    */
   const excludesInternal = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const searchedCount = $derived(

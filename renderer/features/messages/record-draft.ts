@@ -13,7 +13,7 @@ export type KeyOrValueDraft = {
   encoder: EncoderName;
   /** If set, `text` is JSON to be encoded with this schema. Otherwise `encoder` applies. */
   schema: SchemaCodec | null;
-  /** The Protobuf message type to encode as, or null for the first type in the schema. */
+  /** The Protobuf message type to encode as, or null for the first type in the schema's main file. */
   message: string | null;
   /** Whether the schema is identified by a payload prefix or a header. */
   naming: SchemaIdLocation;

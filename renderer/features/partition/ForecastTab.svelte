@@ -92,7 +92,8 @@
   $effect(() => {
     void place;
     [seen, cleaned, deleted] = [null, null, null];
-    // Do not track `view`. It is replaced on every cluster update, and each refresh scans the broker's log again.
+    // Do not track `view`. It is replaced whenever the partition's offsets or rates change, and each refresh scans the
+    // broker's log again.
     untrack(refresh);
   });
 

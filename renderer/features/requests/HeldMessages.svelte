@@ -1,7 +1,7 @@
 <!--
   Shows the protocol messages that a `hold` fault has intercepted, and lets the user release or drop them. It shows a
-  message's content, its sender's timeout and the events since it was held. A released or dropped message stays visible
-  until the user closes it, because its effects appear later.
+  message's content, any broker timeout that the delay can trigger, and the events since it was held. A released or
+  dropped message stays visible until the user closes it or another is held, because its effects appear later.
 -->
 <script lang="ts">
   import { describeHeldMessage, describeMessageToHold } from '../../../main/core/fault-text.ts';

@@ -22,7 +22,7 @@ const p99 = figure('latency-p99', 'p99');
 const p999 = figure('latency-p999', 'p99.9');
 
 const partitionCount = 12;
-/** The records of the first second are not counted, because the connections are still being set up. */
+/** The records of the first second are a warm-up and are not counted. */
 const warmUpSeconds = 1;
 const patienceMs = 30_000;
 

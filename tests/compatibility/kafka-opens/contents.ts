@@ -140,8 +140,8 @@ async function send(
     answer.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
   const answer = await wire.sendToLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
-    // `toLeader` retries whenever this callback throws. Do not throw for OUT_OF_ORDER_SEQUENCE_NUMBER, which must reach
-    // the caller without a retry.
+    // `sendToLeader` retries whenever this callback throws. Do not throw for OUT_OF_ORDER_SEQUENCE_NUMBER, which must
+    // reach the caller without a retry.
     if (errorCode !== outOfOrderSequence) throwOnError('Produce', errorCode);
   });
   const { errorCode, baseOffset } = first(answer);

@@ -98,8 +98,8 @@ export class ClassicGroupMember {
 }
 
 /**
- * Copies the protocols out of a JoinGroup request. Their metadata buffers are views into the request frame, and the
- * member needs them after the frame is reused.
+ * Copies the protocols out of a JoinGroup request. Their metadata buffers are views into the request frame, so keeping
+ * them would keep the whole frame in memory.
  */
 export function copyProtocols(protocols: readonly { name: string; metadata: Buffer }[]): MemberProtocol[] {
   // As in Kafka, if a protocol name appears twice, only its first entry counts.

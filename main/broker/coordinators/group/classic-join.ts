@@ -31,10 +31,7 @@ const skipsAssignmentFrom = 9;
 type Join = {
   readonly client: ClientIdentity;
   readonly request: JoinGroupRequest;
-  /**
-   * The assignment protocols of the JoinGroup request. They are copies, so they stay valid after the request's buffer
-   * is reused.
-   */
+  /** The assignment protocols, copied out of the JoinGroup request. */
   readonly protocols: readonly MemberProtocol[];
   readonly reply: JoinGroupResponseCallback;
 };
@@ -194,8 +191,8 @@ export class ClassicJoinHandler {
         reply(this.#rebalance.joinResponse(group, memberId));
         return noOpResult;
       case 'Stable':
-        // In a stable group, a JoinGroup from the leader always triggers a rebalance. The leader may have seen a
-        // change, such as new partitions, that its member metadata does not show.
+        // In a stable group, the leader triggers a rebalance by rejoining with its current member id. It may have seen
+        // a change, such as new partitions, that its member metadata does not show.
         if (group.isLeader(memberId)) {
           return this.#update(join, group, member, `Leader ${memberId} re-joining group during Stable`);
         }

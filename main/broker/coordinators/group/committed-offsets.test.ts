@@ -186,7 +186,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(-1);
   });
 
-  it('of a recreated topic survive when a lagging coordinator learns that the old topic was deleted', async () => {
+  it('are kept for a recreated topic when a lagging coordinator learns that the old topic was deleted', async () => {
     const harness = await GroupHarness.create();
     harness.createTopics({ orders: 1 });
     const outdated = harness.image;

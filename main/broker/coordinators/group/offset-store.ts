@@ -1,6 +1,7 @@
 // The consumer offsets of all groups in one `__consumer_offsets` partition, kept in two layers:
 // - `newest` includes records that are not replicated yet. Write operations use it.
-// - `committed` has only the records below the high watermark. A plain OffsetFetch uses it.
+// - `committed` has the records that were loaded from the log, and later ones once they are replicated. A plain
+//   OffsetFetch uses it.
 
 import { assert } from '../../../core/assert.ts';
 import type { OffsetAndMetadata } from './group-records.ts';

@@ -51,7 +51,7 @@ export type CoordinatorPartitionOptions<R extends AnyCoordinatorRecord, M extend
    */
   readonly writeTimeoutMs: number;
   /**
-   * Called if loading fails for a reason other than lost leadership. The partition then has no coordinator until the
+   * Called if loading fails with an error other than ReplicationError. The partition then has no coordinator until the
    * next election.
    */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
@@ -181,8 +181,9 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     const { host, topic } = this.#options;
     this.#nextOffset = endOffset;
     this.#readableFrom = endOffset;
-    // Treat all loaded records as committed, although the last ones may not be replicated yet. That is safe, because
-    // `read` and `write` hold their responses until the high watermark reaches the end of the loaded log.
+    // Treat all loaded records as committed, although the last ones may not be replicated yet. `read` and `write` hold
+    // their results until the high watermark reaches the end of the loaded log. A CoordinatorError thrown by a write
+    // operation is returned without waiting.
     machine.commitUpTo(endOffset);
     this.#stopWatching = host.onHighWatermark(topic, this.partition, (offset) => this.#raiseHighWatermark(offset));
     const { highWatermark } = host.read(topic, this.partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
@@ -196,8 +197,8 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
     this.#machine = null;
     this.state = 'failed';
     this.#timers.cancelAll();
-    // A ReplicationError means that this broker lost leadership, and the partition will be unloaded anyway. Report only
-    // other errors as a failed load.
+    // A ReplicationError normally means that this broker lost leadership, and the partition will be unloaded anyway.
+    // Report only other errors as a failed load.
     if (!(error instanceof ReplicationError)) this.#options.onLoadFailed?.(this.partition, error);
   }
 

@@ -74,7 +74,10 @@ const forms: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, KeywordRul
   },
 };
 
-/** Compatibility checks do not visit the subschemas of these keywords, so those subschemas are validated separately. */
+/**
+ * Compatibility checks might never visit the subschemas of these keywords, so those subschemas are validated
+ * separately.
+ */
 const validatedOnlyKeywords: Readonly<Record<JsonSchemaDraft, readonly string[]>> = {
   4: [],
   7: ['contains', 'propertyNames', 'if', 'then', 'else'],

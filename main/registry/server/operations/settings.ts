@@ -44,9 +44,12 @@ function scopesOf(subject: string | null): readonly (string | null)[] {
 }
 
 /**
- * Returns the config that applies to a subject, or to the whole registry if `subject` is null. The first config found
+ * Returns the config that applies to a subject, or to the default context if `subject` is null. The first config found
  * is used: the subject's, then its context's, then that of `.__GLOBAL`. If that config has no compatibility level, the
  * level is BACKWARD and is not inherited.
+ *
+ * A subject's own config does inherit `normalize`, the `validate*` settings, `compatibilityPolicy` and
+ * `compatibilityGroup` from the config of the default context.
  */
 export function resolveEffectiveConfig(
   state: RegistryState,

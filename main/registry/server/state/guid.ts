@@ -9,7 +9,7 @@ type Hashed = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { reado
 
 const partsOfRule = ['name', 'doc', 'kind', 'mode', 'type', 'tags', 'params', 'expr', 'onSuccess', 'onFailure'];
 const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
-/** Added to the hash when an optional part is present, so that empty metadata and no metadata hash differently. */
+/** Added to the hash when an optional part, such as metadata or a rule set, is present. */
 const presenceMarker = Buffer.of(1);
 
 export function computeSchemaGuid({ schema, references, metadata, ruleSet = null }: Hashed): string {

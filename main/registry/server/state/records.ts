@@ -60,7 +60,7 @@ export type StoredConfig = {
 };
 
 /**
- * A record of the `_schemas` topic. A null `subject` refers to the whole registry, and a null `value` is a tombstone.
+ * A record of the `_schemas` topic. A null `subject` refers to the default context, and a null `value` is a tombstone.
  */
 export type RegistryRecord =
   | { readonly type: 'schema'; readonly subject: string; readonly version: number; readonly value: StoredSchema | null }

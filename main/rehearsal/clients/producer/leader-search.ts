@@ -1,5 +1,5 @@
 // Creates timeline events that show a producer looking for a partition's new leader. After a failed send, there is a
-// `onMetadataRefreshed` event for each metadata refresh, and a `recovered` event for the next acknowledgement.
+// `refreshed` event for each metadata refresh, and a `recovered` event for the next acknowledgement.
 
 export type LeaderDiscoveryEvent =
   /** A metadata response arrived. `leader` is −1 if the partition has no leader. */
@@ -27,7 +27,7 @@ export class LeaderDiscoveryTracker {
   }
 
   /**
-   * Call after a metadata refresh. Returns a `onMetadataRefreshed` event for each partition that has had no acknowledgement since
+   * Call after a metadata refresh. Returns a `refreshed` event for each partition that has had no acknowledgement since
    * a failed send.
    */
   onMetadataRefreshed(leaderOf: (topic: string, partition: number) => number): LeaderDiscoveryEvent[] {

@@ -116,7 +116,7 @@ export class ProducerMetadata {
     this.#unchangedRefreshes += 1;
     try {
       const hasChanged = await client.refresh(topics());
-      // The backoff keeps growing only while refreshes of stale metadata return no change.
+      // Reset the backoff, unless the metadata was stale and the refresh returned no change.
       if (hasChanged || !this.#isStale) this.#unchangedRefreshes = 0;
       this.markFresh();
       isDone = true;

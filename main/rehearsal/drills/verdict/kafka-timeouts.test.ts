@@ -37,8 +37,8 @@ test("after a leader is killed, findTimeoutsBelowKafkaDefaults reports only brok
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
   const slow = { plan: drill('slow-follower'), profile: 'laptop', events: toEvents(shrunk(3)) } as const;
   expect(findTimeoutsBelowKafkaDefaults(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
-  // The `laptop` profile shortens only broker timeouts. Members of a classic group choose their own session timeout, so
-  // the result is the same as with the `kafka` profile.
+  // The `laptop` profile does not affect the session timeout of a classic group, because its members choose their own.
+  // The result is therefore the same as with the `kafka` profile.
   for (const profile of ['laptop', 'kafka'] as const) {
     const plan = drill('consumer-crash-eager');
     expect(findTimeoutsBelowKafkaDefaults({ plan, profile, events: [] })).toEqual([

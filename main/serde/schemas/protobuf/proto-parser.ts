@@ -76,8 +76,8 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // Like Confluent's registry, reject Protobuf editions when a schema is registered (`parseProto`). They are
-          // accepted for encoding and decoding messages (`parseProtoFiles`, which sets `isOneOfMany`).
+          // Reject Protobuf editions when a schema is registered as text (`parseProto`). They are accepted for encoding
+          // and decoding messages (`parseProtoFiles`, which sets `isOneOfMany`).
           if (!isOneOfMany) tokens.fail('editions can’t be registered as text. Use syntax = "proto3" or "proto2"');
           tokens.expect('=');
           syntax = tokens.text();

@@ -32,8 +32,8 @@ export type ImportWorkerRequest =
 export type ImportWorkerResponse =
   | { readonly kind: 'found'; readonly job: number; readonly found: ImportScanResult }
   /**
-   * Reports the scan's progress. It carries only the updated record counts, so the page keeps the preview that it
-   * already has.
+   * Reports the scan's progress. It carries only the updated statistics, so the page keeps the preview that it already
+   * has.
    */
   | { readonly kind: 'counted'; readonly job: number; readonly counts: ImportScanStatistics }
   /** `portion` is the next batch to write, or null at the end of the file. */

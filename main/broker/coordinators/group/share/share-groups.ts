@@ -188,7 +188,7 @@ export class ShareGroupService {
         .filter((row) => row.topicId === topicId)
         .map((row) => {
           const { partition: partitionIndex, startOffset, leaderEpoch } = row;
-          // If the share state cannot be read, report "no offset" rather than an error, as OffsetFetch does.
+          // If the share state cannot be read, report "no offset" rather than an error.
           if (row.errorCode !== ErrorCode.NONE) return { partitionIndex, ...noOffsets };
           const end = endOf.get(row);
           if (end === undefined) return { partitionIndex, startOffset, leaderEpoch, lag: -1 };
