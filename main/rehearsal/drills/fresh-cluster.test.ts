@@ -17,3 +17,9 @@ test("a drill that does not require Kafka's default timeouts runs on the current
   expect(needsTemporaryCluster(plan, cluster('laptop'))).toBe(false);
   expect(needsTemporaryCluster(plan, cluster('kafka'))).toBe(false);
 });
+
+test('a drill that requires a schema registry does not run on a cluster without one', () => {
+  const withRegistry = { ...cluster('laptop'), schemaRegistryUrl: 'http://127.0.0.1:18081' };
+  expect(needsTemporaryCluster({ ...plan, schemaRegistry: true }, cluster('laptop'))).toBe(true);
+  expect(needsTemporaryCluster({ ...plan, schemaRegistry: true }, withRegistry)).toBe(false);
+});

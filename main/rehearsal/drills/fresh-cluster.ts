@@ -21,7 +21,7 @@ export type TemporaryClusterFactory = (needs: ClusterRequirements) => Promise<Te
  * running brokers.
  */
 export function needsTemporaryCluster(plan: DrillPlan, { brokers, profile, schemaRegistryUrl }: ClusterView): boolean {
-  const lacksRegistry = plan.registrars.length > 0 && !schemaRegistryUrl?.startsWith('http:');
+  const lacksRegistry = (plan.schemaRegistry || plan.registrars.length > 0) && !schemaRegistryUrl?.startsWith('http:');
   if (
     lacksRegistry ||
     (plan.profile === 'kafka' && profile === 'laptop') ||
