@@ -32,7 +32,7 @@ const stored: Topology = {
 const listen = ({ port }: { port: number }) => Promise.resolve({ port, close: () => Promise.resolve() });
 const portSources = {
   network: { listen } as unknown as Network,
-  free: { keep: () => Promise.resolve() } as unknown as FreePortAllocator,
+  free: { reserve: () => Promise.resolve() } as unknown as FreePortAllocator,
 };
 
 test('brokers with explicit ids get consecutive ports, and an added broker gets the next one', async () => {
