@@ -100,6 +100,10 @@ export class PooledFile {
     this.#isKnownToExist = isKnownToExist;
   }
 
+  get directory(): string {
+    return this.#directory;
+  }
+
   get path(): string {
     return joinPath(this.#directory, this.#name);
   }

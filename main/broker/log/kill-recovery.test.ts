@@ -7,7 +7,14 @@ import { buildEndTransactionMarker } from '../../wire/records/control-records.ts
 import type { Disk, File } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, readLogContents, createManualClock, openTestLog, testStartTimeMs } from './log.test-kit.ts';
+import {
+  append,
+  buildTestRecord,
+  readLogContents,
+  createManualClock,
+  openTestLog,
+  testStartTimeMs,
+} from './log.test-kit.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -157,6 +164,61 @@ test.each(Array.from({ length: 150 }, (_, seed) => seed))(
     expect(opened).toEqual(checked);
   },
 );
+
+const rebuildSettings = { 'internal.segment.bytes': '2000', 'index.interval.bytes': '100' };
+const firstOffsetIndex = '/data/t-0/00000000000000000000.index';
+
+/** Writes several segments of aborted transactions with increasing timestamps, and closes the log. */
+function writeAbortedTransactions(disk: Disk): number {
+  const log = openTestLog({ disk, settings: rebuildSettings });
+  for (let producerId = 0; producerId < 30; producerId++) {
+    const producer = { producerId, producerEpoch: 0 };
+    const timestampMs = testStartTimeMs + producerId;
+    append(log, [buildTestRecord('v', timestampMs)], { ...producer, baseSequence: 0, isTransactional: true });
+    const marker = buildEndTransactionMarker({
+      ...producer,
+      baseOffset: 0,
+      partitionLeaderEpoch: 0,
+      timestampMs,
+      type: 'ABORT',
+      coordinatorEpoch: 1,
+    });
+    log.appendAsLeader(Buffer.from(marker), { leaderEpoch: toLeaderEpoch(0), origin: 'coordinator' });
+  }
+  log.close();
+  return log.logEndOffset;
+}
+
+function corruptOffsetIndex(disk: Disk): void {
+  const bytes = Buffer.from(disk.readFile(firstOffsetIndex));
+  for (let at = 4; at < bytes.length; at += 8) bytes.writeInt32BE(1, at);
+  disk.writeFileAtomic(firstOffsetIndex, bytes);
+}
+
+test.each([
+  ['missing', (disk: Disk) => disk.remove(firstOffsetIndex)],
+  ['corrupted', corruptOffsetIndex],
+])('a kill while a %s index of a synced segment is rebuilt leaves no partial indexes in use', (_, damage) => {
+  for (let changesMax = 0, wasKilled = true; wasKilled; changesMax++) {
+    const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
+    disk.makeDirectory('/data');
+    const options = { disk, settings: rebuildSettings, recoveryPoint: writeAbortedTransactions(disk) };
+    const intact = openTestLog(options);
+    const expected = stateOf(intact);
+    intact.close();
+    damage(disk);
+    try {
+      readLogContents(openTestLog({ ...options, disk: dyingDisk(disk, changesMax) }), 10);
+      wasKilled = false;
+      expect(changesMax).toBeGreaterThan(3);
+    } catch (error) {
+      if (!(error instanceof Killed)) throw error;
+    }
+    const log = openTestLog({ ...options, hadCleanShutdown: false, hasKeptPower: true });
+    expect(stateOf(log), `killed after ${changesMax} changes`).toEqual(expected);
+    expect(disk.list('/data/t-0').filter((name) => name.endsWith('.deleted'))).toEqual([]);
+  }
+});
 
 const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
 

@@ -244,7 +244,7 @@ class Recovery {
       const isRecoveredLater = !isIndexed && !this.#options.hadCleanShutdown && name === newest;
       if (!isRecoveredLater && (!isIndexed || !segment.transactionIndex.isSane())) {
         this.#findings.push(`rebuilt the indexes of segment ${stem}`);
-        this.#recoverSegment(segment);
+        segment.rebuildAtomically(() => this.#recoverSegment(segment));
       }
       this.#segments.push(segment);
     }
@@ -332,7 +332,7 @@ class Recovery {
   #recoverDamagedEnd(): void {
     const last = this.#segments.at(-1);
     if (last === undefined || last.endsWithCompleteBatch) return;
-    this.#recoverSegment(last);
+    last.rebuildAtomically(() => this.#recoverSegment(last));
     this.#wasDamaged = true;
     this.#findings.push(
       `log segment ${zeroPaddedOffset(last.baseOffset)} was damaged after a clean shutdown: truncated after its last valid batch, at offset ${last.nextOffset()}`,

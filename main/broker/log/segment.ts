@@ -35,6 +35,8 @@ import { TimeIndex, type TimestampOffset } from './time-index.ts';
 import { TransactionIndex } from './transaction-index.ts';
 
 const relativeOffsetMax = 0x7fff_ffff;
+/** The suffix of the offset index during a rebuild. It ends in `.deleted`, so that recovery removes a leftover file. */
+const rebuildingSuffix = `.rebuilding${deletedSuffix}`;
 
 export type SharedSegmentResources = {
   readonly pool: FilePool;
@@ -312,9 +314,36 @@ export class Segment {
     );
   }
 
+  /**
+   * Runs `rebuild`, which must rewrite the indexes and seal the segment, so that a crash cannot leave partial indexes
+   * in use.
+   *
+   * Recovery trusts the indexes of a segment below the recovery point, and cannot detect that they end early. With a
+   * partial time index, retention could delete the segment too soon. With a partial transaction index, read_committed
+   * consumers would receive aborted records. Recovery does rebuild all indexes if the offset index is missing, so that
+   * file has a temporary name until all indexes are complete and synced.
+   */
+  rebuildAtomically(rebuild: () => void): void {
+    const { file } = this.offsetIndex.entries;
+    const { path } = file;
+    file.rename(path + rebuildingSuffix);
+    this.#environment.pool.disk.syncDirectory(file.directory);
+    rebuild();
+    this.syncNow();
+    file.rename(path);
+  }
+
   /** Rebuilds the offset and time indexes from the batch headers. */
   #rebuildIndexes(): void {
-    const isActive = this.#isUnsealed;
+    // An unsealed segment is still being written, so its indexes are not trusted after a crash.
+    if (this.#isUnsealed) return this.#indexBatchHeaders();
+    this.rebuildAtomically(() => {
+      this.#indexBatchHeaders();
+      this.seal();
+    });
+  }
+
+  #indexBatchHeaders(): void {
     this.offsetIndex.entries.reset();
     this.timeIndex.entries.reset();
     this.#isUnsealed = true;
@@ -330,7 +359,6 @@ export class Segment {
       lastIndexedAt = position;
     });
     this.#maxTimestamp = maxTimestamp;
-    if (!isActive) this.seal();
   }
 
   /** Removes the batch that contains `offset` and all later ones. Returns the number of bytes removed. */
