@@ -31,15 +31,16 @@ export function createControllerRoutes(
   access: AccessControl | null = null,
   alsoForwarded: readonly Route[] = [],
 ): Route[] {
-  const routes = controllerApis.map((served) =>
-    defineRoute(served.api, { listeners: ['controller'] }, (context, request) =>
-      serveRequest(controller, served, request, context),
-    ),
-  );
+  const routes = controllerApis.flatMap((served) => {
+    const route = defineRoute(served.api, { listeners: ['controller'] }, (context, request) =>
+      served.serve(controller, request, context.apiVersion, context),
+    );
+    return wrapRoutesWithAuthorization([route], access, 'controller').map((each) => withErrorResponse(each, served));
+  });
   const envelope = defineRoute(envelopeApi, { listeners: ['controller'] }, (context: RequestContext, request) =>
     serveEnvelope({ controller, access, alsoForwarded }, context, request),
   );
-  return wrapRoutesWithAuthorization([...routes, envelope], access, 'controller');
+  return [...routes, ...wrapRoutesWithAuthorization([envelope], access, 'controller')];
 }
 
 /**
@@ -51,17 +52,22 @@ function errorOf(error: unknown): RequestItemError {
   return { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR, errorMessage: errorMessage(error) };
 }
 
-async function serveRequest(
-  controller: QuorumController,
-  served: ControllerApi,
-  request: unknown,
-  context: RequestContext,
-): Promise<Encodable<unknown>> {
-  try {
-    return await served.serve(controller, request, context.apiVersion, context);
-  } catch (error) {
-    return served.failed(request, errorOf(error), context.apiVersion);
-  }
+/**
+ * Converts a failure of the whole request, such as NOT_CONTROLLER, to a response with that error for every item. The
+ * route must already include its ACL check, so that the error also covers the items that the check refused. A standby
+ * controller could otherwise report a topic as unknown only because its metadata is stale.
+ */
+function withErrorResponse(route: Route, served: ControllerApi): Route {
+  return {
+    ...route,
+    handler: async (context, request) => {
+      try {
+        return await route.handler(context, request);
+      } catch (error) {
+        return served.failed(request, errorOf(error), context.apiVersion);
+      }
+    },
+  };
 }
 
 function envelopeError(errorCode: number): Encodable<EnvelopeResponse> {

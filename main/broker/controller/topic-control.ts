@@ -1,6 +1,7 @@
 // Computes the metadata records and responses for CreateTopics, DeleteTopics and CreatePartitions. Error messages match
 // Kafka's wherever Kafka has the same error, because users and tools rely on them.
 
+import { unknownTopicError, unknownTopicIdError } from '../metadata/unknown-topic.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
   CreatePartitionsRequest,
@@ -30,8 +31,6 @@ import { normalizeForCollisionCheck, hasCollisionChars, findTopicNameError } fro
 
 type CreatableTopic = CreateTopicsRequest['topics'][number];
 type TopicResult = CreateTopicsResponse['topics'][number];
-
-const unknownTopicMessage = 'This server does not host this topic-partition.';
 
 function duplicates(names: readonly string[]): Set<string> {
   const seen = new Set<string>();
@@ -366,11 +365,11 @@ export function deleteTopics(
   for (const topicId of ids.filter((each) => !repeatedIds.has(each))) {
     const topic = view.image.topics.byId.get(topicId);
     if (topic !== undefined) found.set(topicId, topic.name);
-    else responses.push(unknownTopic(null, topicId));
+    else responses.push({ name: null, topicId, ...unknownTopicIdError });
   }
   for (const name of names.filter((each) => !repeatedNames.has(each))) {
     const topicId = view.image.topics.byName.get(name)?.id;
-    if (topicId === undefined) responses.push(unknownTopic(name, zeroUuid));
+    if (topicId === undefined) responses.push({ name, topicId: zeroUuid, ...unknownTopicError });
     else if (!ids.includes(topicId)) found.set(topicId, name);
     else {
       found.delete(topicId);
@@ -387,12 +386,6 @@ export function deleteTopics(
   }
   checkRecordLimit(records.length);
   return { records, response: { throttleTimeMs: 0, responses } };
-}
-
-function unknownTopic(name: string | null, topicId: string): DeletionResult {
-  return name === null
-    ? { name, topicId, errorCode: ErrorCode.UNKNOWN_TOPIC_ID, errorMessage: 'This server does not host this topic ID.' }
-    : { name, topicId, errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: unknownTopicMessage };
 }
 
 export function createPartitions(

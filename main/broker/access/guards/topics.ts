@@ -1,13 +1,13 @@
 // ACL checks for the topic and config APIs of the active controller: CreateTopics, DeleteTopics, CreatePartitions,
 // AlterConfigs and IncrementalAlterConfigs. They follow Kafka's ControllerApis.
 
-import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { alterConfigsApi } from '../../../wire/protocol/messages/alter-configs.ts';
 import { createPartitionsApi } from '../../../wire/protocol/messages/create-partitions.ts';
 import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.ts';
 import { deleteTopicsApi } from '../../../wire/protocol/messages/delete-topics.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
+import { unknownTopicError, unknownTopicIdError } from '../../metadata/unknown-topic.ts';
 import type { AccessControl } from '../access.ts';
 import { AclOperation } from '../acl.ts';
 import {
@@ -23,14 +23,6 @@ import { authorizeConfigs } from './metadata.ts';
 
 const metadataTopic = '__cluster_metadata';
 const { errorCode } = authorizationErrors.topic;
-const unknownTopic = {
-  errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-  errorMessage: 'This server does not host this topic-partition.',
-};
-const unknownTopicId = {
-  errorCode: ErrorCode.UNKNOWN_TOPIC_ID,
-  errorMessage: 'This server does not host this topic ID.',
-};
 
 /**
  * Returns a predicate that is true unless a name occurs more than once in `names`. The guards skip the ACL check for a
@@ -72,7 +64,7 @@ export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
     // handler would delete it.
     const refusalByName = (name: string) =>
       access.topic(context, AclOperation.DESCRIBE, name) && !access.hasTopic(name)
-        ? { name, topicId: zeroUuid, ...unknownTopic }
+        ? { name, topicId: zeroUuid, ...unknownTopicError }
         : { name, topicId: zeroUuid, ...authorizationErrors.topic };
     // Count duplicates exactly as the handler does, ignoring invalid entries that have both a name and an id. Otherwise
     // a client could add such an entry to make a topic look like a duplicate and skip its ACL check.
@@ -94,7 +86,7 @@ export const topicGuards: readonly ApiWithAuthorizationGuard[] = [
       ...topics.refused.map(({ name, topicId }) => {
         if (name !== null) return refusalByName(name);
         const known = access.topicName(topicId);
-        if (known === null) return { name: null, topicId, ...unknownTopicId };
+        if (known === null) return { name: null, topicId, ...unknownTopicIdError };
         const mayDescribe = access.topic(context, AclOperation.DESCRIBE, known);
         return { name: mayDescribe ? known : null, topicId, ...authorizationErrors.topic };
       }),
