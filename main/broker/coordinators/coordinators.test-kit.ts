@@ -77,6 +77,7 @@ export class InMemoryPartition {
   }
 
   read(fromOffset: number, bytesMax: number): Buffer[] {
+    if (fromOffset < this.logStartOffset) throw new ReplicationError(ErrorCode.OFFSET_OUT_OF_RANGE, 'deleted');
     const found: Buffer[] = [];
     let bytes = 0;
     for (const batch of this.#batches) {

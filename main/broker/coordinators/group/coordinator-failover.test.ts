@@ -141,6 +141,24 @@ describe('coordinator failover', () => {
     expect(await harness.committedOffset()).toBe(49);
   });
 
+  it('loads the partition again if its oldest records are deleted during the load', async () => {
+    const harness = await GroupHarness.create({ 'offsets.load.buffer.size': '200' });
+    await harness.settle(harness.commit(1, { groupId: 'deleted' }));
+    for (let offset = 0; offset < 50; offset++) await harness.settle(harness.commit(offset));
+    const { log } = harness;
+    const read = log.read.bind(log);
+    log.read = (fromOffset, bytesMax) => {
+      const batches = read(fromOffset, bytesMax);
+      if (fromOffset === 0) log.logStartOffset = 40;
+      return batches;
+    };
+    await harness.failOver();
+    await harness.world.runFor(100);
+    expect(await harness.committedOffset()).toBe(49);
+    expect(await harness.state('deleted')).toBe('Dead');
+    expect(harness.loadErrors).toEqual([]);
+  });
+
   it('fails the load and reports the error if a batch is corrupted', async () => {
     const harness = new GroupHarness();
     harness.elect();

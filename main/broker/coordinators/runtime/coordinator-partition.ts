@@ -195,10 +195,16 @@ export class CoordinatorPartition<R extends AnyCoordinatorRecord, M extends Stat
 
   #fail(error: unknown): void {
     this.#machine = null;
-    this.state = 'failed';
     this.#timers.cancelAll();
-    // A ReplicationError normally means that this broker lost leadership, and the partition will be unloaded anyway.
-    // Report only other errors as a failed load.
+    if (error instanceof ReplicationError && error.code === ErrorCode.OFFSET_OUT_OF_RANGE) {
+      // Records were deleted before the loader reached them, and this broker is still the leader. Load again with an
+      // empty state machine, because the deleted records may include tombstones for records that were already replayed.
+      this.state = 'initial';
+      return this.load();
+    }
+    this.state = 'failed';
+    // Any other ReplicationError means that this broker no longer leads the partition or that its log is offline. The
+    // partition will be unloaded anyway, so that is not reported as a failed load.
     if (!(error instanceof ReplicationError)) this.#options.onLoadFailed?.(this.partition, error);
   }
 
