@@ -28,13 +28,14 @@ export class ActiveFaults {
 
   /**
    * Throws ClusterError if a fault is invalid for this cluster, or if adding the faults would exceed `activeFaultsMax`.
+   * `replacedCount` is the number of active faults that the caller removes before it adds these.
    */
-  check(faults: readonly Fault[]): void {
+  check(faults: readonly Fault[], replacedCount = 0): void {
     for (const fault of faults) {
       const problem = findFaultProblem(fault, this.#brokerIds());
       if (problem !== null) throw new ClusterError('BAD_FAULT', problem);
     }
-    if (this.#faults.length + faults.length > activeFaultsMax) {
+    if (this.#faults.length - replacedCount + faults.length > activeFaultsMax) {
       throw new ClusterError(
         'TOO_MANY_FAULTS',
         `at most ${activeFaultsMax} faults can be active`,

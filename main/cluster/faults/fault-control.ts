@@ -96,9 +96,9 @@ export class FaultControl {
 
   /** Clears some faults and adds others in one step, so that no broker sees an intermediate state. */
   async replace(faultIds: readonly string[], faults: readonly Fault[]): Promise<void> {
-    this.#active.check(faults);
     // Ignore faults that have already been cleared.
     const known = this.#active.all.filter(({ id }) => faultIds.includes(id));
+    this.#active.check(faults, known.length);
     const removed = known.map(({ id }) => this.#deactivate(id, 'fault.replace'));
     for (const fault of faults) this.#activate(fault, 'fault.replace');
     await this.#apply([...removed.map(({ fault }) => fault), ...faults]);
