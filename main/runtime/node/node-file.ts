@@ -13,7 +13,7 @@ import {
 import type { File } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 import { toDiskError } from './disk-errors.ts';
-import { sharedFsyncBatcher } from './sync-batcher.ts';
+import { sharedFsyncBatcher, type SyncOneFile } from './sync-batcher.ts';
 import { reportFsyncCompleted } from './sync-progress.ts';
 
 /** The maximum number of buffers in one writev call (IOV_MAX on Linux and macOS). */
@@ -24,14 +24,16 @@ const chunkCountMax = 1024;
  * directory that contains an open file.
  */
 export class PendingSyncTracker {
-  readonly #files = new Set<NodeFile>();
+  /** One entry per sync, because a file can have several syncs in progress. */
+  readonly #syncs = new Set<{ readonly file: NodeFile }>();
 
   async track(file: NodeFile, sync: () => Promise<void>): Promise<void> {
-    this.#files.add(file);
+    const entry = { file };
+    this.#syncs.add(entry);
     try {
       await sync();
     } finally {
-      this.#files.delete(file);
+      this.#syncs.delete(entry);
     }
   }
 
@@ -40,20 +42,27 @@ export class PendingSyncTracker {
    * be renamed.
    */
   abandonUnder(directory: string): void {
-    for (const file of this.#files) if (file.path.startsWith(`${directory}/`)) file.abandon();
+    for (const { file } of this.#syncs) if (file.path.startsWith(`${directory}/`)) file.abandon();
   }
 }
 
 export class NodeFile implements File {
   readonly path: string;
   readonly #pendingSyncs: PendingSyncTracker;
+  readonly #syncOneFile: SyncOneFile;
   #descriptor: number | null;
   #isAbandoned = false;
 
-  constructor(path: string, descriptor: number, pendingSyncs: PendingSyncTracker) {
+  constructor(
+    path: string,
+    descriptor: number,
+    pendingSyncs: PendingSyncTracker,
+    syncOneFile: SyncOneFile = fdatasync,
+  ) {
     this.path = path;
     this.#descriptor = descriptor;
     this.#pendingSyncs = pendingSyncs;
+    this.#syncOneFile = syncOneFile;
   }
 
   size(): number {
@@ -97,8 +106,12 @@ export class NodeFile implements File {
 
   async sync(): Promise<void> {
     const descriptor = this.#open('sync');
+    // The file may be abandoned while this sync is queued. Its descriptor is then closed, and the same number may
+    // already belong to another file.
+    const syncUnlessAbandoned: SyncOneFile = (_, done) =>
+      this.#isAbandoned ? queueMicrotask(() => done(null)) : this.#syncOneFile(descriptor, done);
     try {
-      await this.#pendingSyncs.track(this, () => sharedFsyncBatcher.sync(descriptor, fdatasync));
+      await this.#pendingSyncs.track(this, () => sharedFsyncBatcher.sync(descriptor, syncUnlessAbandoned));
       reportFsyncCompleted();
     } catch (error) {
       if (!this.#isAbandoned) throw toDiskError(error, this.path, 'sync');

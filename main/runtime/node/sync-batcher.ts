@@ -8,7 +8,7 @@ import { release } from 'node:os';
 import { isOnDeviceBackedFileSystem } from './file-systems.ts';
 
 /** The system call that syncs a single file. */
-type SyncOneFile = (descriptor: number, done: (error: Error | null) => void) => void;
+export type SyncOneFile = (descriptor: number, done: (error: Error | null) => void) => void;
 
 type QueuedSync = {
   readonly descriptor: number;

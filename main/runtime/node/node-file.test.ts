@@ -1,0 +1,36 @@
+// Tests how pending syncs are abandoned before a directory is renamed on Windows.
+
+import { openSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { NodeFile, PendingSyncTracker } from './node-file.ts';
+
+/** Opens a file that claims to be in `/orders-0`. A sync runs until the test calls its entry in `started`. */
+function openFile() {
+  const tracker = new PendingSyncTracker();
+  const started: (() => void)[] = [];
+  const descriptor = openSync(new URL(import.meta.url), 'r');
+  const file = new NodeFile('/orders-0/0.log', descriptor, tracker, (_, done) => void started.push(() => done(null)));
+  return { tracker, started, file };
+}
+
+test('a file is closed for a rename if only the first of its two syncs has finished', async () => {
+  const { tracker, started, file } = openFile();
+  const [first, second] = [file.sync(), file.sync()];
+  started[0]?.();
+  await first;
+  tracker.abandonUnder('/orders-0');
+  started[1]?.();
+  await second;
+  expect(() => file.size()).toThrow('is closed');
+});
+
+test('a queued sync does not use the descriptor of an abandoned file', async () => {
+  const { tracker, started, file } = openFile();
+  const syncs = Array.from({ length: 10 }, () => file.sync());
+  const startedBefore = started.length;
+  tracker.abandonUnder('/orders-0');
+  for (const finish of started) finish();
+  await Promise.all(syncs);
+  expect(startedBefore).toBeLessThan(syncs.length);
+  expect(started).toHaveLength(startedBefore);
+});
