@@ -14,6 +14,8 @@ type FeatureUpdate = UpdateFeaturesRequest['featureUpdates'][number];
 
 const UpgradeType = { UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 } as const;
 const kraftVersionFeature = 'kraft.version';
+/** The feature level of metadata.version 4.0-IV1, the first whose records can hold eligible leader replicas. */
+const firstMetadataVersionWithElr = 23;
 
 export function updateFeatures(
   view: ControllerDecisionContext,
@@ -22,6 +24,9 @@ export function updateFeatures(
 ): ControllerResult<UpdateFeaturesResponse> {
   const records: MetadataRecord[] = [];
   let kraftVersion: number | null = null;
+  const proposedMetadataVersion =
+    request.featureUpdates.findLast(({ feature }) => feature === metadataVersionFeature)?.maxVersionLevel ??
+    featureLevel(view.image.features, metadataVersionFeature);
   const results = request.featureUpdates.map((update) => ({
     feature: update.feature,
     ...runAndCatchApiError(() => {
@@ -31,7 +36,7 @@ export function updateFeatures(
             ? UpgradeType.SAFE_DOWNGRADE
             : UpgradeType.UPGRADE
           : update.upgradeType;
-      const changed = updateFeature(view, update, upgradeType);
+      const changed = updateFeature(view, update, upgradeType, proposedMetadataVersion);
       records.push(...changed);
       if (update.feature === kraftVersionFeature && changed.length > 0) kraftVersion = update.maxVersionLevel;
     }),
@@ -51,7 +56,12 @@ export function updateFeatures(
   return { records: isDone ? records : [], response, kraftVersion: isDone ? kraftVersion : null };
 }
 
-function updateFeature(view: ControllerDecisionContext, update: FeatureUpdate, upgradeType: number): MetadataRecord[] {
+function updateFeature(
+  view: ControllerDecisionContext,
+  update: FeatureUpdate,
+  upgradeType: number,
+  proposedMetadataVersion: number,
+): MetadataRecord[] {
   const { feature, maxVersionLevel: level } = update;
   const refuse = (why: string): never => {
     throw new ApiError(
@@ -73,12 +83,19 @@ function updateFeature(view: ControllerDecisionContext, update: FeatureUpdate, u
   if (level > current && upgradeType !== UpgradeType.UPGRADE) refuse("Can't downgrade to a newer version.");
   if (level === current) return [];
   if (feature === metadataVersionFeature && level < current) {
-    throw new ApiError(
-      ErrorCode.INVALID_UPDATE_VERSION,
+    // Kafka allows a downgrade between levels that have the same record formats. No downgrade from level 30 qualifies.
+    const reason =
       upgradeType === UpgradeType.UNSAFE_DOWNGRADE
         ? 'Unsafe metadata downgrade is not supported in this version.'
-        : `Unsupported metadata.version downgrade from ${current} to ${level}. Refusing to perform the requested ` +
-            'downgrade because it might delete metadata information.',
+        : 'Refusing to perform the requested downgrade because it might delete metadata information.';
+    throw new ApiError(
+      ErrorCode.INVALID_UPDATE_VERSION,
+      `Unsupported metadata.version downgrade from ${current} to ${level}. ${reason}`,
+    );
+  }
+  if (feature === elrFeature && level >= 1 && proposedMetadataVersion < firstMetadataVersionWithElr) {
+    refuse(
+      `${feature} could not be set to ${level} because it depends on metadata.version level ${firstMetadataVersionWithElr}`,
     );
   }
   if (feature === kraftVersionFeature) {

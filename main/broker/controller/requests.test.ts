@@ -5,6 +5,7 @@ import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { supportedFeatures, bootstrapRecords } from '../metadata/features.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata/metadata-image.ts';
+import { elrFeature, featureRecord } from '../metadata/settings-image.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { CreateTopicsRequest } from '../../wire/protocol/messages/create-topics.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
@@ -427,6 +428,35 @@ describe('other requests', () => {
     expect(update('share.version', 0).errorCode).toBe(ErrorCode.INVALID_UPDATE_VERSION);
     expect(update('share.version', 0, 2)).toMatchObject({ errorCode: 0, results: [{ errorMessage: 'NONE' }] });
     expect(cluster.image.features.finalized.has('share.version')).toBe(false);
+  });
+
+  it('UpdateFeatures names both levels when it rejects an unsafe downgrade of metadata.version', () => {
+    const featureUpdates = [
+      { feature: 'metadata.version', maxVersionLevel: 29, upgradeType: 3, allowDowngrade: false },
+    ];
+    const { response } = updateFeatures(new Cluster().view, { timeoutMs: 1, featureUpdates, validateOnly: false }, 1);
+    expect(response.errorMessage).toContain(
+      'Unsupported metadata.version downgrade from 30 to 29. Unsafe metadata downgrade is not supported in this version.',
+    );
+  });
+
+  it('UpdateFeatures enables eligible leader replicas only from metadata.version 23, which the same request may set', () => {
+    const cluster = new Cluster();
+    cluster.replay([featureRecord('metadata.version', 22), featureRecord(elrFeature, 0)]);
+    const upgrade = (levels: Record<string, number>) => {
+      const featureUpdates = Object.entries(levels).map(([feature, maxVersionLevel]) => ({
+        feature,
+        maxVersionLevel,
+        upgradeType: 1,
+        allowDowngrade: false,
+      }));
+      return cluster.run((view) => updateFeatures(view, { timeoutMs: 1, featureUpdates, validateOnly: false }, 1));
+    };
+    expect(upgrade({ [elrFeature]: 1 }).errorMessage).toContain(
+      'eligible.leader.replicas.version could not be set to 1 because it depends on metadata.version level 23',
+    );
+    expect(upgrade({ [elrFeature]: 1, 'metadata.version': 23 }).errorCode).toBe(ErrorCode.NONE);
+    expect(cluster.image.features.finalized.get(elrFeature)).toBe(1);
   });
 
   it('AllocateProducerIds returns non-overlapping blocks and rejects a stale broker epoch', () => {
