@@ -2,25 +2,29 @@
 // repeat the fault, because a race condition may not show on the first attempt.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ProgramUnderTest } from '../program/program-under-test.ts';
 import { runFaultTrial } from '../program/trial.ts';
 import type { DrillAction } from './drill-plan.ts';
 
 /**
- * Injects a fault when the program under test sends the request that `moment` names, up to `tries` times. Returns a
- * summary of lost and duplicated records. Throws ClusterError if a try is inconclusive, but not if the program never
- * sends the request.
+ * Injects a fault when the program under test sends the request that the step names, up to `tries` times. Returns a
+ * summary of lost and duplicated records. Throws ClusterError if a try is inconclusive or if no fault was injected,
+ * because the drill would then pass without having tested anything.
  */
 export async function injectFaultWhenProgramSends(
   program: ProgramUnderTest,
-  { moment, isAtStart, tries, until }: Extract<DrillAction, { kind: 'disturb' }>,
+  { program: name, moment: named, isAtStart, tries, until }: Extract<DrillAction, { kind: 'disturb' }>,
+  runTrial = runFaultTrial,
 ): Promise<string> {
   const total = { records: 0, recordsLost: 0, recordsTwice: 0, standstills: 0 };
   // Let the program process its pending records, so that it has no backlog before the first fault is injected.
   await program.drain();
+  const moment = resolveMoment(program, named);
   let tried = 0;
+  let hasMissed = false;
   while (tried < tries && (until === null || total[until] === 0)) {
-    const { count, struckMs, stoodStill, isHealthy, doubt } = await runFaultTrial(program, moment, isAtStart);
+    const { count, struckMs, stoodStill, isHealthy, doubt } = await runTrial(program, moment, isAtStart);
     const { records, lost, twice } = count();
     const stalls = stoodStill || !isHealthy ? 1 : 0;
     program.standstills += stalls;
@@ -29,11 +33,30 @@ export async function injectFaultWhenProgramSends(
     total.recordsTwice += twice.length;
     total.standstills += stalls;
     if (isHealthy && doubt !== null) throw new ClusterError('TRIAL_UNDECIDED', doubt);
-    if (struckMs !== null) tried += 1;
-    if (struckMs === null || !isHealthy) break;
+    hasMissed = struckMs === null;
+    if (!hasMissed) tried += 1;
+    if (hasMissed || !isHealthy) break;
   }
-  if (tried === 0) return `it sent no ${moment.api}`;
+  if (tried === 0) {
+    const reason =
+      moment.disturbance === 'poison'
+        ? `no malformed record could be written for ${name}`
+        : `${name} sent no ${moment.api} request in time; name a request that it sends` +
+          (isAtStart ? ' at startup' : ', or set `atStart: true` for one that it sends only at startup');
+    throw new ClusterError('TRIAL_UNDECIDED', `no fault was injected: ${reason}`);
+  }
   const { records, recordsLost, recordsTwice, standstills } = total;
   const effects = `${recordsLost} lost, ${recordsTwice} duplicated${standstills > 0 ? ', stalled' : ''}`;
-  return `${tried === 1 ? '' : `${tried} tries, `}${records} records, ${effects}`;
+  const request = moment.api === named.api ? '' : `at ${moment.api}: `;
+  const repeats = hasMissed ? `only ${tried} of ${tries} tries, ` : tried === 1 ? '' : `${tried} tries, `;
+  return `${request}${repeats}${records} records, ${effects}`;
+}
+
+/**
+ * Replaces OffsetCommit with EndTxn if the program commits its offsets only in transactions. Adopting transactions is
+ * the usual fix for duplicates, and a drill that was saved before that fix must still disturb the program's commit.
+ */
+function resolveMoment({ requestLog }: ProgramUnderTest, moment: ProbeMoment): ProbeMoment {
+  const isTransactional = requestLog.hasSent('TxnOffsetCommit') && !requestLog.hasSent('OffsetCommit');
+  return moment.api === 'OffsetCommit' && isTransactional ? { ...moment, api: 'EndTxn' } : moment;
 }

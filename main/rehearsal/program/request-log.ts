@@ -83,6 +83,10 @@ export class RequestLog {
     return firstMs;
   }
 
+  hasSent(api: string): boolean {
+    return [...this.requests.values()].some((each) => each.api === api);
+  }
+
   /** Whether a Produce request is in flight. */
   get isWriting(): boolean {
     return [...this.#inFlight.values()].some(({ api }) => api === 'Produce');

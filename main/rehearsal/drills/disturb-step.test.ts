@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import type { ProgramUnderTest } from '../program/program-under-test.ts';
+import type { runFaultTrial, FaultTrialResult } from '../program/trial.ts';
+import { injectFaultWhenProgramSends } from './disturb-step.ts';
+
+/** Disturbs OffsetCommit in a program that sends the requests in `apis`. Only the first `faultsMax` faults succeed. */
+function disturbCommit(apis: readonly string[], tries = 1, faultsMax = Infinity): Promise<string> {
+  let faults = 0;
+  // The trial is a stand-in, because a real one waits more than 12 s for a request that never arrives.
+  const runTrial: typeof runFaultTrial = (_, { api }) => {
+    const struckMs = apis.includes(api) && faults++ < faultsMax ? 1 : null;
+    const count = () => ({ records: 10, lost: [], twice: [] });
+    return Promise.resolve({ struckMs, isHealthy: true, doubt: null, count } as unknown as FaultTrialResult);
+  };
+  const requestLog = { hasSent: (api: string) => apis.includes(api) };
+  const program = { drain: () => Promise.resolve(true), standstills: 0, requestLog } as unknown as ProgramUnderTest;
+  return injectFaultWhenProgramSends(
+    program,
+    {
+      kind: 'disturb',
+      program: 'billing',
+      moment: { disturbance: 'kill', when: 'before', api: 'OffsetCommit' },
+      isAtStart: false,
+      tries,
+      until: null,
+    },
+    runTrial,
+  );
+}
+
+test('a disturb step fails if the program never sends the request', async () => {
+  await expect(disturbCommit(['Produce'])).rejects.toThrow('no fault was injected: billing sent no OffsetCommit');
+});
+
+test('a disturb step for OffsetCommit disturbs EndTxn if the program commits only in transactions', async () => {
+  const transactional = ['TxnOffsetCommit', 'EndTxn'];
+  expect(await disturbCommit(transactional)).toBe('at EndTxn: 10 records, 0 lost, 0 duplicated');
+  expect(await disturbCommit([...transactional, 'OffsetCommit'])).toBe('10 records, 0 lost, 0 duplicated');
+});
+
+test('a disturb step reports it if the request stops arriving before all tries are done', async () => {
+  expect(await disturbCommit(['OffsetCommit'], 5, 2)).toBe('only 2 of 5 tries, 30 records, 0 lost, 0 duplicated');
+});
