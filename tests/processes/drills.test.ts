@@ -12,6 +12,7 @@ import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { runDrillOnFreshCluster } from '../../main/host/run-drill.ts';
 import { fetchProducerQuota, setQuota } from '../../main/rehearsal/drills/drill-admin.ts';
+import { DrillRun } from '../../main/rehearsal/drills/drill-run.ts';
 import { removeLeftoverDrillTopic } from '../../main/rehearsal/drills/earlier-run.ts';
 import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
@@ -467,4 +468,34 @@ test('after the app is killed during a drill, the next start reverts only the qu
   expect([await fetchProducerQuota(client, 'shop'), await fetchProducerQuota(client, 'support')]).toEqual([
     900_000, 70_000,
   ]);
+});
+
+test('an abort marks a run as aborted only if it interrupts the run', async () => {
+  const dataDir = join(directory(), 'data');
+  const engine = await Engine.prepare({ dataDir, ephemeral: true, port: 0, brokers: 1, brokerScript });
+  cleanUps.push(() => engine.stop());
+  await engine.start();
+  const file = {
+    name: 'short',
+    title: 'Short',
+    teaches: 'Nothing.',
+    story: 'Nothing.',
+    cluster: { brokers: 1 },
+    topics: { orders: { replicationFactor: 1 } },
+    producers: { shop: { topic: 'orders' } },
+    steps: [{ wait: { acknowledged: { by: 'shop', more: 5 } } }],
+  };
+  const abortIn = async (abortedState: DrillRunRecord['state']) => {
+    const run: DrillRun = new DrillRun({
+      plan: planDrill(JSON.stringify(file), 'the drill'),
+      world: engine.drillEnvironment(`${abortedState}-`),
+      runId: abortedState,
+      seed: 1,
+      onProgress: ({ state }) => void (state === abortedState && run.abort()),
+    });
+    const { state, verdict } = await run.run();
+    return { state, passed: verdict?.passed };
+  };
+  expect(await abortIn('running')).toEqual({ state: 'aborted', passed: false });
+  expect(await abortIn('settling')).toEqual({ state: 'passed', passed: true });
 });

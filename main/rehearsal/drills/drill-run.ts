@@ -103,11 +103,13 @@ export class DrillRun {
   readonly #recording: ClusterRecording;
   readonly #narrator: DrillCommentaryGenerator;
   readonly #progress = new RunProgress();
-  #isAborted = false;
+  #isAbortRequested = false;
   /**
-   * True once the run is only shutting down and computing its verdict. An abort no longer interrupts the run, but still
-   * marks it as aborted.
+   * True if an abort cut the run short. An abort that arrives too late to skip any work leaves this false, so the run
+   * still ends as passed or failed.
    */
+  #isInterrupted = false;
+  /** True once the run is only shutting down and computing its verdict. An abort then has no effect. */
   #isEnding = false;
   #nextSampleMs = 0;
 
@@ -143,7 +145,7 @@ export class DrillRun {
    * injected.
    */
   abort(): void {
-    this.#isAborted = true;
+    this.#isAbortRequested = true;
   }
 
   /**
@@ -200,7 +202,7 @@ export class DrillRun {
     end();
     this.#client.close();
     const verdict = this.#computeVerdict(failure, logs);
-    this.#enterState(this.#isAborted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
+    this.#enterState(this.#isInterrupted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
     return this.#buildRunRecord(snapshot, verdict);
   }
 
@@ -321,7 +323,9 @@ export class DrillRun {
 
   #checkAborted(): void {
     const mustSettle = this.#progress.state === 'settling' && this.#options.skipsSettlingOnAbort !== true;
-    if (this.#isAborted && !mustSettle && !this.#isEnding) throw new Aborted('the run was stopped');
+    if (!this.#isAbortRequested || mustSettle || this.#isEnding) return;
+    this.#isInterrupted = true;
+    throw new Aborted('the run was stopped');
   }
 
   #computeVerdict(failure: string | null, logs: readonly FinalLog[]): DrillVerdict {
