@@ -64,3 +64,8 @@ export type SchemaRegistrationPlan = {
   /** Schema versions registered per second. */
   readonly rate: number;
 };
+
+/** Describes the point at which a drill crashes or freezes a copier, which depends on the order of its two steps. */
+export function describeCopierFaultPoint(mode: CopierPlan['mode'] | undefined): string {
+  return mode === 'at-most-once' ? 'between committing and writing' : 'between writing and committing';
+}

@@ -18,7 +18,7 @@ import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Random, Runtime } from '../../runtime/runtime.ts';
-import type { CopierPlan } from './client-plans.ts';
+import { describeCopierFaultPoint, type CopierPlan } from './client-plans.ts';
 
 export type CopierOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -76,6 +76,7 @@ export class Copier {
   #state: 'running' | 'stopping' | 'ended' = 'running';
   #retryUntilMs = Infinity;
   #isCrashRequested = false;
+  #hasCrashed = false;
   #isFreezeRequested = false;
   #thaw: (() => void) | null = null;
   #isFrozen = false;
@@ -128,19 +129,24 @@ export class Copier {
     this.#done = this.#run();
   }
 
-  /** Simulates a crash between the next batch's output write and its commit. Resolves when the process has ended. */
-  async crash(): Promise<void> {
+  /**
+   * Simulates a crash between the next batch's write and its commit, in whichever order the mode performs them.
+   * Resolves when the process has ended, with false if it ended for another reason first, such as being fenced.
+   */
+  async crash(): Promise<boolean> {
     this.#isCrashRequested = true;
     await this.#done;
+    return this.#hasCrashed;
   }
 
   /**
-   * Pauses the process between the next batch's output write and its commit, until `thaw` is called. This simulates a
-   * long garbage collection pause.
+   * Pauses the process at the same point as `crash`, until `thaw` is called. This simulates a long garbage collection
+   * pause. Resolves with false if the process stops before it reaches that point.
    */
-  async freeze(): Promise<void> {
+  async freeze(): Promise<boolean> {
     this.#isFreezeRequested = true;
     while (!this.#isFrozen && this.#state === 'running') await pause(this.#options.runtime.clock, idleMs);
+    return this.#isFrozen;
   }
 
   thaw(): void {
@@ -292,13 +298,15 @@ export class Copier {
    * committed but not yet written).
    */
   async #applyFaultBeforeCommit(): Promise<void> {
+    const point = describeCopierFaultPoint(this.#options.plan.mode);
     if (this.#isCrashRequested) {
-      this.#addMark('crashed', 'crashed between writing and committing');
+      this.#hasCrashed = true;
+      this.#addMark('crashed', `crashed ${point}`);
       throw new Ended();
     }
     if (!this.#isFreezeRequested) return;
     this.#isFreezeRequested = false;
-    this.#addMark('frozen', 'frozen between writing and committing');
+    this.#addMark('frozen', `frozen ${point}`);
     this.#isFrozen = true;
     await new Promise<void>((resolve) => (this.#thaw = resolve));
     this.#isFrozen = false;

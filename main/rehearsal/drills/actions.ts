@@ -194,9 +194,9 @@ async function actOnCopier(
   const process = kind === 'thawCopier' ? load?.frozen : load?.activeProcess;
   if (!process)
     throw new ClusterError('NO_PROCESS', `${name} has no ${kind === 'thawCopier' ? 'frozen' : 'running'} process`);
-  if (kind === 'crashCopier') await process.crash();
-  else if (kind === 'freezeCopier') await process.freeze();
-  else process.thaw();
+  if (kind === 'thawCopier') process.thaw();
+  else if (!(await (kind === 'crashCopier' ? process.crash() : process.freeze())))
+    throw new ClusterError('NO_PROCESS', `${process.name} ended before the fault was injected`);
   return process.name;
 }
 

@@ -17,9 +17,13 @@ story: Nothing happens.
 topics: { orders: { partitions: 1 }, copies: { partitions: 1 } }
 producers: { shop: { topic: orders, rate: 20, preset: kafka-defaults } }
 groups: { mailer: { topic: orders, members: 1, background: true } }
-copiers: { ledger: { from: orders, to: copies, mode: at-least-once } }
+copiers:
+  ledger: { from: orders, to: copies, mode: at-least-once }
+  eager: { from: orders, to: copies, mode: at-most-once }
 steps:
   - poison: mailer
+  - crashCopier: ledger
+  - freezeCopier: eager
 `,
   'loads.yaml',
 );
@@ -69,3 +73,31 @@ test('a poison record crashes a consumer that processes records in the backgroun
   await world.runUntil(() => group !== undefined && group.crashes + group.consumed > 0, 20_000);
   expect({ crashes: group?.crashes, consumed: group?.consumed }).toEqual({ crashes: 1, consumed: 0 });
 });
+
+test('the steps and the timeline state that an at-most-once copier commits before it writes', async () => {
+  expect(plan.steps.slice(1).map(({ text }) => text)).toEqual([
+    'Crash the process of ledger between writing and committing',
+    'Freeze the process of eager between committing and writing',
+  ]);
+  const { world, clients } = await start(['orders', 'copies']);
+  clients.startCopier('eager');
+  const copier = clients.copiers.get('eager')?.activeProcess ?? expect.fail('the copier is not running');
+  await world.settle(copier.freeze());
+  copier.thaw();
+  await world.settle(copier.crash());
+  expect(clients.marks.map(({ text }) => text).filter((text) => text.includes('between'))).toEqual([
+    'frozen between committing and writing',
+    'crashed between committing and writing',
+  ]);
+});
+
+test.each(['crash', 'freeze'] as const)(
+  'a copier’s %s fails if the copier ends before its next batch',
+  async (fault) => {
+    const { world, clients } = await start(['orders', 'copies']);
+    clients.startCopier('ledger');
+    const copier = clients.copiers.get('ledger')?.activeProcess ?? expect.fail('the copier is not running');
+    const [isInjected] = await world.settle(Promise.all([copier[fault](), copier.stop()]));
+    expect(isInjected).toBe(false);
+  },
+);

@@ -1,6 +1,7 @@
 // Describes a drill's steps and wait conditions in English.
 
 import { faultKindDefinition, formatFaultDuration } from '../../core/fault-kinds.ts';
+import { describeCopierFaultPoint, type CopierPlan } from '../clients/client-plans.ts';
 import { formatCount, plural } from '../timeline/format.ts';
 import type { DrillAction, NetworkFaultPeer, WaitConditionWithTimeout, WaitCondition } from './drill-plan.ts';
 import { describeInjectedFault } from '../timeline/probe-words.ts';
@@ -9,7 +10,10 @@ import { roleText } from './roles.ts';
 /** How long a drill step waits for its condition if the drill file sets no timeout. */
 export const defaultWaitTimeoutMs = 30_000;
 
-export function describeStep(action: DrillAction): string {
+type CopierModes = Readonly<Record<string, Pick<CopierPlan, 'mode'>>>;
+
+/** `copiers` holds the drill's copiers by name. It is needed only for a step that crashes or freezes one. */
+export function describeStep(action: DrillAction, copiers: CopierModes = {}): string {
   switch (action.kind) {
     case 'wait':
       return `Wait until ${describeWait(action)}`;
@@ -28,7 +32,7 @@ export function describeStep(action: DrillAction): string {
     case 'heal':
       return action.who === null ? 'End all faults' : `End the faults of ${roleText(action.who)}`;
     default:
-      return loadText(action);
+      return loadText(action, copiers);
   }
 }
 
@@ -53,7 +57,10 @@ function peerText(peer: NetworkFaultPeer): string {
   return peer === 'clients' ? 'its clients' : peer === 'brokers' ? 'the other brokers' : roleText(peer);
 }
 
-function loadText(action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broker' | 'heal' | 'fault' }>): string {
+function loadText(
+  action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broker' | 'heal' | 'fault' }>,
+  copiers: CopierModes,
+): string {
   switch (action.kind) {
     case 'startProducer':
       return `Start producer ${action.producer}`;
@@ -88,9 +95,9 @@ function loadText(action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broke
     case 'startCopier':
       return `Start a process of ${action.copier}`;
     case 'crashCopier':
-      return `Crash the process of ${action.copier} between writing and committing`;
+      return `Crash the process of ${action.copier} ${describeCopierFaultPoint(copiers[action.copier]?.mode)}`;
     case 'freezeCopier':
-      return `Freeze the process of ${action.copier} between writing and committing`;
+      return `Freeze the process of ${action.copier} ${describeCopierFaultPoint(copiers[action.copier]?.mode)}`;
     case 'thawCopier':
       return `Resume the frozen process of ${action.copier}`;
     case 'disturb':

@@ -39,7 +39,7 @@ function planStep(step: DrillFileStep, path: DrillFileValuePath, planning: Drill
   const action = planAction(step, [...path, first], planning);
   if (action === null) return null;
   if (step.as !== undefined) names.addAlias(step.as);
-  return { action, as: step.as ?? null, text: step.note ?? describeStep(action) };
+  return { action, as: step.as ?? null, text: step.note ?? describeStep(action, planning.file.copiers) };
 }
 
 function planAction(step: DrillFileStep, path: DrillFileValuePath, planning: DrillPlanningContext): DrillAction | null {

@@ -51,7 +51,7 @@ export const deliveryFaults: readonly DeliveryLabFault[] = [
   {
     name: 'consumer-killed',
     title: 'Consumer killed',
-    story: 'Each copying program crashes between writing and committing and is restarted.',
+    story: 'Each copying program crashes between its write and its commit, and is restarted.',
   },
 ];
 
