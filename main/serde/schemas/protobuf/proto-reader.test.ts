@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ByteWriter } from '../byte-writer.ts';
 import { printDecodedValue } from '../value-json.ts';
 import { ProtoMessageTypes } from './message-types.ts';
 import { ProtoReader } from './proto-reader.ts';
@@ -11,4 +12,27 @@ test.each([
   const text = `syntax = "proto3"; message M { ${fields} } message N { int32 a = 1; int32 b = 2; }`;
   const types = new ProtoMessageTypes(text, { isMainFirst: true });
   expect(printDecodedValue(new ProtoReader(types).read(Buffer.from(hex, 'hex'), 0, types.find(null)))).toBe(json);
+});
+
+test('the Protobuf decoder leaves an Any packed once the depth limit is reached', () => {
+  const text = 'syntax = "proto3"; import "google/protobuf/any.proto"; message M { google.protobuf.Any any = 1; }';
+  const types = new ProtoMessageTypes(text, { isMainFirst: true });
+  const field = (number: number, bytes: Uint8Array): Uint8Array => {
+    const writer = new ByteWriter();
+    writer.varint(number * 8 + 2);
+    writer.varint(bytes.length);
+    writer.bytes(bytes);
+    return writer.toBytes();
+  };
+  const countUnpacked = (typeName: string, levels: number): number => {
+    let bytes: Uint8Array = new Uint8Array();
+    for (let level = 0; level < levels; level++) {
+      const any = Buffer.concat([field(1, Buffer.from(`/${typeName}`)), field(2, bytes)]);
+      bytes = typeName === 'M' || level === levels - 1 ? field(1, any) : any;
+    }
+    return printDecodedValue(new ProtoReader(types).read(bytes, 0, types.find(null))).split('@type').length - 1;
+  };
+  expect(countUnpacked('M', 20)).toBe(20);
+  expect(countUnpacked('M', 150)).toBeLessThanOrEqual(100);
+  expect(countUnpacked('google.protobuf.Any', 150)).toBeLessThanOrEqual(100);
 });

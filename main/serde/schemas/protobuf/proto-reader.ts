@@ -75,7 +75,7 @@ export class ProtoReader {
       if (field.oneof !== null && result.size > 0) clearOtherOneofMembers(result, type, field);
       reader.within(field.name, () => this.#field(reader, field, wire, result));
     }
-    return this.#toJsonForm(type.fullName, result);
+    return this.#toJsonForm(type.fullName, result, reader.path);
   }
 
   #field(reader: ByteReader, field: MessageField, wire: number, result: DecodedObject): void {
@@ -166,7 +166,7 @@ export class ProtoReader {
   #defaultOf(type: ProtoFieldValueType): unknown {
     if (type.kind === 'enum') return type.names.get(0) ?? 0;
     if (type.kind === 'message')
-      return this.#toJsonForm(type.fullName, new DecodedProtoMessage(this.#defaultsOf(type)));
+      return this.#toJsonForm(type.fullName, new DecodedProtoMessage(this.#defaultsOf(type)), []);
     return scalarDefault(type.name);
   }
 
@@ -174,7 +174,7 @@ export class ProtoReader {
    * Converts well-known messages such as Timestamp and Struct to their special JSON form. Other messages, including
    * FieldMask, are returned unchanged.
    */
-  #toJsonForm(name: string, fields: DecodedObject): unknown {
+  #toJsonForm(name: string, fields: DecodedObject, path: readonly string[]): unknown {
     if (!name.startsWith('google.protobuf.')) return fields;
     const integerField = (field: string): bigint => BigInt((fields.get(field) ?? 0) as number | bigint);
     const nanoseconds = (): bigint => integerField('seconds') * 1_000_000_000n + integerField('nanos');
@@ -197,23 +197,26 @@ export class ProtoReader {
         return kind === undefined || kind[0] === 'null_value' ? null : kind[1];
       }
       case 'google.protobuf.Any':
-        return this.#any(fields);
+        return this.#any(fields, path);
       default:
         return fields;
     }
   }
 
   /**
-   * Decodes the message inside a `google.protobuf.Any`. Returns the raw fields if its type is unknown or its bytes do
-   * not match.
+   * Decodes the message inside a `google.protobuf.Any`. Returns the raw fields if its type is unknown, its bytes do
+   * not match, or it is nested too deeply. `path` is the field path of the Any.
    */
-  #any(fields: DecodedObject): unknown {
+  #any(fields: DecodedObject, path: readonly string[]): unknown {
     const url = String(fields.get('type_url') ?? '');
     const type = this.#types.findByFullName(url.slice(url.lastIndexOf('/') + 1));
     const bytes = parseProtobufBytes(String(fields.get('value') ?? '0x'));
     if (type === null || bytes === null) return fields;
     try {
-      const value = this.read(bytes, 0, type);
+      // The packed message counts as one more level, so that nested Any values cannot bypass `depthMax`.
+      const reader = new ByteReader(bytes);
+      reader.path.push(...path, 'value');
+      const value = this.#message(reader, type);
       const members =
         value instanceof Map && !hasSpecialJsonForm(type) ? (value as DecodedObject) : new Map([['value', value]]);
       const unpacked = new DecodedProtoMessage(members instanceof DecodedProtoMessage ? members.defaults : new Map());
