@@ -6,7 +6,17 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { ProgramOutputCollector } from './results.ts';
 
-test('matches an output record to its input when the id is at the end of a large value', async () => {
+const decimalType = { type: 'bytes', logicalType: 'decimal', precision: 12, scale: 2 };
+const schemaText = JSON.stringify({ type: 'record', name: 'Order', fields: [{ name: 'orderId', type: decimalType }] });
+const schema = { id: 1, kind: 'AVRO', text: schemaText, subject: 'results-value', version: 1 } as const;
+
+test.each([
+  ['at the end of a large value', Buffer.from(JSON.stringify({ lines: 'x'.repeat(200_000), orderId: '300001' }))],
+  // Confluent's framing for schema 1, the length 4, and the unscaled value 30000100.
+  ['an Avro decimal', Buffer.from('00000000010801c9c3e4', 'hex')],
+  ['a JSON number with a zero fraction', Buffer.from('{"orderId":300001.0}')],
+  ['a JSON number with an exponent', Buffer.from('{"orderId":3.00001E5}')],
+])('matches an output record to its input when the id is %s', async (_title, value) => {
   // Load the codecs first, because the virtual clock would advance during the real time that this takes.
   await loadCompressionCodec();
   const cluster = new SimulatedCluster(1, 3);
@@ -22,7 +32,6 @@ test('matches an output record to its input when the id is at the end of a large
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'probe' });
   await world.settle(client.refresh([topic]));
-  const value = Buffer.from(JSON.stringify({ lines: 'x'.repeat(200_000), orderId: 'record-1' }));
   const record = { partition: 0, key: null, value, headers: [], timestamp: 1 };
   const how = { topic, acks: -1, compression: 'none' } as const;
   const written = await world.settle(new MessageProducer(client, runtime).produceMany(how, [record], [0]));
@@ -31,12 +40,13 @@ test('matches an output record to its input when the id is at the end of a large
   const results = new ProgramOutputCollector({
     client,
     clock: runtime.clock,
-    plan: { outputs: [topic], match: 'value.orderId', check: null },
-    commands: { run: () => Promise.reject(new Error('there is no check')) },
-    registry: () => null,
-    findId: (text) => (text === 'record-1' ? text : null),
+    plan: { outputs: [topic], match: 'value.orderId', check: ['list-ids'] },
+    commands: { run: () => Promise.resolve({ lines: ['300001.00', '300001.5'], failure: null, isMissing: false }) },
+    registry: () => ({ 'schemas.resolve': () => schema }),
+    findId: (text) => (text === '300001' ? text : null),
   });
   await world.settle(results.poll());
-  expect(results.copies.get('record-1')).toMatchObject([{ topic, partition: 0, offset: 0 }]);
+  expect(results.copies.get('300001')).toMatchObject([{ topic, partition: 0, offset: 0 }, { topic: null }]);
+  expect(results.foreign).toBe(1);
   client.close();
 });

@@ -12,6 +12,8 @@ import { SchemaCache, type SchemaRegistryProvider } from '../../cluster/messages
 import type { RawMessageView, PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
+import { DecimalValue } from '../../serde/schemas/typed-values.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import type { HelperCommandRunner } from './helper-command-runner.ts';
 import type { ProgramPlan } from './program-plan.ts';
@@ -164,7 +166,7 @@ export class ProgramOutputCollector {
   }
 
   async #pollTopic(topic: string): Promise<void> {
-    const { client, clock, findId, plan } = this.#options;
+    const { client, clock, plan } = this.#options;
     const isOutput = plan.outputs.includes(topic);
     let positions = this.#positions.get(topic) ?? [];
     if (positions.length === 0) {
@@ -178,7 +180,7 @@ export class ProgramOutputCollector {
     for (const message of response.messages) {
       const { partition, offset, timestamp, batch } = message;
       const text = this.#idIn(new SearchableRecord(partition, storedRecordOf(message), decoder));
-      const id = (text === null ? null : findId(text)) ?? (isOutput ? null : this.#searchId(message));
+      const id = (text === null ? null : this.#findId(text)) ?? (isOutput ? null : this.#searchId(message));
       if (id === null) {
         if (isOutput) this.#foreignInTopics += 1;
         continue;
@@ -207,10 +209,20 @@ export class ProgramOutputCollector {
     return decoder;
   }
 
+  /**
+   * Resolves `text` to the id of an input record. A program that stores an integer id as a decimal or a float returns
+   * it as `42.00` or `4.2E1`, so a number also matches the id that has the same value.
+   */
+  #findId(text: string): string | null {
+    const { findId } = this.#options;
+    const plain = String(Number(text));
+    return findId(text) ?? (compareDecimalStrings(text, plain) === 0 ? findId(plain) : null);
+  }
+
   #idIn(scope: FilterVariables): string | null {
     try {
       const id = this.#idOf(scope);
-      return ['string', 'number', 'bigint'].includes(typeof id) ? String(id) : null;
+      return ['string', 'number', 'bigint'].includes(typeof id) || id instanceof DecimalValue ? String(id) : null;
     } catch {
       // The user's expression for extracting the id (`plan.match`) failed, so treat the record as having no id.
       return null;
@@ -228,7 +240,7 @@ export class ProgramOutputCollector {
   }
 
   async #pollCheck(): Promise<void> {
-    const { clock, findId } = this.#options;
+    const { clock } = this.#options;
     if (clock.monotonicMs() < this.#nextCheckMs) return;
     const [absentUntilMs, startMs] = [this.#checkedMs, clock.wallMs()];
     const words = await this.#runCheck();
@@ -237,7 +249,7 @@ export class ProgramOutputCollector {
     const counts = new Map<string, number>();
     this.#foreignInCheck = 0;
     for (const word of words) {
-      const id = findId(word);
+      const id = this.#findId(word);
       if (id !== null) counts.set(id, (counts.get(id) ?? 0) + 1);
       else if (!this.earlierIds.has(word)) this.#foreignInCheck += 1;
     }
