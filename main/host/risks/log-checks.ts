@@ -185,7 +185,7 @@ function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readon
       : [];
   });
   const future = timed.filter(({ timestamp }) => timestamp > shape.readWallMs + aheadMsMax);
-  const inSeconds = timed.filter(({ timestamp }) => timestamp > 0 && timestamp < secondsTimestampMax);
+  const inSeconds = timed.filter(({ timestamp }) => timestamp >= 0 && timestamp < secondsTimestampMax);
   const limitFix = (
     advice: string,
     own: readonly PartitionWithTopic[],
@@ -224,7 +224,10 @@ function checkTimestamps({ shape, maxTimestamps }: HealthCheckInput, all: readon
       consequence:
         'Kafka reads timestamps as milliseconds, so the next retention check deletes these records as decades old.',
       affected: affected(inSeconds),
-      details: formatPartitionLines(inSeconds, () => 'the largest timestamp is before 1974'),
+      details: formatPartitionLines(
+        inSeconds,
+        ({ timestamp }) => `the largest timestamp is ${timestamp === 0 ? '0' : 'before 1974'}`,
+      ),
       fix: limitFix(
         'Make the producer send milliseconds.',
         inSeconds,

@@ -124,6 +124,7 @@ describe('timestamps', () => {
     ['two hours ahead', nowMs + 7_200_000, ['timestamps-defeat-retention:future']],
     ['ten minutes ahead', nowMs + 600_000, []],
     ['in seconds', nowMs / 1000, ['timestamps-defeat-retention:past']],
+    ['zero', 0, ['timestamps-defeat-retention:past']],
     ['a day old', nowMs - 86_400_000, []],
   ])(
     'reports a timestamp problem only if it breaks time-based retention (largest timestamp is %s)',
