@@ -103,7 +103,7 @@ export class MessageSearch {
       count: records.length,
       failed: search.failed,
       failedReason: search.failedReason,
-      failedLookups: formatted.failedLookups + search.failedLookups,
+      failedLookups: formatted.failedLookups + search.failedLookups.excluded,
       undecoded: mergeDecodeFailureCounts(search.undecoded, formatted.undecoded),
     };
   }
@@ -123,7 +123,8 @@ export class MessageSearch {
     // more than the caller's rate limit allows.
     const limits = { isolation: 'read_committed', scanMax: input.limit, waitMs: 0, control: false } as const;
     const result = await this.#reader.readRecords({ ...query, ...limits }, search);
-    return { ...result, unfiltered: search.unfiltered, failedLookups: search.failedLookups };
+    const { included, excluded } = search.failedLookups;
+    return { ...result, unfiltered: search.unfiltered, failedLookups: included + excluded };
   }
 
   /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */
@@ -158,6 +159,11 @@ class Search implements RecordSelector {
   failedReason: string | undefined;
   /** The number of records that were left out because the filter expression threw or they could not be decoded. */
   unfiltered = 0;
+  /**
+   * The numbers of records that the filter included and excluded although it could not decode the key or value that it
+   * read, because the schema lookup failed. These decisions may be wrong.
+   */
+  readonly failedLookups = { included: 0, excluded: 0 };
   undecoded: readonly DecodeFailureCount[] = [];
   readonly #query: Query;
   readonly #matcher: RecordMatcher;
@@ -210,17 +216,8 @@ class Search implements RecordSelector {
     // for display.
     if (outcome.verdict !== 'yes') this.#countUndecoded(outcome.failure);
     if (outcome.verdict !== 'yes' && (outcome.verdict !== 'no' || outcome.failure !== null)) this.unfiltered += 1;
+    if (outcome.hasFailedLookup) this.failedLookups[outcome.verdict === 'yes' ? 'included' : 'excluded'] += 1;
     return outcome.verdict === 'yes';
-  }
-
-  /**
-   * An upper bound on the records that the filter wrongly excluded because their schema could not be fetched. It is 0
-   * if no schema lookup failed, and otherwise the number of records that could not be decoded.
-   */
-  get failedLookups(): number {
-    const lookups = Object.values(this.#table).flatMap(({ known, others }) => [...known.values(), others]);
-    if (!lookups.some((lookup) => lookup?.status === 'failed')) return 0;
-    return this.undecoded.reduce((sum, { count }) => sum + count, 0);
   }
 
   onCollected(view: RawMessageView, record: StoredRecord): void {

@@ -116,11 +116,14 @@ export class RecordDecoder {
     // Do not report a binary key, such as a hash, as a decoding failure: it is common, and is shown as hex. Report the
     // key only if its decoder returned an error.
     const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
-    const hasFailed = (part: RecordPart): boolean => {
-      const reference = this.#schemaReference(part, record);
-      return reference !== null && this.lookup(part, reference)?.status === 'failed';
-    };
-    return { key, value, failure, hasFailedLookup: failure !== null && recordParts.some(hasFailed) };
+    const hasFailedLookup = failure !== null && recordParts.some((part) => this.hasFailedLookup(part, record));
+    return { key, value, failure, hasFailedLookup };
+  }
+
+  /** Whether the key or value refers to a schema whose lookup failed, for example because the registry is down. */
+  hasFailedLookup(part: RecordPart, record: StoredRecord): boolean {
+    const reference = this.#schemaReference(part, record);
+    return reference !== null && this.lookup(part, reference)?.status === 'failed';
   }
 
   #view(part: RecordPart, record: StoredRecord, previewBytes: number, withDefaults: boolean): DecodedKeyOrValue | null {

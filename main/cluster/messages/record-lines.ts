@@ -44,7 +44,8 @@ export function formatRecordLines(
     const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);
     if (typeof failure === 'string') {
       undecoded = mergeDecodeFailureCounts(undecoded, [{ reason: failure, count: 1 }]);
-      if (decoded?.hasFailedLookup === true) failedLookups += 1;
+      const hasFailedLookup = format === 'json' ? decoded?.hasFailedLookup : decoder.hasFailedLookup('value', stored);
+      if (hasFailedLookup === true) failedLookups += 1;
     }
     if (format === 'values') return decoded?.value ? Buffer.from(decoded.value.text) : (value ?? emptyBuffer);
     const record = { partition, offset, timestamp, timestampType, key, value, headers };

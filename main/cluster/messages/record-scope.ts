@@ -21,6 +21,8 @@ export class SearchableRecord implements FilterVariables {
   readonly partition: number;
   /** The first decoding failure of the record's key or value during the search, or null if there was none. */
   failure: string | null = null;
+  /** Whether the search read a key or value that could not be decoded because its schema lookup failed. */
+  hasFailedLookup = false;
   readonly #record: StoredRecord;
   readonly #decoder: RecordDecoder;
   #key: unknown;
@@ -70,7 +72,9 @@ export class SearchableRecord implements FilterVariables {
 
   #read(part: RecordPart): DecodeResult | null {
     const decoded = this.#decoder.decode(part, this.#record);
-    this.failure ??= decoded && this.#decoder.failureOf(part, decoded);
+    const failure = decoded && this.#decoder.failureOf(part, decoded);
+    this.failure ??= failure;
+    this.hasFailedLookup ||= failure !== null && this.#decoder.hasFailedLookup(part, this.#record);
     return decoded;
   }
 }

@@ -36,7 +36,10 @@ type PartitionVerdicts = {
    * The outcome of each examined record, by offset. To keep the worker's response small, records that did not match and
    * caused no error are omitted.
    */
-  readonly outcomes: Map<number, { readonly verdict: MatchVerdict; readonly failure: string | null }>;
+  readonly outcomes: Map<
+    number,
+    { readonly verdict: MatchVerdict; readonly failure: string | null; readonly hasFailedLookup: boolean }
+  >;
 };
 
 /** The results of a message search, keyed by partition. */
@@ -73,8 +76,8 @@ export async function matchRecords(request: MatchRequest, nowMs: () => number): 
       if (!decoder.isReady(record)) return { verdicts, examined, missing: decoder.missingSchemas(dataRecords(pieces)) };
       const searchable = new SearchableRecord(piece.partition, record, decoder);
       const verdict = match(searchable);
-      const { failure } = searchable;
-      if (verdict !== 'no' || failure !== null) own.outcomes.set(record.offset, { verdict, failure });
+      const { failure, hasFailedLookup } = searchable;
+      if (verdict !== 'no' || failure !== null) own.outcomes.set(record.offset, { verdict, failure, hasFailedLookup });
       own.endOffset = record.offset + 1;
       examined++;
       if (verdict === 'yes') found++;
