@@ -65,8 +65,7 @@ test('the demo resumes writing while the former partition leader is still cut of
   const workload = () => engine.view().workload;
   await engine.startWorkload(100);
   await handlers['workload.stop']({});
-  // Restart brokers 2 and 3 in turn. Each loses its leaderships when it stops, so broker 1 ends up leading most
-  // partitions.
+  // Restart brokers 2 and 3 in turn. Each loses its leaderships when it stops, which moves leaderships to broker 1.
   for (const brokerId of [2, 3]) {
     await handlers['broker.stop']({ brokerId });
     await handlers['broker.start']({ brokerId });
@@ -77,6 +76,8 @@ test('the demo resumes writing while the former partition leader is still cut of
   await engine.startWorkload(100);
   await eventually('orders are consumed', () => workload().consumed > 0);
 
+  const leaders = () => engine.view().partitions.flatMap(({ topic, leader }) => (topic === 'orders' ? [leader] : []));
+  expect(leaders()).toContain(1);
   const controller = engine.view().quorum.leaderId;
   const peer = controller === null || controller === 1 ? 'brokers' : controller;
   await handlers['fault.add']({ fault: { kind: 'cut', brokerId: 1, peer, direction: 'both' } });
@@ -84,6 +85,8 @@ test('the demo resumes writing while the former partition leader is still cut of
   const { sent, consumed } = workload();
   await eventually('writes resume', () => workload().acknowledged > sent + 100);
   await eventually('reads resume', () => workload().consumed > consumed + 300);
+  await eventually('other brokers lead', () => leaders().every((leader) => leader === 2 || leader === 3));
+  expect(engine.supervisor.listFaults()).toMatchObject([{ fault: { kind: 'cut', brokerId: 1 } }]);
   expect(workload()).toMatchObject({ failed: 0, lastError: null });
 }, 120_000);
 

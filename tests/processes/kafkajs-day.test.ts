@@ -1,11 +1,11 @@
 // Tests everyday use with kafkajs: idempotent writes, a group of two members, commits, and resuming from committed
 // offsets. Also tests recovery from log files that were damaged while their broker was down.
 
-import { readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Consumer, Kafka } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, TestCluster } from '../support/cluster.ts';
+import { eventually, TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
 import { createTopic, startRetryingProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const topic = 'journal';
@@ -24,11 +24,11 @@ afterAll(async () => {
   await cluster.down();
 });
 
-async function write(first: number, count: number): Promise<string[]> {
+async function write(first: number, count: number, target = topic): Promise<string[]> {
   const producer = await startRetryingProducer(kafka);
   const values = Array.from({ length: count }, (_, index) => String(first + index));
   const messages = values.map((value) => ({ key: `key-${value}`, value }));
-  await producer.send({ topic, acks: -1, messages });
+  await producer.send({ topic: target, acks: -1, messages });
   await producer.disconnect();
   return values;
 }
@@ -80,23 +80,29 @@ test('two members share a topic and commit, and a later member resumes from thei
 });
 
 test('a broker recovers from a corrupt index and a torn last batch without losing acknowledged records', async () => {
-  const before = (await readAllRecords(kafka, topic)).length;
+  const damaged = 'damaged';
   const victim = cluster.ready.brokers[0] ?? expect.fail('no broker');
+  const admin = kafka.admin();
+  await admin.connect();
+  const replicaAssignment = [{ partition: 0, replicas: cluster.ready.brokers.map(({ id }) => id) }];
+  await admin.createTopics({ topics: [{ topic: damaged, replicaAssignment }], waitForLeaders: true });
+  await admin.disconnect();
+  const values = [...(await write(0, 100, damaged)), ...(await write(100, 100, damaged))];
+  const untilPartition = (what: string, holds: (partition: ClusterStatusJson['partitions'][number]) => boolean) =>
+    cluster.until(what, ({ partitions }) => partitions.some((each) => each.topic === damaged && holds(each)));
+
   await cluster.broker('kill', victim.id);
-  for (const name of readdirSync(victim.logDir).filter((each) => each.startsWith(`${topic}-`))) {
-    const segment = join(victim.logDir, name, '00000000000000000000');
-    writeFileSync(`${segment}.index`, Buffer.alloc(16, 0xff));
-    const size = readFileSync(`${segment}.log`).length;
-    if (size > 10) truncateSync(`${segment}.log`, size - 7);
-  }
+  await untilPartition('the killed broker leaves the ISR', ({ isr }) => !isr.includes(victim.id));
+  const segment = join(victim.logDir, `${damaged}-0`, '00000000000000000000');
+  writeFileSync(`${segment}.index`, Buffer.alloc(16, 0xff));
+  truncateSync(`${segment}.log`, statSync(`${segment}.log`).size - 7);
   await cluster.broker('start', victim.id);
-  await cluster.until('it is back in every ISR', (status) => status.partitions.every((each) => each.isr.length === 3));
-  // Restart the other brokers so that the damaged broker takes over partitions as their leader. Reading the topic then
-  // shows whether it has recovered all records of those partitions.
-  for (const other of cluster.ready.brokers.slice(1)) {
-    await cluster.broker('stop', other.id);
-    await cluster.broker('start', other.id);
-  }
-  await cluster.until('all are in sync', (status) => status.partitions.every((each) => each.isr.length === 3));
-  expect((await readAllRecords(kafka, topic)).length).toBe(before);
+  await untilPartition('it is back in the ISR', ({ isr }) => isr.includes(victim.id));
+  // Consumers read from the leader, so the damaged broker must lead again. It is first in the assignment, and is
+  // therefore elected when the current leader stops.
+  const { partitions } = await cluster.status();
+  const leader = partitions.find((each) => each.topic === damaged)?.leader ?? expect.fail('there is no leader');
+  if (leader !== victim.id) await cluster.broker('stop', leader);
+  await untilPartition('the damaged broker leads', (partition) => partition.leader === victim.id);
+  expect((await readAllRecords(kafka, damaged)).map(({ value }) => value)).toEqual(values);
 });

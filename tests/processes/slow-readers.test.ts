@@ -43,7 +43,7 @@ async function sendAndNeverRead<Q, P>(
   version: number,
   request: Encodable<Q>,
   times = 1,
-): Promise<void> {
+): Promise<Socket> {
   const [host = '', port = ''] = cluster.ready.bootstrap.split(':');
   const socket = connect({ host, port: Number(port) });
   silent.push(socket);
@@ -54,6 +54,23 @@ async function sendAndNeverRead<Q, P>(
     Buffer.concat(encodeRequest(api, version, { correlationId, clientId: 'silent' }, request).chunks),
   );
   await new Promise((resolve) => socket.write(Buffer.concat(frames), resolve));
+  return socket;
+}
+
+/** Starts to read from a paused connection. Resolves with false if it is closed before a whole response has arrived. */
+function receivesWholeResponse(socket: Socket): Promise<boolean> {
+  return new Promise((resolve) => {
+    if (socket.destroyed) return resolve(false);
+    let frameBytes: number | null = null;
+    let receivedBytes = 0;
+    socket.on('data', (chunk: Buffer) => {
+      frameBytes ??= 4 + chunk.readInt32BE(0);
+      receivedBytes += chunk.length;
+      if (receivedBytes >= frameBytes) resolve(true);
+    });
+    socket.on('close', () => resolve(false));
+    socket.resume();
+  });
 }
 
 /** A Fetch request for 50 MB of records. */
@@ -96,6 +113,12 @@ test('memory stays bounded with 100 consumers that never read and one that pipel
 });
 
 test('memory stays bounded with 30 clients that never read large DescribeConfigs responses', async () => {
-  for (let count = 0; count < 30; count++) await sendAndNeverRead(describeConfigsApi, 4, settings);
+  const sockets: Socket[] = [];
+  for (let count = 0; count < 30; count++) sockets.push(await sendAndNeverRead(describeConfigsApi, 4, settings));
+  await eventually('every response is sent', () => sockets.every((each) => each.readableLength > 0 || each.destroyed));
   await expectBoundedMemoryAndServing();
+  // The responses must exceed the broker's limit for unread responses, or the test proves nothing. The broker then
+  // closes some of these connections and keeps the others.
+  const outcomes = await Promise.all(sockets.map(receivesWholeResponse));
+  expect(new Set(outcomes)).toEqual(new Set([true, false]));
 });
