@@ -97,6 +97,8 @@ function applyFaults(faults: BrokerFaults): void {
 if (config.faults !== undefined) applyFaults(config.faults);
 let running: RunningBroker | null = null;
 let isShuttingDown = false;
+/** The last `watch-requests` command. If it arrives during startup, it is applied when the broker is unfenced. */
+let requestWatch: Extract<BrokerCommand, { type: 'watch-requests' }> | null = null;
 
 async function shutdown(): Promise<void> {
   if (isShuttingDown) return;
@@ -129,7 +131,10 @@ channel.onCommand((command) => {
   }
   if (command.type === 'neighbours') setPeerPorts(command.neighbours);
   if (command.type === 'drop-message') dropMessage(command.faultId);
-  if (command.type === 'watch-requests') running?.watchRequests(command.forMs, command.brokers);
+  if (command.type === 'watch-requests') {
+    requestWatch = command;
+    running?.watchRequests(command.forMs, command.brokers);
+  }
   if (command.type === 'check-retention') running?.checkRetention(command.topic);
   if (command.type === 'power-loss') simulatePowerLoss(command.torn);
 });
@@ -139,6 +144,7 @@ process.on('SIGTERM', () => {
 
 startBroker(config, runtime, channel, log, errorFaults).then((broker) => {
   running = broker;
+  if (requestWatch !== null) broker.watchRequests(requestWatch.forMs, requestWatch.brokers);
   releaseMemoryWhenIdle();
   onLibraryMissing((missing) => {
     log(`${missing.library} has no native code that loads here, so this broker is slower: ${missing.problem}`);

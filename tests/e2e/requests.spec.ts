@@ -10,7 +10,7 @@ import { RawClient } from '../support/raw-client.ts';
 
 const topic = 'parcels';
 
-type Sender = { stop(): Promise<void> };
+type Sender = { acknowledgedCount(): number; stop(): Promise<void> };
 
 /** All tests share one cluster, so each must leave the brokers running and in sync. */
 const test = base.extend<{ sender: Sender }, { cluster: TestCluster }>({
@@ -37,13 +37,16 @@ async function startSender(bootstrap: string, clientId = 'parcel-service'): Prom
   const producer = createKafkaJsClient(bootstrap, clientId).producer();
   await producer.connect();
   let isOver = false;
+  let acknowledged = 0;
   const sending = (async () => {
-    for (let number = 0; !isOver; number++) {
-      await producer.send({ topic, messages: [{ key: 'p', value: `parcel ${number}` }] });
+    while (!isOver) {
+      await producer.send({ topic, messages: [{ key: 'p', value: `parcel ${acknowledged}` }] });
+      acknowledged += 1;
       await new Promise((resolve) => setTimeout(resolve, 30));
     }
   })();
   return {
+    acknowledgedCount: () => acknowledged,
     async stop() {
       isOver = true;
       await sending;
@@ -65,7 +68,6 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   page,
   sender,
 }) => {
-  void sender;
   // Open the screen with the pointer already over the list. Hovering freezes the list, but its first rows must still
   // appear.
   await page.mouse.move(640, 600);
@@ -94,6 +96,10 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   const first = await leaderOf(cluster);
   await cluster.broker('kill', first);
   await expect.poll(() => leaderOf(cluster)).not.toBe(first);
+  // Wait until the producer writes to the new leader. A producer that is still backing off when leadership moves back
+  // would get no error. One acknowledgement is not enough, because it may have been sent before the kill.
+  const acknowledged = sender.acknowledgedCount();
+  await expect.poll(() => sender.acknowledgedCount()).toBeGreaterThan(acknowledged + 1);
   await cluster.broker('start', first);
   await allInSync(cluster);
   const admin = await RawClient.connect(cluster.brokerAddresses[0] ?? '');

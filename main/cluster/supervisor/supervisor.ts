@@ -79,6 +79,8 @@ export class Supervisor implements ClusterControlOperations {
   requestListener: BrokerRequestObserver | null = null;
   #topology: Topology;
   #election: PreferredLeaderElection | null = null;
+  /** The last `watchRequests` call, kept for brokers that start before it expires. */
+  #requestWatch = { untilMs: -Infinity, brokers: false };
   #sequence = 0;
   #stopping = false;
   #wasReady = false;
@@ -346,10 +348,11 @@ export class Supervisor implements ClusterControlOperations {
   }
 
   /**
-   * Makes the running brokers report the requests that they receive for the next `forMs` milliseconds. A value of 0
-   * stops reporting. `brokers` selects whether inter-broker requests are included.
+   * Makes the brokers report the requests that they receive for the next `forMs` milliseconds, including brokers that
+   * start in that time. A value of 0 stops reporting. `brokers` selects whether inter-broker requests are included.
    */
   watchRequests(forMs: number, brokers: boolean): void {
+    this.#requestWatch = { untilMs: this.#options.runtime.clock.monotonicMs() + forMs, brokers };
     for (const broker of this.#brokers.values()) broker.send({ type: 'watch-requests', forMs, brokers });
   }
 
@@ -447,6 +450,9 @@ export class Supervisor implements ClusterControlOperations {
       faults: this.#faults.faultsFor(topologyEntry.id),
     };
     broker.start(directory.writeBrokerConfig(topologyEntry.id, config), cause);
+    const { untilMs, brokers } = this.#requestWatch;
+    const forMs = untilMs - this.#options.runtime.clock.monotonicMs();
+    if (forMs > 0) broker.send({ type: 'watch-requests', forMs, brokers });
   }
 
   #onReport(brokerId: number, report: ForwardedBrokerReport): void {
