@@ -12,7 +12,7 @@ import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import {
   isEphemeral,
   prepareClusters,
-  printProjectWarnings,
+  printStartupWarnings,
   getVersionsAndPid,
   formatClusterReadyJson,
   formatClusterReadyText,
@@ -68,7 +68,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
     const ready = await Promise.race([started, end.whenRequested.then(() => null)]);
     if (ready !== null) {
       const { readyMs } = ready;
-      printProjectWarnings(engine);
+      printStartupWarnings(engine, parsed);
       console.log(
         asJson
           ? formatClusterReadyJson(engine, readyMs, ui.url)

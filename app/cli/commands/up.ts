@@ -8,6 +8,7 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import type { UiServer } from '../../browser/server.ts';
 import { prepareApp } from '../../../main/host/app.ts';
 import { checkBrokerConfigs } from '../../../main/host/check-broker-configs.ts';
+import { listOverriddenSettingWarnings } from '../../../main/cluster/supervisor/managed-settings.ts';
 import { externalBootstrapServers } from '../../../main/cluster/supervisor/topology.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Engine } from '../../../main/host/engine.ts';
@@ -70,7 +71,7 @@ async function runCluster(parsed: ParsedArguments): Promise<number> {
         workspaces.setUiUrl(ui.url);
       }
       const uiUrl = ui?.url ?? null;
-      printProjectWarnings(engine);
+      printStartupWarnings(engine, parsed);
       console.log(
         asJson
           ? formatClusterReadyJson(engine, readyMs, uiUrl)
@@ -97,8 +98,8 @@ export async function prepareClusters(
 ): Promise<{ workspaces: WorkspaceManager; engine: Engine }> {
   const engine = { ...parseEngineOptions(parsed, resolveDataDir(parsed)), brokerScript };
   for (const { message, severity } of checkBrokerConfigs(parseConfigOptions(parsed))) {
-    // Print only warnings here. An invalid value or a managed setting is reported later, when it makes the cluster's
-    // start fail.
+    // Print only warnings here. An invalid value or a managed setting is reported later, when the cluster
+    // starts.
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;
@@ -115,8 +116,10 @@ export async function prepareClusters(
   }
 }
 
-export function printProjectWarnings({ projectReport }: Engine): void {
-  for (const warning of projectReport?.warnings ?? []) console.error(`highwater: ${warning}`);
+/** Prints the project file's warnings, and a warning for each --config setting that the cluster overrides. */
+export function printStartupWarnings({ projectReport, supervisor }: Engine, parsed: ParsedArguments): void {
+  const overridden = listOverriddenSettingWarnings(parseConfigOptions(parsed), supervisor.topology);
+  for (const warning of [...(projectReport?.warnings ?? []), ...overridden]) console.error(`highwater: ${warning}`);
 }
 
 export const isEphemeral = (parsed: ParsedArguments): boolean => parsed.values['ephemeral'] === true;

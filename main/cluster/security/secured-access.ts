@@ -106,12 +106,24 @@ function listenerDefaults(
           ...(hasUserConfiguredStore(configs, 'ssl.truststore')
             ? {}
             : { 'ssl.truststore.type': 'PEM', 'ssl.truststore.location': files.authorityFile }),
-          // Use the listener prefix, because a SASL_SSL listener ignores the unprefixed `ssl.client.auth`. The default
-          // is `requested` if brokers identify themselves to each other with certificates instead of SASL.
-          [`${listener}.ssl.client.auth`]:
-            tls.clientAuth ?? (betweenNodes === undefined || users !== undefined ? 'none' : 'requested'),
+          // Use the listener prefix, because a SASL_SSL listener ignores the unprefixed `ssl.client.auth`.
+          [`${listener}.ssl.client.auth`]: defaultClientAuth(secured),
         }),
   };
+}
+
+/**
+ * Returns the `ssl.client.auth` that the cluster's options select. Without an explicit choice, it is `requested` if
+ * brokers identify themselves to each other with certificates instead of SASL.
+ */
+function defaultClientAuth({ users, tls, betweenNodes }: SecuredAccess): ClientAuth {
+  return tls?.clientAuth ?? (betweenNodes === undefined || users !== undefined ? 'none' : 'requested');
+}
+
+/** Returns the `ssl.client.auth` that the secured listener starts with. A listener-prefixed config takes precedence. */
+export function effectiveClientAuth(secured: SecuredAccess, configs: Readonly<Record<string, string>>): ClientAuth {
+  const value = configs[`listener.name.${securityProtocolOf(secured).toLowerCase()}.ssl.client.auth`]?.toLowerCase();
+  return value === 'none' || value === 'requested' || value === 'required' ? value : defaultClientAuth(secured);
 }
 
 /**

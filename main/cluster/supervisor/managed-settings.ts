@@ -1,7 +1,9 @@
-// Broker settings that Highwater derives from the options of a cluster. Passing one with --config is an error, because
-// the derived value would silently replace the user's.
+// Broker settings that Highwater derives from the options of a cluster. The derived value would silently replace one
+// passed with --config, so passing it is an error or, for a setting that earlier versions accepted, causes a warning.
 
 import { ClusterError } from '../cluster-error.ts';
+import { effectiveClientAuth } from '../security/secured-access.ts';
+import type { Topology } from './topology.ts';
 
 export const managedSettingReasons: Readonly<Record<string, string>> = {
   'process.roles': 'every broker is also a controller',
@@ -22,4 +24,21 @@ export function rejectManagedSettings(configs: Readonly<Record<string, string>>)
     const reason = Object.hasOwn(managedSettingReasons, name) ? managedSettingReasons[name] : undefined;
     if (reason !== undefined) throw new ClusterError('SETTING_DECIDED', `${name} can't be set: ${reason}`);
   }
+}
+
+/** Returns a warning for each of `configs` that the cluster accepts but replaces with a value of its own. */
+export function listOverriddenSettingWarnings(configs: Readonly<Record<string, string>>, topology: Topology): string[] {
+  const warnings: string[] = [];
+  if ('broker.id' in configs) warnings.push('broker.id is ignored: brokers are numbered from 1');
+  if ('broker.rack' in configs && topology.brokers.some(({ rack }) => rack !== null)) {
+    warnings.push('broker.rack is ignored by brokers that have their own rack; set the racks with --racks');
+  }
+  const clientAuth = configs['ssl.client.auth']?.toLowerCase();
+  if (clientAuth !== undefined && topology.secured?.tls !== undefined) {
+    const used = effectiveClientAuth(topology.secured, topology.configs);
+    if (used !== clientAuth) {
+      warnings.push(`ssl.client.auth is ignored: the TLS listener uses "${used}"; set it with --client-auth`);
+    }
+  }
+  return warnings;
 }

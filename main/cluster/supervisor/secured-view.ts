@@ -1,5 +1,5 @@
 import type { SecuredListenerView } from '../../contract/views.ts';
-import { securityProtocolOf, usesGeneratedCertificates } from '../security/secured-access.ts';
+import { effectiveClientAuth, securityProtocolOf, usesGeneratedCertificates } from '../security/secured-access.ts';
 import { defaultClientCertificateName, type TlsDirectory } from '../security/tls-material.ts';
 import { securedBootstrapServers, type Topology } from './topology.ts';
 
@@ -30,7 +30,7 @@ export function buildSecuredListenerView(
       tls === undefined
         ? null
         : {
-            clientAuth: tls.clientAuth ?? 'none',
+            clientAuth: effectiveClientAuth(secured, configs),
             files: usesGeneratedCertificates(secured, configs) ? files : null,
             certificateEndsMs,
           },
