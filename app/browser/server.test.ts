@@ -14,21 +14,21 @@ import { startUiServer, type UiServer } from './server.ts';
 const rendererDir = mkdtempSync(join(tmpdir(), 'highwater-ui-'));
 /** The listeners that are currently subscribed to the engine's push channels. */
 const pushes = new Set<(payload: unknown) => void>();
+const app = {
+  handlers: {},
+  cluster: () => ({
+    handlers: { 'workload.stop': () => null, 'workload.start': () => new Promise(() => undefined) },
+  }),
+  subscribe: (_channel: string, _workspace: string | null, receive: (payload: unknown) => void) => {
+    pushes.add(receive);
+    return () => void pushes.delete(receive);
+  },
+} as unknown as AppApi;
 let server: UiServer;
 let url: URL;
 
 beforeAll(async () => {
   writeFileSync(join(rendererDir, 'index.html'), '<h1>page</h1>');
-  const app = {
-    handlers: {},
-    cluster: () => ({
-      handlers: { 'workload.stop': () => null, 'workload.start': () => new Promise(() => undefined) },
-    }),
-    subscribe: (_channel: string, _workspace: string | null, receive: (payload: unknown) => void) => {
-      pushes.add(receive);
-      return () => void pushes.delete(receive);
-    },
-  } as unknown as AppApi;
   server = await startUiServer(app, { port: 0, rendererDir });
   url = new URL(server.url);
 });
@@ -232,7 +232,7 @@ test('survives malformed, malicious and oversized WebSocket messages', async () 
   expect((await get('/')).status).toBe(200);
 });
 
-test('limits the number of pending requests and of sessions', async () => {
+test('limits the number of pending requests', async () => {
   const socket = await session();
   const answered = next(socket);
   const input = { messagesPerSecond: 1 };
@@ -242,23 +242,26 @@ test('limits the number of pending requests and of sessions', async () => {
   const first = await answered;
   expect([first['id'], first['refusal']]).toMatchObject([256, { code: 'TOO_MANY_REQUESTS' }]);
   socket.terminate();
-  const sockets = Array.from({ length: 40 }, () => {
-    const each = new WebSocket(`ws://127.0.0.1:${url.port}/api${url.search}`, { origin: url.origin });
-    each.on('error', () => undefined);
-    return each;
-  });
-  const outcomes = await Promise.all(
-    sockets.map(
-      (each) =>
-        new Promise<string>((resolve) => {
-          each.on('open', () => resolve('open'));
-          each.on('close', () => resolve('refused'));
-        }),
-    ),
-  );
-  expect(outcomes.filter((outcome) => outcome === 'open').length).toBeLessThanOrEqual(32);
-  expect(outcomes).toContain('refused');
-  for (const each of sockets) each.terminate();
+});
+
+test('tells the 33rd page that too many are open, and accepts a page again after one closes', async () => {
+  const own = await startUiServer(app, { port: 0, rendererDir });
+  const address = new URL(own.url);
+  /** Resolves to the socket once it has served a request, or to the close code and reason. */
+  const open = () =>
+    new Promise<WebSocket | string>((resolve) => {
+      const socket = new WebSocket(`ws://${address.host}/api${address.search}`, { origin: address.origin });
+      socket.on('open', () => socket.send(JSON.stringify({ type: 'request', id: 1, endpoint: 'nothing', input: {} })));
+      socket.on('message', () => resolve(socket));
+      socket.on('error', () => undefined);
+      socket.on('close', (code, reason) => resolve(`${code} ${String(reason)}`));
+    });
+  const accepted = (await Promise.all(Array.from({ length: 32 }, open))).filter((each) => each instanceof WebSocket);
+  expect(accepted).toHaveLength(32);
+  expect(await open()).toBe('1008 Highwater is already open in 32 tabs. Close one, then reload this page.');
+  accepted[0]?.terminate();
+  await expect.poll(open, { timeout: 30_000 }).toBeInstanceOf(WebSocket);
+  await own.close();
 });
 
 test('disconnects and unsubscribes a client that stops reading', async () => {

@@ -30,6 +30,9 @@ export type UiServer = {
  */
 const bufferedBytesMax = 16 * 1024 * 1024;
 const sessionsMax = 32;
+/** The WebSocket close code for a policy violation. The page shows the close reason and does not reconnect. */
+const policyViolationCode = 1008;
+const tooManySessionsReason = `Highwater is already open in ${sessionsMax} tabs. Close one, then reload this page.`;
 
 const headers = buildSecurityHeaders(localWebSocketOrigins);
 
@@ -44,6 +47,7 @@ export async function startUiServer(app: AppApi, options: { port: number; render
   });
   const codes = new OneTimeCodes();
   let port = options.port;
+  let sessionCount = 0;
   const server = createServer((request, response) => {
     const respond = (status: number, text: string) => response.writeHead(status, headers).end(text);
     if (!isLocalHost(request, port)) return void respond(403, 'This server accepts requests for 127.0.0.1 only.');
@@ -67,9 +71,14 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     // After an upgrade request, the HTTP server no longer handles the socket's errors. Without this listener, a
     // connection reset would crash the process.
     socket.on('error', () => socket.destroy());
-    if (!mayConnect(request, port, token) || sockets.clients.size >= sessionsMax) return refuse(socket);
-    exemptFromConnectionLimit(socket);
+    if (!mayConnect(request, port, token)) return refuse(socket);
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
+      webSocket.on('error', () => webSocket.terminate());
+      // Enforce the limit after the handshake. Browsers hide the HTTP status of a refused handshake, so the page could
+      // not distinguish this refusal from a wrong token.
+      if (sessionCount >= sessionsMax) return webSocket.close(policyViolationCode, tooManySessionsReason);
+      sessionCount += 1;
+      exemptFromConnectionLimit(socket);
       // The size of the responses that are still being sent. It is exempt from `bufferedBytesMax`, because one response
       // with a record of many megabytes does not mean that the client is slow.
       let pendingResponseBytes = 0;
@@ -87,8 +96,10 @@ export async function startUiServer(app: AppApi, options: { port: number; render
           webSocket.close(1007, 'not JSON');
         }
       });
-      webSocket.on('close', () => session.close());
-      webSocket.on('error', () => webSocket.terminate());
+      webSocket.on('close', () => {
+        sessionCount -= 1;
+        session.close();
+      });
     });
   });
   await new Promise<void>((resolve, reject) => {

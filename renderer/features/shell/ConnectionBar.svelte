@@ -30,7 +30,8 @@
     {:else}
       <strong>The engine refused this page.</strong>
       <span class="truncate"
-        >{connection.reason || 'Its address is from an earlier session.'} Open the address that “highwater app” prints.</span
+        >{connection.reason ||
+          'Its address is from an earlier session. Open the address that “highwater app” prints.'}</span
       >
     {/if}
   </div>
