@@ -8,6 +8,7 @@ import {
   partitionTotalText,
   topicLayoutCacheKey,
   findPreferredLeaderElectionCandidates,
+  describeMatrixSearch,
   emptyListTitle,
   type ReplicaMatrixRowOptions,
 } from './matrix-rows.ts';
@@ -111,4 +112,17 @@ test('the empty-list message names the text filter and the health filter', () =>
 
 test('partitionTotalText shows "6 of 56" when some partitions are hidden', () => {
   expect([partitionTotalText(6, 56), partitionTotalText(56, 56)]).toEqual(['6 of 56', '56']);
+});
+
+test('describeMatrixSearch counts an internal topic as searched if the filter includes it', () => {
+  const all = [
+    buildTestTopicView('orders', 2),
+    buildTestTopicView('__consumer_offsets', 50, true),
+    buildTestTopicView('__transaction_state', 10, true),
+  ];
+  const search = (filter: string, condition: ReplicaMatrixRowOptions['condition'] = 'all') =>
+    describeMatrixSearch(all, { filter, condition, showInternal: false });
+  expect(search('payments')).toBe('Searched 2 partitions; 2 internal topics hidden.');
+  expect(search('consumer 99')).toBe('Searched 52 partitions; 1 internal topic hidden.');
+  expect(search('', 'offline')).toBe('Searched 62 partitions.');
 });

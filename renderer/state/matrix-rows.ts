@@ -2,7 +2,7 @@
 // and brokers.
 
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
-import { formatCount } from '../text/format.ts';
+import { formatCount, plural } from '../text/format.ts';
 import { sumKnownRates, type TotalRecordRate } from './rate-sum.ts';
 
 export type ReplicaMatrixRow =
@@ -46,17 +46,9 @@ export function buildReplicaMatrixRows(
   choice: ReplicaMatrixRowOptions,
 ): readonly ReplicaMatrixRow[] {
   const rows: ReplicaMatrixRow[] = [];
-  const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = searchWordsOf(choice.filter);
   for (const topic of topics) {
-    // Even with `showInternal` off, include an internal topic if the user filters by health or searches for its name
-    // (matched against the first search word).
-    if (
-      topic.internal &&
-      !choice.showInternal &&
-      choice.condition === 'all' &&
-      !(words.length > 0 && topic.topic.toLowerCase().includes(words[0] ?? ''))
-    )
-      continue;
+    if (!isTopicSearched(topic, words, choice)) continue;
     const matching = (partitions.get(topic.topic) ?? []).filter(
       (partition) =>
         meets(partition, choice.condition) &&
@@ -72,6 +64,29 @@ export function buildReplicaMatrixRows(
     }
   }
   return rows;
+}
+
+type SearchOptions = Omit<ReplicaMatrixRowOptions, 'folded'>;
+
+const searchWordsOf = (filter: string): string[] => filter.toLowerCase().split(/\s+/).filter(Boolean);
+
+/**
+ * Whether the matrix considers this topic's partitions. Even with `showInternal` off, it includes an internal topic if
+ * the user filters by health or searches for its name (matched against the first search word).
+ */
+function isTopicSearched({ topic, internal }: TopicView, [word]: readonly string[], choice: SearchOptions): boolean {
+  if (!internal || choice.showInternal || choice.condition !== 'all') return true;
+  return word !== undefined && topic.toLowerCase().includes(word);
+}
+
+/** Describes the scope of a search that found nothing: the partitions searched and the internal topics left out. */
+export function describeMatrixSearch(topics: readonly TopicView[], choice: SearchOptions): string {
+  const words = searchWordsOf(choice.filter);
+  const searched = topics.filter((topic) => isTopicSearched(topic, words, choice));
+  const partitionCount = searched.reduce((sum, topic) => sum + topic.partitionCount, 0);
+  const hiddenCount = topics.length - searched.length;
+  const hidden = hiddenCount === 0 ? '' : `; ${plural(hiddenCount, 'internal topic')} hidden`;
+  return `Searched ${plural(partitionCount, 'partition')}${hidden}.`;
 }
 
 /**

@@ -5,7 +5,7 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { formatBrokerLossImpact, buildBrokerMenu } from '../brokers/broker-menu.ts';
-  import { findDefaultDiagramTopic, LiveDiagramBuilder } from '../stage/live-stage.ts';
+  import { createDefaultTopicChooser, LiveDiagramBuilder } from '../stage/live-stage.ts';
   import { type DiagramNetworkLink, diagramPartitionsMax } from '../stage/stage-state.ts';
   import { linkName } from '../stage/stage-text.ts';
   import Stage from '../stage/Stage.svelte';
@@ -20,11 +20,11 @@
 
   const allTopics = $derived(model.current.topics);
   const workloadTopic = $derived(model.current.facts.workload.running ? model.current.facts.workload.topic : null);
-  // The default topic to show. It is recomputed only when topic metadata (including partition leaders) or the
-  // workload's topic changes, so that the diagram does not switch topics with every burst of traffic.
+  const chooseDefaultTopic = createDefaultTopicChooser();
+  // Depend only on the topics and the workload's topic, so that the topic names are not compared on every update.
   const fallback = $derived.by(() => {
     void [allTopics, workloadTopic];
-    return untrack(() => findDefaultDiagramTopic(model.current));
+    return untrack(() => chooseDefaultTopic(model.current));
   });
   const topic = $derived(model.current.partitions.has(router.query('topic')) ? router.query('topic') : fallback);
   const topics = $derived(

@@ -1,7 +1,7 @@
 <!-- The empty state of the partition table and the cluster diagram. It explains why no partitions are shown. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
+  import { describeMatrixSearch, parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
   import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import StartWorkload from '../workload/StartWorkload.svelte';
@@ -13,25 +13,13 @@
   const condition = $derived(parseHealthFilter(router.query('show')));
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
-  /**
-   * Whether to report internal topics as hidden and leave them out of `searchedCount`. Health filters such as
-   * "Under-replicated" always include them.
-   */
-  const excludesInternal = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
-  const searchedCount = $derived(
-    model.current.topics
-      .filter(({ internal }) => !internal || !excludesInternal)
-      .reduce((sum, { topic }) => sum + (model.current.partitions.get(topic)?.length ?? 0), 0),
-  );
   const narrowed = $derived(filter !== '' || condition !== 'all');
 </script>
 
 <div class="empty" class:on-stage={isOnStage}>
   {#if narrowed && !isOnStage && model.current.topics.length > 0}
     <h2>{emptyListTitle('partition', filter, condition)}</h2>
-    <p>
-      Searched {plural(searchedCount, 'partition')}{excludesInternal ? '; internal topics are hidden' : ''}.
-    </p>
+    <p>{describeMatrixSearch(model.current.topics, { filter, condition, showInternal: preferences.showInternal })}</p>
     <div class="buttons">
       <Button onclick={() => router.setQuery({ filter: null, show: null })}>Show all partitions</Button>
     </div>

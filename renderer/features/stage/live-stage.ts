@@ -67,8 +67,23 @@ export class LiveDiagramBuilder {
   }
 }
 
-/** Returns the topic to show by default: the running workload's topic, or else the busiest non-internal topic. */
-export function findDefaultDiagramTopic({ topics, partitions, facts }: ClusterModel): string {
+/**
+ * Returns a function that gives the topic to show by default. It chooses again only when the non-internal topics or the
+ * workload's topic change, because write rates fluctuate and drop during a failover, just when the user is watching.
+ */
+export function createDefaultTopicChooser(): (cluster: ClusterModel) => string {
+  let last: { readonly key: string; readonly topic: string } | null = null;
+  return (cluster) => {
+    const { workload } = cluster.facts;
+    const names = cluster.topics.filter(({ internal }) => !internal).map(({ topic }) => topic);
+    const key = [workload.running ? workload.topic : '', ...names].join();
+    if (last?.key !== key) last = { key, topic: findDefaultDiagramTopic(cluster) };
+    return last.topic;
+  };
+}
+
+/** Returns the running workload's topic, or else the busiest non-internal topic. */
+function findDefaultDiagramTopic({ topics, partitions, facts }: ClusterModel): string {
   if (facts.workload.running && partitions.has(facts.workload.topic)) return facts.workload.topic;
   let best = { topic: '', rate: -1 };
   for (const { topic, internal } of topics) {

@@ -7,7 +7,7 @@ import {
   buildTestPartitionView,
   buildTestTopicView,
 } from '../../state/fixtures.test-data.ts';
-import { LiveDiagramBuilder } from './live-stage.ts';
+import { createDefaultTopicChooser, LiveDiagramBuilder } from './live-stage.ts';
 import { type Box, computeDiagramLayout } from './stage-layout.ts';
 import { ReplayDiagramBuilder } from './replay-diagram-builder.ts';
 import { type ClusterDiagramState, diagramPartitionsMax } from './stage-state.ts';
@@ -150,4 +150,22 @@ test('describeDiagramAsText omits log end offsets and follower epochs for an ext
 
 test('describeDiagramAsText labels unidentified producers as "Producers"', () => {
   expect(describeDiagramAsText(stageOf({}))[0]).toMatch(/^Producers: /);
+});
+
+test('the default topic stays the same while its writes stop, and changes when it is deleted', () => {
+  const clusterWith = (rates: Readonly<Record<string, number | null>>) =>
+    buildClusterModel(
+      buildTestClusterView({
+        topics: Object.keys(rates).map((topic) => buildTestTopicView(topic, 1, topic.startsWith('__'))),
+        partitions: Object.entries(rates).map(([topic, messagesInPerSecond]) => ({
+          ...buildTestPartitionView(topic, 0),
+          messagesInPerSecond,
+        })),
+      }),
+    );
+  const choose = createDefaultTopicChooser();
+  expect(choose(clusterWith({ audit: 5, orders: 100 }))).toBe('orders');
+  expect(choose(clusterWith({ audit: 5, orders: null }))).toBe('orders');
+  expect(choose(clusterWith({ audit: 5, orders: 0, __consumer_offsets: 9 }))).toBe('orders');
+  expect(choose(clusterWith({ audit: 5 }))).toBe('audit');
 });

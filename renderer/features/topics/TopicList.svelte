@@ -186,7 +186,9 @@
       )}
       {partitionCount === 1 ? 'partition' : 'partitions'}</span
     >
-    {#if hiddenInternal > 0 && condition === 'all'}<span class="caption">{hiddenInternal} internal hidden</span>{/if}
+    {#if hiddenInternal > 0 && condition === 'all' && words.length === 0}<span class="caption"
+        >{hiddenInternal} internal hidden</span
+      >{/if}
   {/snippet}
   {#snippet actions()}
     <Button size="small" look="primary" tip="Create a topic (C)" onclick={() => (screen.createTopicOpen = true)}
@@ -252,9 +254,7 @@
   {#snippet empty()}
     {#if total > 0}
       <EmptyState title={emptyListTitle('topic', filter, condition)}>
-        Searched {plural(condition === 'all' ? total : rows.length, 'topic')}{condition === 'all' && hiddenInternal > 0
-          ? `; ${plural(hiddenInternal, 'internal one')} hidden`
-          : ''}.
+        Searched {plural(rows.length, 'topic')}.
         {#snippet actions()}
           <Button onclick={() => router.setQuery({ filter: null, show: null })}>Show all topics</Button>
         {/snippet}
