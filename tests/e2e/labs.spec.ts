@@ -25,6 +25,9 @@ test('the key skew lab predicts and reproduces a hot partition, and splitting th
   const fixedSetup = page.getByRole('region', { name: 'With the fix' });
   await expect(now).toContainText('falls behind by');
   await expect(fixedSetup).toContainText('keep their order by composite key only');
+  // In a small window, the diagram must shrink to leave room for the notes below it.
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect(fixedSetup.getByRole('button', { name: 'Show it' })).toBeInViewport({ ratio: 1 });
 
   // The partition that the lab computes for a key must be the one that kafkajs chooses.
   await page.getByLabel('Type a key').fill('customer-é');

@@ -32,6 +32,8 @@
   };
   const { label, load, skew, recordBytes, most, room = 0, marked = new Set(), onkey }: Props = $props();
 
+  /** The height in pixels that a consumer or broker needs: 50 for its three lines, 2 for its border and 2 as a gap. */
+  const threeLineHeightMin = 54;
   const rowOf = (partition: number): number => load.rows.findIndex((row) => row.partition === partition);
   const picture = $derived(layOutFlowDiagram(load.flows, load.rows.length, most, room, rowOf));
   const isLive = $derived(load.rows.some(({ lag }) => lag !== null));
@@ -125,7 +127,7 @@
       {@const busyShare = block.busyShare ?? 0}
       <li
         class={toneOf(busyShare)}
-        class:low={block.rows * picture.rowHeight < 52}
+        class:low={block.rows * picture.rowHeight < threeLineHeightMin}
         style:top="{block.row * picture.rowHeight + 1}px"
         style:height="{block.rows * picture.rowHeight - 2}px"
         data-tip={blockTipOf(block)}
