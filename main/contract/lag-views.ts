@@ -17,7 +17,7 @@ export type PartitionLagTimes = {
   readonly expiresInMs: number | 'never' | null;
   /** True if the topic also has `retention.bytes`, which may delete the unread records before `expiresInMs`. */
   readonly hasSizeLimit: boolean;
-  /** Why `timeBehindMs` or `expiresInMs` is unknown, or null if both are known. */
+  /** Why `timeBehindMs` or `expiresInMs` could not be measured, or null if no measurement failed. */
   readonly problem: string | null;
 };
 
@@ -81,6 +81,34 @@ export function hasUnknownLag(partition: GroupPartitionView): boolean {
 /** Returns the total lag of the partitions whose lag is known, or null if there are none. */
 export function sumKnownLag({ partitions }: Pick<GroupView, 'partitions'>): number | null {
   return partitions.reduce<number | null>((sum, { lag }) => (lag === null ? sum : (sum ?? 0) + lag), null);
+}
+
+/**
+ * Returns the log end offset to show next to the group's position. The coordinator and the leader report separately, so
+ * the reported log end can be older than the position, and below it. If the lag is known in that case, the position is
+ * returned as a lower bound. If the lag is unknown, so is the log end.
+ */
+export function getDisplayedLogEnd(partition: GroupPartitionView): { offset: number | null; isLowerBound: boolean } {
+  const { logEndOffset, lag, isBeyondEnd = false } = partition;
+  const position = getGroupPosition(partition);
+  const isOutdated = !isBeyondEnd && position !== null && logEndOffset !== null && position > logEndOffset;
+  if (!isOutdated) return { offset: logEndOffset, isLowerBound: false };
+  return lag === null ? { offset: null, isLowerBound: false } : { offset: position, isLowerBound: true };
+}
+
+/** Derives a group's time behind and time until deletion from those of its partitions. */
+export function summarizeLagTimes(group: GroupView, partitions: readonly PartitionLagTimes[]): GroupLagTimes {
+  const ages = partitions.map(({ timeBehindMs }) => timeBehindMs).filter((ms) => ms !== null);
+  const expiries = partitions.map(({ expiresInMs }) => expiresInMs);
+  const limits = expiries.filter((ms) => typeof ms === 'number');
+  const isUnlimited = expiries.length > 0 && expiries.every((ms) => ms === 'never');
+  return {
+    group,
+    timeBehindMs: ages.length === 0 ? null : ages.reduce((a, b) => Math.max(a, b)),
+    isPartial: ages.length < partitions.length,
+    expiresInMs: limits.length > 0 ? limits.reduce((a, b) => Math.min(a, b)) : isUnlimited ? 'never' : null,
+    partitions,
+  };
 }
 
 const namesMax = 3;

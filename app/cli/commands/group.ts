@@ -9,7 +9,7 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
 import { requireTopic } from '../admin/describe-topic.ts';
-import { formatDurationCell, formatExpiryCell } from '../admin/lag-cells.ts';
+import { formatDurationCell, formatExpiryCell, formatLogEndCell } from '../admin/lag-cells.ts';
 import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
@@ -100,7 +100,7 @@ function groupText(group: GroupDescription): string {
       each.topic,
       each.partition,
       getGroupPosition(each),
-      each.logEndOffset,
+      formatLogEndCell(each),
       each.lag,
       clientOf.get(each.memberId ?? ''),
       formatDurationCell(each.timeBehindMs),

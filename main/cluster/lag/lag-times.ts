@@ -1,7 +1,12 @@
 // Computes the age of a group's oldest unread record, and the time left until `retention.ms` lets the broker delete an
 // unread record. The module does no I/O.
 
-import { hasUnknownLag, type GroupLagTimes, type PartitionLagTimes } from '../../contract/lag-views.ts';
+import {
+  hasUnknownLag,
+  summarizeLagTimes,
+  type GroupLagTimes,
+  type PartitionLagTimes,
+} from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import type { TopicRetention } from './topic-retention.ts';
 import type { UnreadRecordLookupResult } from './unread-records.ts';
@@ -17,17 +22,7 @@ type Sources = {
 
 export function buildLagTimes(group: GroupView, sources: Sources): GroupLagTimes {
   const partitions = group.partitions.map((partition) => partitionTimes(partition, sources));
-  const ages = partitions.map(({ timeBehindMs }) => timeBehindMs).filter((ms) => ms !== null);
-  const expiries = partitions.map(({ expiresInMs }) => expiresInMs);
-  const limits = expiries.filter((ms) => typeof ms === 'number');
-  const isUnlimited = expiries.length > 0 && expiries.every((ms) => ms === 'never');
-  return {
-    group,
-    timeBehindMs: ages.length === 0 ? null : ages.reduce((a, b) => Math.max(a, b)),
-    isPartial: ages.length < partitions.length,
-    expiresInMs: limits.length > 0 ? limits.reduce((a, b) => Math.min(a, b)) : isUnlimited ? 'never' : null,
-    partitions,
-  };
+  return summarizeLagTimes(group, partitions);
 }
 
 function partitionTimes(

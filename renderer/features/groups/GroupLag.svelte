@@ -2,7 +2,7 @@
   A group's lag summary, charts of its lag and rates, and a table of each partition's offsets, lag and time behind.
 -->
 <script lang="ts">
-  import { getGroupPosition } from '../../../main/contract/lag-views.ts';
+  import { getDisplayedLogEnd, getGroupPosition } from '../../../main/contract/lag-views.ts';
   import {
     maxRetainedMetricsSamples,
     sampleIntervalMs,
@@ -16,11 +16,12 @@
   import Sparkline from '../../ui/Sparkline.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import TimeChart from '../../ui/TimeChart.svelte';
-  import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
+  import { buildGroupPartitionRows, formatLogEnd, type GroupPartitionRow } from './group-rows.ts';
   import GroupLagHistory from './GroupLagHistory.svelte';
   import GroupLagSummary from './GroupLagSummary.svelte';
   import { formatTimeUntilRecordDeletion, timeUntilDeletionTip, formatTimeBehind, timeLagTooltip } from './lag-text.ts';
   import { TimeLagPoller } from './lag-times.svelte.ts';
+  import { reconcileLagTimes } from './reconcile-lag-times.ts';
 
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
@@ -42,7 +43,7 @@
   const feed = new TimeLagPoller();
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 2000 : 5000);
   $effect(() => (isConnected ? feed.follow(cluster.bridge, () => [groupId], lagTimesIntervalMs) : undefined));
-  const lagTimes = $derived(feed.byGroup.get(groupId));
+  const lagTimes = $derived(reconcileLagTimes(group, feed.byGroup.get(groupId)));
   const timesByKey = $derived(new Map(lagTimes?.partitions.map((each) => [`${each.topic}-${each.partition}`, each])));
   const isShareGroup = $derived(group.protocolType === 'share');
 
@@ -159,9 +160,9 @@
       label: 'Log end',
       width: 100,
       align: 'end',
-      tip: 'From the partition’s leader, which may report a moment after the coordinator; exact',
-      text: (row) => formatCount(row.logEndOffset),
-      sortBy: (row) => row.logEndOffset,
+      tip: 'From the partition’s leader; exact. ≥ means that the leader’s last report is older than the commit',
+      text: formatLogEnd,
+      sortBy: (row) => getDisplayedLogEnd(row).offset,
     },
     {
       id: 'trail',

@@ -44,10 +44,7 @@
     },
   ]);
   const warnings = $derived.by(() => {
-    // Skip partitions whose offset lag is unknown. Their lag in time cannot be measured either, and `listLagWarnings`
-    // already warns about them.
-    const measured = times?.partitions.filter((_, index) => times.group.partitions[index]?.lag !== null);
-    const problem = failure ?? measured?.find((each) => each.problem !== null)?.problem ?? null;
+    const problem = failure ?? times?.partitions.find((each) => each.problem !== null)?.problem ?? null;
     return [...listLagWarnings(group), ...(problem === null ? [] : [`Some times are unknown: ${problem}.`])];
   });
 </script>

@@ -22,6 +22,7 @@
     unknownLagStatusTooltip,
   } from './lag-text.ts';
   import { TimeLagPoller } from './lag-times.svelte.ts';
+  import { reconcileLagTimes } from './reconcile-lag-times.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
   const { cluster, router } = getPage();
@@ -37,6 +38,9 @@
     typeof value === 'number' ? formatRate(value) : unknownValueText;
 
   const feed = new TimeLagPoller();
+  const lagTimes = $derived(
+    new Map(rows.map((group) => [group.groupId, reconcileLagTimes(group, feed.byGroup.get(group.groupId))])),
+  );
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 3000 : 15_000);
   /**
    * Returns the ids of the listed groups that have the most lag. "Time behind" is measured only for these groups,
@@ -135,8 +139,8 @@
       width: 104,
       align: 'end',
       tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag`,
-      text: (group) => (group.totalLag === 0 ? '0 s' : formatTimeBehind(feed.byGroup.get(group.groupId))),
-      sortBy: (group) => (group.totalLag === 0 ? 0 : (feed.byGroup.get(group.groupId)?.timeBehindMs ?? null)),
+      text: (group) => (group.totalLag === 0 ? '0 s' : formatTimeBehind(lagTimes.get(group.groupId))),
+      sortBy: (group) => (group.totalLag === 0 ? 0 : (lagTimes.get(group.groupId)?.timeBehindMs ?? null)),
     },
     {
       id: 'consumed',

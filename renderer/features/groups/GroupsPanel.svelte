@@ -7,7 +7,7 @@
   import CutText from '../../ui/CutText.svelte';
   import Panel from '../../ui/Panel.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { groupStatusStyle, lagText } from './group-rows.ts';
+  import { formatLogEnd, groupStatusStyle, lagText } from './group-rows.ts';
 
   const { router, screen } = getPage();
   const model = getModel();
@@ -66,7 +66,7 @@
                 <li
                   data-tip="{partition.topic}-{partition.partition}&#10;Committed {formatCount(
                     partition.committedOffset,
-                  )} of {formatCount(partition.logEndOffset)}&#10;{partition.memberId ?? 'Unassigned'}"
+                  )} of {formatLogEnd(partition)}&#10;{partition.memberId ?? 'Unassigned'}"
                 >
                   <span class="where"><CutText text="{partition.topic}-{partition.partition}" /></span>
                   {#if partition.memberId === null}<span class="owner">unassigned</span>{:else}<span></span>{/if}

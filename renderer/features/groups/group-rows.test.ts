@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatTimeToDrain, groupTypeBadge, lagText } from './group-rows.ts';
+import { formatLogEnd, formatTimeToDrain, groupTypeBadge, lagText } from './group-rows.ts';
 
 it('groupTypeBadge labels share and connect groups, but not plain consumer groups', () => {
   expect(groupTypeBadge('consumer')).toBeNull();
@@ -26,4 +26,12 @@ it('formatTimeToDrain estimates a time only if the group is catching up', () => 
   expect(formatTimeToDrain({ ...sample, consumedPerSecond: 0, timeToDrainMs: null }, 0)).toBe('no consumers');
   expect(formatTimeToDrain({ ...sample, lag: 0, consumedPerSecond: 0, timeToDrainMs: 0 }, 0)).toBe('—');
   expect(formatTimeToDrain({ ...sample, lag: null }, 1)).toBe('—');
+});
+
+it('formatLogEnd shows a log end below the committed offset only if the leader has confirmed it', () => {
+  const partition = { topic: 'orders', partition: 0, committedOffset: 12, logEndOffset: 10, memberId: null };
+  expect(formatLogEnd({ ...partition, lag: 0 })).toBe('≥ 12');
+  expect(formatLogEnd({ ...partition, lag: null })).toBe('—');
+  expect(formatLogEnd({ ...partition, lag: null, isBeyondEnd: true })).toBe('10');
+  expect(formatLogEnd({ ...partition, logEndOffset: 12, lag: 0 })).toBe('12');
 });

@@ -1,8 +1,8 @@
 // Labels, lag values and partition rows for the consumer group screens.
 
-import { sumKnownLag } from '../../../main/contract/lag-views.ts';
+import { getDisplayedLogEnd, sumKnownLag } from '../../../main/contract/lag-views.ts';
 import type { GroupMetricsSample } from '../../../main/contract/sample-views.ts';
-import type { GroupView } from '../../../main/contract/views.ts';
+import type { GroupPartitionView, GroupView } from '../../../main/contract/views.ts';
 import { buildMemberDisplayNames } from '../../../main/rehearsal/timeline/member-name.ts';
 import { formatCount, formatDuration, unknownValueText } from '../../text/format.ts';
 import type { StatusStyle } from '../../state/status-styles.ts';
@@ -53,6 +53,12 @@ export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions'>): stri
   if (group.totalLag !== null) return formatCount(group.totalLag);
   const lag = sumKnownLag(group);
   return lag === null ? unknownValueText : `≥ ${formatCount(lag)}`;
+}
+
+/** Formats a partition's log end offset, as a lower bound such as `≥ 1,200` if the leader's report is outdated. */
+export function formatLogEnd(partition: GroupPartitionView): string {
+  const { offset, isLowerBound } = getDisplayedLogEnd(partition);
+  return `${isLowerBound ? '≥ ' : ''}${formatCount(offset)}`;
 }
 
 /** Formats the estimated time until the lag reaches zero at the recent rates. */

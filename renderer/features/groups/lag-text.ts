@@ -69,4 +69,4 @@ export function formatTimeUntilRecordDeletion(times: GroupLagTimes | PartitionLa
 
 export const timeLagTooltip = 'The age of the oldest unread record, by its timestamp';
 export const timeUntilDeletionTip =
-  'The time until retention.ms allows the broker to delete the oldest unread record. retention.bytes can delete it sooner';
+  'The time until retention.ms allows the broker to delete the oldest unread record. retention.bytes can delete it sooner. Transaction markers and aborted records count as lag, but not as unread';
