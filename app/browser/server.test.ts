@@ -244,7 +244,7 @@ test('limits the number of pending requests', async () => {
   socket.terminate();
 });
 
-test('tells the 33rd page that too many are open, and accepts a page again after one closes', async () => {
+test('rejects the 33rd page with a reason, and accepts a page again after one closes', async () => {
   const own = await startUiServer(app, { port: 0, rendererDir });
   const address = new URL(own.url);
   /** Resolves to the socket once it has served a request, or to the close code and reason. */
