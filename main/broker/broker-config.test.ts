@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { errorMessage } from '../core/error-message.ts';
-import { parseBrokerSettings } from './broker-config.ts';
+import { parseBrokerSettings, readRaftConfig } from './broker-config.ts';
 
 const refusalOf = (properties: Readonly<Record<string, string>>): string => {
   try {
@@ -57,5 +57,14 @@ describe('parseBrokerSettings', () => {
     expect(refusalOf({ 'queued.max.request.bytes': '1000' })).toContain(
       'must be larger or equal to socket.request.max',
     );
+  });
+});
+
+describe('readRaftConfig', () => {
+  it('limits metadata batches to internal.metadata.max.batch.size.in.bytes, which defaults to 8 MiB', () => {
+    const limitOf = (properties: Readonly<Record<string, string>>): number =>
+      readRaftConfig(parseBrokerSettings({ 'node.id': '1', ...properties })).batchBytesMax;
+    expect(limitOf({})).toBe(8 * 1024 * 1024);
+    expect(limitOf({ 'internal.metadata.max.batch.size.in.bytes': '65536' })).toBe(65_536);
   });
 });

@@ -93,7 +93,7 @@ export function readRaftConfig(settings: BrokerSettings): RaftConfig {
     retentionMs: number('metadata.max.retention.ms'),
     recordBytesBetweenSnapshotsMax: number('metadata.log.max.record.bytes.between.snapshots'),
     snapshotIntervalMaxMs: number('metadata.log.max.snapshot.interval.ms'),
-    batchBytesMax: 8 * 1024 * 1024,
+    batchBytesMax: number('internal.metadata.max.batch.size.in.bytes'),
   };
 }
 

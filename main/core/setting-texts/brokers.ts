@@ -8,7 +8,8 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
     'The pause before a broker tries again to add a partition to a transaction.',
   'advertised.listeners':
     'The addresses that clients and other brokers connect to. They must be reachable from there, which matters behind NAT and in containers. Empty: the same as listeners.',
-  'alter.config.policy.class.name': 'The policy class that can reject configuration changes.',
+  'alter.config.policy.class.name':
+    'The policy class that can reject configuration changes. Highwater cannot load Java classes, so a broker does not start if this is set.',
   'alter.log.dirs.replication.quota.window.num':
     'How many samples are used to measure the speed of moves between log directories.',
   'alter.log.dirs.replication.quota.window.size.seconds':
@@ -23,7 +24,8 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'broker.rack': 'The rack or zone of the broker. Replicas of a partition are spread over racks.',
   'broker.session.timeout.ms':
     'How long the controller waits without a heartbeat before it moves leadership away from a broker. This is most of the time that a failover takes.',
-  'client.quota.callback.class': 'The class that decides which quota applies to a client.',
+  'client.quota.callback.class':
+    'The class that decides which quota applies to a client. Highwater cannot load Java classes, so a broker does not start if this is set.',
   'config.providers': 'Where values of the form ${provider:path:key} are looked up.',
   'connections.max.idle.ms': 'How long a connection may be idle before it is closed.',
   'controlled.shutdown.enable':
@@ -48,7 +50,8 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'controller.quota.window.size.seconds': 'The length of each sample for quotas on topic changes.',
   'controller.socket.timeout.ms': 'How long a broker waits for a response from the controller.',
   'cordoned.log.dirs': 'Log directories that receive no new partitions; * for all. Existing partitions stay.',
-  'create.topic.policy.class.name': 'The policy class that can reject new topics.',
+  'create.topic.policy.class.name':
+    'The policy class that can reject new topics. Highwater cannot load Java classes, so a broker does not start if this is set.',
   'default.replication.factor': 'The replication factor of topics that are created without specifying one.',
   'delete.records.purgatory.purge.interval.requests': 'The purge interval of the DeleteRecords purgatory, in requests.',
   'delete.topic.enable': 'Allow topics to be deleted.',
@@ -127,7 +130,8 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
     'How often an idle active controller writes a no-op record to the metadata log. 0: never.',
   'metadata.max.retention.bytes': 'How much of the metadata log and its snapshots is kept.',
   'metadata.max.retention.ms': 'How long the metadata log and its snapshots are kept.',
-  'metric.reporters': 'Classes that report metrics.',
+  'metric.reporters':
+    'Classes that report metrics. Highwater supports only highwater.ClientTelemetryReceiver, which enables client metrics (KIP-714).',
   'metrics.num.samples': 'The number of samples used to compute metrics.',
   'metrics.recording.level': 'The level of metrics that are recorded: INFO, DEBUG or TRACE.',
   'metrics.sample.window.ms': 'The length of each metrics sample.',
@@ -252,8 +256,8 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
 };
 
 /**
- * Matches the broker settings that Highwater accepts for compatibility but ignores, such as thread counts, plug-in
+ * Matches the settings that Highwater accepts for compatibility but ignores, such as thread counts, plug-in
  * classes and JVM options.
  */
 export const ignoredSettingsPattern: RegExp =
-  /threads|^num\.replica\.fetchers|^remote\.|purgatory|\.policy\.class|^sasl\.(kerberos|login|client)|^sasl\.oauthbearer\.(assertion|client|jwt|scope|token)|^ssl\.(provider|engine|keymanager|trustmanager|secure)|^(security|config)\.providers|^principal\.builder|^client\.quota\.callback|reporters$|^metrics\.|^kafka\.metrics|^socket\.(connection|listen|receive|send)|^replica\.socket\.receive|^controlled\.shutdown\.enable|^early\.start|^queued\.max\.requests$|^local\.retention|^log\.local\.retention|append\.linger|cached\.buffer|^follower\.fetch\.last\.tiered|two\.phase|^log\.cleaner\.(io\.buffer|dedupe)|rebalance\.protocols$/;
+  /threads|^num\.replica\.fetchers|^remote\.|purgatory|^sasl\.(kerberos|login|client)|^sasl\.oauthbearer\.(assertion|client|jwt|scope|token)|^ssl\.(provider|engine|keymanager|trustmanager|secure)|^(security|config)\.providers|^principal\.builder|^metrics\.|^kafka\.metrics|^socket\.(connection|listen|receive|send)|^replica\.socket\.receive|^early\.start|^queued\.max\.requests$|^local\.retention|^log\.local\.retention|append\.linger|cached\.buffer|^follower\.fetch\.last\.tiered|two\.phase|^log\.cleaner\.(io\.buffer|dedupe)|^(log\.)?preallocate$/;

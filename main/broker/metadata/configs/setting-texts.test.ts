@@ -43,3 +43,19 @@ it('a broker setting with no description of its own derives one from a related s
   );
   expect(settingDescription(settingDescriptions, BROKER, 'my.own')).toBeNull();
 });
+
+it.each([
+  'controlled.shutdown.enable',
+  'group.coordinator.rebalance.protocols',
+  'metric.reporters',
+  'create.topic.policy.class.name',
+  'alter.config.policy.class.name',
+  'client.quota.callback.class',
+])('%s affects the broker, so it is not described as ignored', (name) => {
+  expect(settingDescription(settingDescriptions, BROKER, name)).not.toContain('ignores this setting');
+});
+
+it('preallocate and log.preallocate are described as ignored', () => {
+  expect(settingDescription(settingDescriptions, TOPIC, 'preallocate')).toContain('ignores this setting');
+  expect(settingDescription(settingDescriptions, BROKER, 'log.preallocate')).toContain('ignores this setting');
+});
