@@ -98,7 +98,16 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
     await cluster.sendWithRetry(1, alterClientQuotasApi, { entries: [{ entity, ops }] });
     await world.runFor(100);
   };
-  return { clock: runtime.clock, client, handlers, received, settle, read, readMany, deleteBefore, limitRate };
+  const produceAt = (index: number, timestamps: readonly number[]) => {
+    const records = buildBatch(
+      {},
+      timestamps.map((timestamp) => ({ ...record, timestamp })),
+    );
+    const topicData = [{ topicId, partitionData: [{ index, records }] }];
+    return cluster.sendWithRetry(1, produceApi, { acks: -1, timeoutMs: 5000, topicData });
+  };
+  const { clock } = runtime;
+  return { clock, client, handlers, received, settle, read, readMany, deleteBefore, limitRate, produceAt };
 }
 
 const page: Omit<InputOf<'messages.read'>, 'positions'> = {
@@ -306,4 +315,13 @@ test('a seek by timestamp reports a partition as unanswered if its ListOffsets r
       ? Promise.reject(new Error('the connection was closed'))
       : send();
   expect(await locate()).toEqual({ positions: [], bounds: [], unanswered: [0] });
+});
+
+test('a read interleaves partitions by timestamp, and keeps offset order when timestamps decrease', async () => {
+  const { read, produceAt } = await setUp({ partitions: 2, batches: 0 });
+  await produceAt(0, [30, 10, 50]);
+  await produceAt(1, [20, 40, 50]);
+  const { messages } = await read();
+  const order = messages.map(({ partition, offset }) => `${partition}-${offset}`);
+  expect(order).toEqual(['1-0', '0-0', '0-1', '1-1', '0-2', '1-2']);
 });

@@ -10,6 +10,7 @@ import {
   type RawMessageView,
   type RemovedOffsetRange,
 } from '../../contract/endpoints/messages.ts';
+import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import { loadCompressionCodec } from '../../wire/records/compression/compression.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
@@ -127,16 +128,15 @@ export class MessageReader {
   }
 
   async read(input: MessageReadOptions, selector = everyRecord): Promise<ReadResult> {
-    const messages: RawMessageView[] = [];
+    const collected: { partition: number; timestamp: number; view: RawMessageView }[] = [];
     const result = await this.#scan(input, selector, (context, batch, record) => {
       const view = buildMessageView(context, batch, record, input.previewBytes);
-      messages.push(view);
+      collected.push({ partition: view.partition, timestamp: record.timestamp, view });
       selector.onCollected(view, record);
     });
-    messages.sort(
-      (a, b) => Number(a.timestamp) - Number(b.timestamp) || a.partition - b.partition || a.offset - b.offset,
-    );
-    return { ...result, messages };
+    // The merge is stable, so sorting first makes the partition number break ties between equal timestamps.
+    collected.sort((a, b) => a.partition - b.partition || a.view.offset - b.view.offset);
+    return { ...result, messages: mergeRecordsByTimestamp(collected).map(({ view }) => view) };
   }
 
   /**

@@ -114,8 +114,9 @@ export class MessageFeed {
       : null;
     const input = begin && buildReadRequest(question, begin.positions, endOf(question, begin.bounds));
     const known = input && this.#responses.last('messages.read', { ...input, limit: limitOf(question), waitMs: 0 });
-    const messages = known?.messages.toSorted(compareByTimestamp) ?? [];
-    this.messages = question.from.kind === 'last' ? messages.slice(-question.from.count) : messages;
+    const messages = known?.messages ?? [];
+    this.messages =
+      question.from.kind === 'last' ? messages.toSorted(compareByTimestamp).slice(-question.from.count) : messages;
     this.#isFromCache = this.messages.length > 0;
     if (begin !== null) this.bounds = begin.bounds;
   }
