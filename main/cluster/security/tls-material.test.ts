@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import { readCertificate } from './certificates.ts';
 import {
   issueClientCertificates,
   findConflictingCertificateFiles,
@@ -47,4 +48,23 @@ test('an existing ca.pem is listed among the files that generating certificates 
   expect(findConflictingCertificateFiles({ disk, directory })).toEqual([]);
   disk.writeFileAtomic('/certs/ca.pem', Buffer.from('of our company'));
   expect(findConflictingCertificateFiles({ disk, directory })).toEqual(['/certs/ca.pem']);
+});
+
+test('the broker certificate keeps its hosts when an expiring or missing CA is replaced', async () => {
+  const { disk, clock } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
+  const directory = new TlsDirectory('/tls');
+  const options = { disk, clock, directory };
+  const read = (file: string) => readCertificate(Buffer.from(disk.readFile(file)).toString('utf8'));
+  await createCertificates({ ...options, hosts: ['kafka.example'] });
+  vi.spyOn(clock, 'wallMs').mockReturnValue(read(directory.authorityFile).endsMs - 1000);
+  expect(await ensureCertificates({ ...options, hosts: ['new.example'] })).toMatchObject({ outcome: 'made' });
+  const hosts = expect.arrayContaining(['kafka.example', 'new.example']) as unknown;
+  expect(read(directory.brokerFile).hosts).toEqual(hosts);
+  disk.remove(directory.authorityFile);
+  expect(await ensureCertificates(options)).toMatchObject({ outcome: 'made' });
+  expect(read(directory.brokerFile).hosts).toEqual(hosts);
+  // A damaged broker certificate does not prevent its own replacement.
+  disk.remove(directory.authorityFile);
+  disk.writeFileAtomic(directory.brokerFile, Buffer.from('damaged'));
+  expect(await ensureCertificates(options)).toMatchObject({ outcome: 'made' });
 });

@@ -89,11 +89,11 @@ export type CertificateSetupResult = {
 export async function ensureCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;
   // Check only that the CA certificate exists. The CA key is needed only for signing, and users may store it elsewhere.
-  if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
+  if (!disk.exists(directory.authorityFile)) return await replaceAuthority(options);
   const certificates = await import('./certificates.ts');
   const soonMs = clock.wallMs() + renewalDaysBeforeExpiry * dayMs;
   if (readCertificateDetails(disk, directory.authorityFile, certificates.readCertificate).endsMs < soonMs) {
-    return await createCertificates(options);
+    return await replaceAuthority(options);
   }
   const broker = disk.exists(directory.brokerFile)
     ? readCertificateDetails(disk, directory.brokerFile, certificates.readCertificate)
@@ -107,6 +107,22 @@ export async function ensureCertificates(options: CertificateSetupOptions): Prom
   const hosts = [...(broker?.hosts ?? []), ...(options.hosts ?? [])];
   const brokerEndsMs = await issueAll({ ...options, hosts }, authorityOf(disk, directory));
   return { outcome: 'renewed', brokerEndsMs };
+}
+
+/** Like `createCertificates`, but the new broker certificate also keeps the hosts of the existing one. */
+async function replaceAuthority(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
+  const { disk, directory } = options;
+  const { readCertificate } = await import('./certificates.ts');
+  const hosts = [...(options.hosts ?? [])];
+  if (disk.exists(directory.brokerFile)) {
+    const pem = readText(disk, directory.brokerFile);
+    try {
+      hosts.unshift(...readCertificate(pem).hosts);
+    } catch {
+      // A damaged certificate has no hosts to keep, and it is about to be overwritten.
+    }
+  }
+  return await createCertificates({ ...options, hosts });
 }
 
 /** Issues certificates from the existing CA for the clients that have none, and returns their names. */
