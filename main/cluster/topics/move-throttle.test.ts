@@ -4,11 +4,11 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ReassignmentThrottle, type SavedReassignmentThrottles } from './move-throttle.ts';
 
-test('setting a throttle replaces an old rate that could not be removed while its broker was unreachable', async () => {
+async function setUp() {
   const cluster = new SimulatedCluster(1);
   await cluster.startAll();
   const { world } = cluster;
-  const topics = [{ name: 'orders', numPartitions: 1, replicationFactor: 3 }];
+  const topics = ['orders', 'payments'].map((name) => ({ name, numPartitions: 1, replicationFactor: 3 }));
   await cluster.sendWithRetry(1, createTopicsApi, { topics, timeoutMs: 5000 });
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime: world.runtimeFor(200), bootstrap, clientId: 'screens' });
@@ -21,11 +21,33 @@ test('setting a throttle replaces an old rate that could not be removed while it
     return result;
   };
   await world.runFor(1000);
+  return { client, throttle, settle, readSaved: () => saved };
+}
+
+test('setting a throttle replaces an old rate that could not be removed while its broker was unreachable', async () => {
+  const { client, throttle, settle, readSaved } = await setUp();
   await settle(throttle.set(['orders'], 1000));
   client.setUnresponsive(3, true);
   await settle(throttle.release('orders', new Set()));
   client.setUnresponsive(3, false);
   expect(await settle(throttle.set(['orders'], 2000))).toEqual(new Map());
   await settle(throttle.release('orders', new Set()));
-  expect(saved).toEqual({ topics: {}, rates: {} });
+  expect(readSaved()).toEqual({ topics: {}, rates: {} });
+});
+
+test('rates that were left in place for another tool’s reassignment are removed with the next throttle', async () => {
+  const { client, throttle, settle, readSaved } = await setUp();
+  const otherTool = new ReassignmentThrottle(client, {
+    read: () => ({ topics: {}, rates: {} }),
+    write: () => undefined,
+  });
+  await settle(throttle.set(['orders'], 1000));
+  await settle(otherTool.set(['payments'], 5000));
+  await settle(throttle.release('orders', new Set(['payments'])));
+  expect(readSaved()).toEqual({ topics: {}, rates: { 1: '1000', 2: '1000', 3: '1000' } });
+  await settle(otherTool.release('payments', new Set()));
+  expect(await settle(throttle.set(['orders'], 2000))).toEqual(new Map());
+  await settle(throttle.release('orders', new Set()));
+  // `set` returns the rates that it finds on the brokers, so an empty result shows that they were removed.
+  expect(await settle(otherTool.set(['payments'], 5000))).toEqual(new Map());
 });

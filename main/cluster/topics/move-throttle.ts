@@ -107,18 +107,18 @@ export class ReassignmentThrottle {
   }
 
   /**
-   * Removes the throttle rates that Highwater set on the brokers. Returns the rates that could not be removed because
-   * their broker is unreachable. The caller must save them, or the next throttle would mistake them for another tool's
-   * rates and never remove them.
+   * Removes the throttle rates that Highwater set on the brokers. Returns the rates that remain, because their broker
+   * is unreachable or another reassignment may depend on them. The caller must save them, or the next throttle would
+   * mistake them for another tool's rates and never remove them.
    */
   async #releaseRates(moving: ReadonlySet<string>): Promise<Readonly<Record<string, string>>> {
+    const { rates } = this.#record;
     // Keep the brokers' throttle rates if any topic that is still being reassigned has throttled replicas. Another tool
     // may have started that reassignment and may depend on these rates.
     for (const topic of moving) {
       const now = await this.#fetchConfigValues(topicOf(topic), throttledReplicasConfigs);
-      if (throttledReplicasConfigs.some((name) => (now[name] ?? '') !== '')) return {};
+      if (throttledReplicasConfigs.some((name) => (now[name] ?? '') !== '')) return rates ?? {};
     }
-    const { rates } = this.#record;
     const remaining = new Map(Object.entries(rates ?? {}));
     for (const id of this.#client.nodeIds) {
       const given = rates?.[id];
