@@ -80,9 +80,9 @@ export class ConsumerGroupWorkload {
     return this.#options.plan;
   }
 
-  /** The total time that partitions spent without an owner during rebalances. */
+  /** The total time that partitions spent without an owner after losing one. */
   unownedTotalMs = 0;
-  /** The partitions that were without an owner for some time during a rebalance. */
+  /** The partitions that were without an owner for some time after losing one. */
   readonly #unowned = new Set<number>();
   /**
    * The generation count when the group finished forming, or null until `markFormed` is called. Only later generations
@@ -242,8 +242,15 @@ export class ConsumerGroupWorkload {
     return this.#members.shift() ?? null;
   }
 
+  /** Like `stop`, but crashes the members instead of letting them commit and leave the group. */
+  async abort(): Promise<void> {
+    this.#markStopped();
+    for (const member of this.#members.splice(0)) member.crash();
+    await this.stop();
+  }
+
   async stop(): Promise<void> {
-    this.#isStopped = true;
+    this.#markStopped();
     await this.#replacements;
     await Promise.all(this.#members.splice(0).map((member) => member.stop()));
     for (const [partition, progress] of this.#partitions) this.#endGap(partition, progress, this.#nowMs);
@@ -297,12 +304,7 @@ export class ConsumerGroupWorkload {
     for (const partition of partitions) {
       const progress = this.#progress(partition);
       if (progress.owner === member.name) continue;
-      if (progress.unownedSinceMs !== null) {
-        this.#unownedMs = Math.max(this.#unownedMs, nowMs - progress.unownedSinceMs);
-        this.unownedTotalMs += nowMs - progress.unownedSinceMs;
-        this.#unowned.add(partition);
-        progress.unownedSinceMs = null;
-      }
+      this.#endUnownedPeriod(partition, progress, nowMs);
       if (progress.lastOwner !== null && progress.lastOwner !== member.name) this.#partitionsMoved += 1;
       progress.owner = member.name;
       progress.lastOwner = member.name;
@@ -310,8 +312,25 @@ export class ConsumerGroupWorkload {
     for (const [partition, progress] of this.#partitions) {
       if (progress.owner !== member.name || partitions.includes(partition)) continue;
       progress.owner = null;
-      progress.unownedSinceMs = nowMs;
+      if (!this.#isStopped) progress.unownedSinceMs = nowMs;
     }
+  }
+
+  /**
+   * Counts the time of the partitions that are still waiting for an owner. Partitions that the members release after
+   * this call do not count as unowned.
+   */
+  #markStopped(): void {
+    this.#isStopped = true;
+    for (const [partition, progress] of this.#partitions) this.#endUnownedPeriod(partition, progress, this.#nowMs);
+  }
+
+  #endUnownedPeriod(partition: number, progress: PartitionProgress, nowMs: number): void {
+    if (progress.unownedSinceMs === null) return;
+    this.#unownedMs = Math.max(this.#unownedMs, nowMs - progress.unownedSinceMs);
+    this.unownedTotalMs += nowMs - progress.unownedSinceMs;
+    this.#unowned.add(partition);
+    progress.unownedSinceMs = null;
   }
 
   #onRead(partition: number, offsets: readonly number[], position: number, highWatermark: number): void {

@@ -251,14 +251,10 @@ export class DrillClients {
 
   /** Stops all clients and user programs after a run that could not finish normally. */
   async end(): Promise<void> {
-    for (const group of this.groups.values()) {
-      for (let member = group.removeOldestMember(); member !== null; member = group.removeOldestMember())
-        member.crash();
-    }
     await Promise.allSettled([
+      ...[...this.groups.values()].map((group) => group.abort()),
       ...[...this.programs.values()].map((program) => program.stop()),
       ...[...this.producers.values()].map((producer) => producer.close(0)),
-      ...[...this.groups.values()].map((group) => group.stop()),
       this.stopCopiers(),
       this.stopRegistrars(),
     ]);
