@@ -21,7 +21,13 @@ const metadataTimeoutMs = 30_000;
  * The kinds of data that `refreshClusterSnapshot` reads again. It drops the previous snapshot's read errors (`gaps`)
  * for these kinds, and keeps the others.
  */
-const sampledParts: ReadonlySet<ClusterDataKind> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
+const sampledParts: ReadonlySet<ClusterDataKind> = new Set([
+  'offsets',
+  'groups',
+  'group-members',
+  'group-offsets',
+  'log-dirs',
+]);
 
 export type ClusterSnapshot = {
   readonly shape: ClusterShape;
@@ -54,13 +60,15 @@ export async function readClusterSnapshot(client: ClusterClient, clock: Clock): 
 }
 
 /** Reads the offsets, groups and sizes again. Placement and settings are kept from `earlier`. */
-export function refreshClusterSnapshot(
+export async function refreshClusterSnapshot(
   client: ClusterClient,
   clock: Clock,
   earlier: ClusterShape,
 ): Promise<ClusterSnapshot> {
   const gaps = new MissingClusterDataCollector();
   for (const { part, reason, subjects } of earlier.gaps) if (!sampledParts.has(part)) gaps.add(part, reason, subjects);
+  // The dropped `groups` errors include the warning that ACLs may hide groups, so that check must be repeated.
+  await detectGroupsHiddenByAcls(client, gaps);
   return sample(client, clock, earlier, gaps);
 }
 
