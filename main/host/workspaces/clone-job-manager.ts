@@ -24,7 +24,7 @@ export type CloneJobManagerOptions = {
   readonly onChange: () => void;
 };
 
-type Build = Pick<CloneBuildOptions, 'source' | 'prepared' | 'records'>;
+type Build = Pick<CloneBuildOptions, 'source' | 'prepared' | 'records'> & { readonly sourceId: string };
 
 type Job = {
   view: CloneJobView;
@@ -88,6 +88,10 @@ export class CloneJobManager {
     return this.#directoryOf(id).isUnfinishedClone ? 'incomplete' : undefined;
   }
 
+  isSourceOfRunningJob(id: string): boolean {
+    return [...this.#jobs.values()].some(({ view, build }) => view.state === 'running' && build?.sourceId === id);
+  }
+
   forget(id: string): void {
     this.#jobs.delete(id);
   }
@@ -124,7 +128,7 @@ export class CloneJobManager {
     // Create the workspace with placeholder settings. `buildClone` later replaces them with the clone's real settings.
     const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} } as const;
     const id = await this.#options.store.create({ name, settings });
-    this.#run(id, { source, prepared, records: records && toRecordsRequest(records) }, false);
+    this.#run(id, { source, sourceId, prepared, records: records && toRecordsRequest(records) }, false);
     return { id };
   }
 
@@ -149,6 +153,7 @@ export class CloneJobManager {
       new Set(store.list().workspaces.flatMap((each) => (each.id === id ? [] : listWorkspacePorts(each.settings))));
     try {
       const { buildClone } = await loadBuilder();
+      if (build.resumes) await requireSameSource(build);
       const report = await buildClone({
         ...build,
         runtime,
@@ -167,6 +172,16 @@ export class CloneJobManager {
       return { state: 'stopped', problem: `${outcome}: ${errorMessage(error)}${advice}.`, canResume: isResumable };
     }
   }
+}
+
+/**
+ * Throws ClusterError if the source's cluster id has changed since the clone began, for example because its connection
+ * now has another address. Resuming would then mix the records of two clusters.
+ */
+async function requireSameSource({ source, prepared }: Build): Promise<void> {
+  const { clusterId } = await source('health.shape', {});
+  if (clusterId === prepared.sourceClusterId) return;
+  throw new ClusterError('CANNOT_RESUME', 'the source is now a different cluster', 'delete the clone and clone again');
 }
 
 function toRecordsRequest(records: NonNullable<InputOf<'clone.start'>['records']>): CloneRecordCopyOptions {

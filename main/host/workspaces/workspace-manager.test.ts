@@ -1,14 +1,18 @@
 // Tests the workspace endpoints on a simulated disk, in particular that secrets do not leak to the UI or into exports.
 
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { buildTestClusterShape } from '../../contract/cluster-shape.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { preferenceLimits } from '../../contract/endpoints/preferences.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { ExternalWorkspace } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import { checkpointStoreOf } from '../clone/unfinished-clone.ts';
+import { Engine } from '../engine.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
 import { serializeWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore } from './workspace-store.ts';
@@ -391,4 +395,58 @@ test('damaged preferences do not keep a cluster from starting', async () => {
   await app.resume();
   await handlers['workspaces.start']({ id });
   expect(app.list().workspaces.find((each) => each.id === id)?.state).toMatch(/starting|running/);
+});
+
+const waitOptions = { timeout: 10_000, interval: 5 };
+
+/** Starts a clone whose brokers never start. `interrupt` makes the job fail in a state from which it can be resumed. */
+async function startClone() {
+  const { handlers, store, runtime, cluster } = open();
+  const shape = { ...buildTestClusterShape({}), clusterId: 'original' };
+  const api = { ...cluster.api(), handlers: { 'health.shape': () => shape } };
+  Object.assign(cluster, { api: () => api });
+  let fail: (error: Error) => void = () => undefined;
+  const build = vi.spyOn(Engine, 'prepare').mockImplementation(() => new Promise((_, reject) => (fail = reject)));
+  onTestFinished(() => build.mockRestore());
+  const { id: source } = await handlers['workspaces.create']({ name: 'orders', settings: local });
+  await handlers['workspaces.start']({ id: source });
+  const { id } = await handlers['clone.start']({ source, name: 'copy', topics: '', withSchemas: false, records: null });
+  await vi.waitFor(() => expect(build).toHaveBeenCalledOnce(), waitOptions);
+  const progress = async () => handlers['clone.progress']({ id });
+  const interrupt = async (): Promise<void> => {
+    checkpointStoreOf(new ClusterDirectory(store.pathOf(id), runtime.disk)).write('{}');
+    fail(new Error('interrupted'));
+    await vi.waitFor(async () => expect(await progress()).toMatchObject({ canResume: true }), waitOptions);
+  };
+  return { handlers, source, id, shape, build, progress, interrupt };
+}
+
+test('the source of a running clone can be restarted, but not changed, reset or deleted', async () => {
+  const { handlers, source: id, interrupt } = await startClone();
+  await handlers['workspaces.stop']({ id });
+  const changes = [
+    async () => handlers['workspaces.update']({ id, name: 'orders', settings: local }),
+    async () => handlers['workspaces.reset']({ id }),
+    async () => handlers['workspaces.delete']({ id }),
+  ];
+  for (const change of changes) await expect(change()).rejects.toMatchObject({ code: 'WORKSPACE_BUSY' });
+  await handlers['workspaces.start']({ id });
+  await handlers['workspaces.stop']({ id });
+  await interrupt();
+  for (const change of changes) await change();
+});
+
+test('a clone is resumed only if its source is still the same cluster', async () => {
+  const { handlers, id, shape, build, progress, interrupt } = await startClone();
+  await interrupt();
+  shape.clusterId = 'another';
+  await handlers['clone.resume']({ id });
+  await vi.waitFor(
+    async () => expect(JSON.stringify(await progress())).toContain('is now a different cluster'),
+    waitOptions,
+  );
+  expect(build).toHaveBeenCalledOnce();
+  shape.clusterId = 'original';
+  await handlers['clone.resume']({ id });
+  await vi.waitFor(() => expect(build).toHaveBeenCalledTimes(2), waitOptions);
 });

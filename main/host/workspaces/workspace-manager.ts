@@ -419,12 +419,18 @@ export class WorkspaceManager implements AppApi {
 
   #requireIdle(id: string, action: string): void {
     this.#requireStopped(id, action);
-    this.#requireNotBeingCopied(this.#store.get(id));
+    const workspace = this.#store.get(id);
+    this.#requireNotBeingCopied(workspace);
+    // A clone reads its source over the Kafka protocol, so the source may be started, unlike the source of a duplicate.
+    // It must not be changed, though, or the rest of the clone could come from a different cluster.
+    if (!this.#clones.isSourceOfRunningJob(id)) return;
+    const advice = `wait until the clone is complete, or cancel it, before you ${action}`;
+    throw new ClusterError('WORKSPACE_BUSY', `${workspace.name} is being cloned`, advice);
   }
 
   /**
-   * Throws while data is being copied from or into the workspace, for a duplicate or a clone. Starting or changing the
-   * workspace at that time could corrupt the copy.
+   * Throws while the workspace is the source or target of a duplicate's data copy, or is being built as a
+   * clone. Starting or changing the workspace at that time could corrupt the copy.
    */
   #requireNotBeingCopied({ id, name }: StoredWorkspace): void {
     if (!this.#store.isBeingCopied(id) && this.#clones.stateOf(id) !== 'building') return;
