@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { DrillStepRecord } from '../../../contract/drill-views.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
+import type { DrillAction } from '../drill-plan.ts';
 import { planDrill } from '../plan-drill.ts';
 import { firstFaultAtMs, findWriteOutages } from './outages.ts';
 
@@ -19,6 +20,10 @@ const sending = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] =
     attempts: 1,
     isRefused: false,
   };
+};
+
+const step = (index: number, kind: DrillStepRecord['kind'], startMs: number): DrillStepRecord => {
+  return { index, kind, startMs, text: '', endMs: null, outcome: 'done', detail: '', brokerId: null };
 };
 
 test('merges overlapping slow writes into one outage, and treats even a fast failed write as an outage', () => {
@@ -47,9 +52,6 @@ test('consecutive failed writes form a single outage, even if each fails immedia
 });
 
 test('firstFaultAtMs returns the start time of the first step that injects a fault or crashes a client', () => {
-  const step = (index: number, kind: DrillStepRecord['kind'], startMs: number): DrillStepRecord => {
-    return { index, kind, startMs, text: '', endMs: null, outcome: 'done', detail: '', brokerId: null };
-  };
   const file = fileURLToPath(new URL('../catalog/consumer-crash-eager.yaml', import.meta.url));
   const { steps } = planDrill(readFileSync(file, 'utf8'), 'a drill');
   const records = steps.map((_, index) => step(index, index === 2 ? 'load' : 'wait', index * 1000));
@@ -57,4 +59,20 @@ test('firstFaultAtMs returns the start time of the first step that injects a fau
   expect(firstFaultAtMs({ steps: records, plan: { steps } })).toBe(2000);
   expect(firstFaultAtMs({ steps: [step(0, 'wait', 5), step(1, 'fault', 700)], plan: { steps: [] } })).toBe(700);
   expect(firstFaultAtMs({ steps: [step(0, 'wait', 5)], plan: { steps: [] } })).toBe(0);
+});
+
+test.each<DrillAction>([
+  { kind: 'poison', group: 'billing' },
+  { kind: 'killProgram', program: 'app' },
+  {
+    kind: 'disturb',
+    program: 'app',
+    moment: { disturbance: 'poison', api: 'Fetch', when: 'after' },
+    isAtStart: false,
+    tries: 1,
+    until: null,
+  },
+])('firstFaultAtMs counts a $kind step as a fault', (action) => {
+  const steps = [step(0, 'load', 300), step(1, 'fault', 700)];
+  expect(firstFaultAtMs({ steps, plan: { steps: [{ action, as: null, text: '' }] } })).toBe(300);
 });

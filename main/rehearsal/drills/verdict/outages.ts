@@ -31,6 +31,9 @@ const clientFailureActions: ReadonlySet<string> = new Set([
   'hangMember',
   'crashCopier',
   'freezeCopier',
+  'poison',
+  'disturb',
+  'killProgram',
 ]);
 
 /**
