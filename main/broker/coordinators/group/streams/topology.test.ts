@@ -101,6 +101,23 @@ describe('configureTopology', () => {
     expect(configured(flexible, { big: 8, small: 3 }).missingTopics).toMatchObject([{ name: 'app-r', partitions: 3 }]);
   });
 
+  it('applies explicit partition counts from outside a co-partition group of repartition topics, as Kafka does', () => {
+    const joinBeside = (partitionsOfA: number) =>
+      topologyOf(
+        { sourceTopics: ['in'], repartitionSinkTopics: ['a', 'b', 'other'] },
+        {
+          repartitionSourceTopics: [internal('a', partitionsOfA), internal('b')],
+          copartitionGroups: [joined([], [0, 1])],
+        },
+        { repartitionSourceTopics: [internal('other', 5)] },
+      );
+    expect(configured(joinBeside(0), { in: 3 }).missingTopics.map(({ partitions }) => partitions)).toEqual([5, 5, 5]);
+    expect(configured(joinBeside(2), { in: 3 }).problem).toEqual({
+      statusCode: 2,
+      statusDetail: 'Following topics do not have the same number of partitions: [{a=2, b=3}]',
+    });
+  });
+
   it('throws if a repartition source topic is never used as a sink', () => {
     const broken = topologyOf({ repartitionSourceTopics: [internal('app-r')] });
     expect(() => configured(broken, {})).toThrow(/a repartition source topic is never used as a sink topic/);

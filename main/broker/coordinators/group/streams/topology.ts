@@ -222,10 +222,10 @@ function enforceCopartitioning(
   const internal = [...group].filter((name) => fixed.has(name) || flexible.has(name));
   const external = [...group].filter((name) => !internal.includes(name));
   const count = (name: string): number => countOf(name) ?? 0;
-  const same = (names: readonly string[]): number => {
+  const same = (names: readonly string[], reported = names): number => {
     const [first, ...rest] = names.map(count);
     if (first !== undefined && rest.every((each) => each === first)) return first;
-    const listed = [...names].sort().map((name) => `${name}=${count(name)}`);
+    const listed = [...reported].sort().map((name) => `${name}=${count(name)}`);
     throw new Misconfigured(
       StreamsStatusCode.INCORRECTLY_PARTITIONED_TOPICS,
       `Following topics do not have the same number of partitions: [{${listed.join(', ')}}]`,
@@ -234,7 +234,9 @@ function enforceCopartitioning(
   if (group.size === 0) return;
   let wanted: number;
   if (external.length > 0) wanted = same(external);
-  else if (fixed.size > 0) wanted = same([...fixed]);
+  // Kafka's CopartitionedTopicsEnforcer compares every repartition topic in the topology that has an explicit partition
+  // count, even those outside this group. Its error message nevertheless lists the topics of this group.
+  else if (fixed.size > 0) wanted = same([...fixed], internal);
   else wanted = Math.max(...internal.map(count));
   for (const name of internal) {
     if (fixed.has(name) && count(name) !== wanted) {
