@@ -1,32 +1,38 @@
-// The zstd codec stays loaded once any test in a worker has used it, so this test starts its broker in a new process.
+// The zstd codec stays loaded once any test in a worker has used it, so each test starts its broker in a new process.
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import * as zlib from 'node:zlib';
 import { expect, test } from 'vitest';
+import type { scenarios } from './zstd-preload-scenarios.ts';
 
 const urlOf = (path: string): string => new URL(`../../${path}`, import.meta.url).href;
 
-/** Starts a simulated broker, and prints whether zstd was loaded before and after the start. */
-const script = `
-  import { setTimeout } from 'node:timers/promises';
-  import { SimulatedCluster } from ${JSON.stringify(urlOf('main/broker/simulated/simulated-cluster.test-kit.ts'))};
-  import { isZstdReady } from ${JSON.stringify(urlOf('main/wire/records/compression/zstd.ts'))};
+/** Newer versions of Node.js include zstd, so there is nothing to load. */
+const isBuiltIn = 'zstdCompressSync' in zlib;
 
-  const before = isZstdReady();
-  const cluster = new SimulatedCluster(1, 1, { 'share.coordinator.state.topic.compression.codec': '4' });
-  let after = null;
-  void cluster.launch(1).then(() => (after = isZstdReady()));
-  while (after === null) {
-    await cluster.world.runFor(50);
-    await setTimeout(1);
-  }
-  console.log(JSON.stringify({ before, after }));
-`;
+/** Returns the scenario's result. Fails if the codec had to be loaded and something loaded it before the scenario. */
+async function runInNewProcess(name: keyof typeof scenarios): Promise<unknown> {
+  const script = `
+    import { scenarios } from ${JSON.stringify(urlOf('tests/simulation/zstd-preload-scenarios.ts'))};
+    import { isZstdReady } from ${JSON.stringify(urlOf('main/wire/records/compression/zstd.ts'))};
 
-// Newer versions of Node.js include zstd, so there is nothing to load.
-test.skipIf('zstdCompressSync' in zlib)('a broker loads zstd at startup if share group state uses it', async () => {
+    if (isZstdReady() !== ${isBuiltIn}) throw new Error('zstd was loaded before the scenario started');
+    console.log(JSON.stringify(await scenarios.${name}()));
+  `;
   const args = ['--import', urlOf('build/typescript/register.mjs'), '--input-type=module', '--eval', script];
   const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 55_000 });
-  expect(JSON.parse(stdout)).toEqual({ before: false, after: true });
+  return JSON.parse(stdout);
+}
+
+test.skipIf(isBuiltIn)('a broker loads zstd at startup if share group state uses it', async () => {
+  expect(await runInNewProcess('shareState')).toEqual({ isLoaded: true });
+});
+
+test('the first uncompressed batch for a zstd topic loads the codec and is written', async () => {
+  expect(await runInNewProcess('produce')).toMatchObject({ errorCode: 0, baseOffset: 1 });
+});
+
+test('ListOffsets finds a timestamp in a zstd batch that was written before the codec was loaded', async () => {
+  expect(await runInNewProcess('listOffsets')).toMatchObject({ errorCode: 0, timestamp: 1_750_000_002_832, offset: 1 });
 });

@@ -1,7 +1,7 @@
 // Tests ListOffsets, OffsetForLeaderEpoch, DeleteRecords, DescribeLogDirs and DescribeProducers against real logs, over
 // the wire protocol.
 
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
@@ -16,8 +16,6 @@ import { offsetForLeaderEpochApi } from '../../wire/protocol/messages/offset-for
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { isCompressionReady } from '../../wire/records/compression/compression.ts';
-import { NetworkError } from '../../runtime/runtime.ts';
 import {
   buildTestBatch,
   ReplicationTestCluster,
@@ -54,38 +52,7 @@ async function produceAt(on: ReplicationTestCluster, timestamp: number): Promise
 const earliest = -2;
 const latest = -1;
 
-/**
- * A batch written by Kafka's producer in leader epoch 0: three records with timestamps 1750000002774, …2832 and …1684.
- */
-const zstdBatch = Buffer.from(
-  [
-    '00000000000000000000008d00000000027dce1359000400000002000001977420e6d6000001977420e710ffffffffff',
-    'ffffffffffffffffff0000000328b52ffd0058800200320000000c64646e7a73791a786d65646e7479756c7566646100',
-    '4000740208666f67792c6b79787764707a707862616c62676c79797561726d71002800831104027218727062686c746b',
-    '627667777000010000',
-  ].join(''),
-  'hex',
-);
-
 describe('ListOffsets', () => {
-  test('finds a timestamp in a zstd batch that was written before the codec was loaded', async () => {
-    const one = await cluster(1);
-    one.node(1).partition().log.appendAsFollower(zstdBatch);
-    await produceAt(one, 1_750_000_009_000);
-    // The first request starts loading the codec. Loading takes real time, so that request may time out in virtual
-    // time.
-    await list(one, { timestamp: 1_750_000_002_800 }).catch((error: unknown) =>
-      expect(error).toBeInstanceOf(NetworkError),
-    );
-    await vi.waitUntil(() => isCompressionReady('zstd'), { timeout: 20_000 });
-    await one.world.runFor(1000);
-    expect(await list(one, { timestamp: 1_750_000_002_800 })).toMatchObject({
-      errorCode: 0,
-      timestamp: 1_750_000_002_832,
-      offset: 1,
-    });
-  });
-
   test('finds the earliest and latest offsets, a given timestamp, and the maximum timestamp', async () => {
     const one = await cluster(1);
     for (const timestamp of [1000, 3000, 2000]) await produceAt(one, timestamp);
