@@ -9,6 +9,7 @@ import type {
 } from '../../wire/protocol/messages/describe-producers.ts';
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { findTopicNameError } from '../controller/topic-names.ts';
+import { unknownTopicError } from '../metadata/unknown-topic.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 
 export type DescribeProducersDependencies = {
@@ -41,9 +42,6 @@ export function createDescribeProducersHandler(
 function topicRefusal(name: string): { readonly errorCode: number; readonly errorMessage: string } {
   const nameError = findTopicNameError(name);
   return nameError === null
-    ? {
-        errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-        errorMessage: 'This server does not host this topic-partition.',
-      }
+    ? unknownTopicError
     : { errorCode: ErrorCode.INVALID_TOPIC_EXCEPTION, errorMessage: nameError };
 }

@@ -25,6 +25,7 @@ import type { VoteRequest, VoteResponse } from '../../wire/protocol/messages/vot
 import type { Encodable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import { unknownTopicError } from '../metadata/unknown-topic.ts';
 import type { MetadataLog } from './metadata-log.ts';
 import type { VoterChangeResponse, QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import type { QuorumStateMachine } from './quorum.ts';
@@ -144,11 +145,9 @@ export class RaftRequestHandlers {
     const [partition] = topic?.partitions ?? [];
     const isMetadata = topic?.topicName === metadataTopicName && partition?.partitionIndex === 0;
     if (!isMetadata || request.topics.length > 1 || topic.partitions.length > 1) {
-      const errorCode = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-      const errorMessage = 'This server does not host this topic-partition.';
       const topics = request.topics.map(({ topicName, partitions }) => ({
         topicName,
-        partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode, errorMessage })),
+        partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...unknownTopicError })),
       }));
       return { errorCode: ErrorCode.NONE, topics };
     }

@@ -3,6 +3,7 @@
 
 import { assert } from '../../../core/assert.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
+import { unknownTopicError } from '../../metadata/unknown-topic.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { ShareCoordinatorRecord } from '../../../wire/protocol/messages/share-coordinator-records.ts';
 import { shareCoordinatorKey } from '../../../wire/protocol/partitioning.ts';
@@ -45,7 +46,6 @@ const messages = {
   negativePartition: 'The partition id cannot be a negative number.',
   notInitializedForWrite: 'Write operation on uninitialized share partition not allowed.',
   notInitializedForRead: 'Read operation on uninitialized share partition not allowed.',
-  unknownPartition: 'This server does not host this topic-partition.',
   fencedLeaderEpoch: 'The leader epoch in the request is older than the epoch on the broker.',
   fencedStateEpoch: 'The share coordinator rejected the request because the share-group state epoch did not match.',
 } as const;
@@ -114,7 +114,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     if (stateEpoch !== -1 && known !== null && known.stateEpochMax > stateEpoch) {
       return errorResult(ErrorCode.FENCED_STATE_EPOCH, messages.fencedStateEpoch);
     }
-    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
     const nowMs = this.#options.clock.wallMs();
     const record = buildShareSnapshotRecord(key, {
       snapshotEpoch: known === null ? 0 : known.snapshotEpoch + 1,
@@ -139,7 +139,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     if (write.stateEpoch !== -1 && known.stateEpochMax > write.stateEpoch) {
       return errorResult(ErrorCode.FENCED_STATE_EPOCH, messages.fencedStateEpoch);
     }
-    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
     return {
       records: [this.#recordForWrite(known, clampStartOffset(known, write), known.leaderEpoch)],
       response: done,
@@ -164,7 +164,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     if (leaderEpoch !== -1 && state.leaderEpochMax > leaderEpoch) {
       return errorResult(ErrorCode.FENCED_LEADER_EPOCH, messages.fencedLeaderEpoch);
     }
-    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
     const response = { ...done, state };
     const isKnown = leaderEpoch === -1 || state.leaderEpochMax === leaderEpoch;
     if (isKnown && !mustVerifyLeadership) return { records: [], response };
@@ -178,13 +178,13 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
 
   summary(key: SharePartitionKey): ShareDecision<{ readonly state: ShareState | null }> {
     if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
-    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
     return { records: [], response: { ...done, state: this.#states.get(idOf(key)) ?? null } };
   }
 
   delete(key: SharePartitionKey): ShareDecision<object> {
     if (key.partition < 0) return errorResult(ErrorCode.INVALID_REQUEST, messages.negativePartition);
-    if (!this.#exists(key)) return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
+    if (!this.#exists(key)) return errorResult(unknownTopicError.errorCode, unknownTopicError.errorMessage);
     return { records: this.#states.has(idOf(key)) ? [shareStateTombstone(key)] : [], response: done };
   }
 

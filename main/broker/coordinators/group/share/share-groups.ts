@@ -4,6 +4,7 @@
 // intent in `__consumer_offsets`, call the share coordinators, and record the result.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
+import { unknownTopicError } from '../../../metadata/unknown-topic.ts';
 import { ErrorCode, errorName } from '../../../../wire/protocol/errors.ts';
 import type {
   AlterShareGroupOffsetsRequest,
@@ -34,7 +35,6 @@ import type { GroupCoordinatorResult } from '../group-records.ts';
 import { describeShareGroup } from './share-group-description.ts';
 import { isValidShareMemberId } from './share-group-member.ts';
 import { validateShareHeartbeat, type ShareHeartbeatOutcome } from './share-heartbeat.ts';
-import { unknownTopicErrorMessage } from './share-offsets.ts';
 import type { PartitionIndexesByTopic } from './share-topics.ts';
 
 type DescribedOffsets = NonNullable<Encodable<DescribeShareGroupOffsetsResponse>['groups']>[number];
@@ -227,10 +227,7 @@ export class ShareGroupService {
           topicId,
           partitions: partitions.map(({ partitionIndex }) => {
             const outcome = outcomes?.find(({ partition }) => partition === partitionIndex);
-            if (outcome === undefined) {
-              const errorCode = ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-              return { partitionIndex, errorCode, errorMessage: unknownTopicErrorMessage };
-            }
+            if (outcome === undefined) return { partitionIndex, ...unknownTopicError };
             const { errorCode, errorMessage } = outcome;
             return { partitionIndex, errorCode, errorMessage };
           }),

@@ -2,6 +2,7 @@
 // updates this list before and after it calls the share coordinators.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
+import { unknownTopicError } from '../../../metadata/unknown-topic.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { AlterShareGroupOffsetsRequest } from '../../../../wire/protocol/messages/alter-share-group-offsets.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
@@ -41,7 +42,6 @@ export type PendingShareStateDeletion = {
 };
 export type TopicWithoutShareState = { readonly topicName: string; readonly errorMessage: string };
 
-export const unknownTopicErrorMessage = 'This server does not host this topic-partition.';
 const nonEmptyMessage = 'The group is not empty.';
 
 export class ShareStateOperations {
@@ -97,7 +97,7 @@ export class ShareStateOperations {
     for (const topicName of topicNames) {
       const topic = this.#image.topics.byName.get(topicName);
       const initialized = topic === undefined ? undefined : topics.initialized.get(topic.id);
-      if (topic === undefined) unknownTopics.push({ topicName, errorMessage: unknownTopicErrorMessage });
+      if (topic === undefined) unknownTopics.push({ topicName, errorMessage: unknownTopicError.errorMessage });
       else if (initialized !== undefined) partitions.set(topic.id, initialized.partitions);
       else if (topics.deleting.has(topic.id)) partitions.set(topic.id, new Set(topic.partitions.keys()));
       else unknownTopics.push({ topicName, errorMessage: 'There is no offset information to delete.' });
