@@ -1,6 +1,7 @@
 // The cluster view that the screens display, and its deltas. The renderer, the engine and the tests share these types.
 // cluster-view.ts computes the rates from counters.
 
+import type { BrokerTimeouts } from '../core/broker-timeouts.ts';
 import type { ActiveFault } from '../core/faults.ts';
 import type { JournalEvent } from '../core/journal.ts';
 import type { ClientLogin } from './client-logins.ts';
@@ -288,6 +289,11 @@ export type ClusterView = {
   /** `dataDir` and `profile` are null for an external cluster. */
   readonly dataDir: string | null;
   readonly profile: 'laptop' | 'kafka' | null;
+  /**
+   * The timeouts that the brokers run with, including the user's overrides of the profile. Absent for an external
+   * cluster, and in drill runs saved by earlier Highwater versions.
+   */
+  readonly timeoutsMs?: BrokerTimeouts;
   readonly external: ExternalClusterStatus | null;
   readonly ephemeral: boolean;
   readonly state: 'starting' | 'ready' | 'degraded' | 'stopping' | 'failed';

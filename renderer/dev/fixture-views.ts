@@ -199,6 +199,7 @@ export class FixtureViews {
       secured: null,
       dataDir: '/home/ada/highwater/local',
       profile: 'laptop',
+      timeoutsMs: { 'broker.session.timeout.ms': 1000 },
       external: null,
       ephemeral: false,
       state: this.state(),

@@ -21,6 +21,11 @@ function load(drill: string): DrillRunRecord {
   return parseSavedRun(gunzipSync(file).toString(), drill);
 }
 
+/** Adds the broker session timeout to a run. The files in recorded-runs/ do not store it. */
+function withSessionTimeout(run: DrillRunRecord, timeoutMs: number): DrillRunRecord {
+  return { ...run, snapshot: { ...run.snapshot, timeoutsMs: { 'broker.session.timeout.ms': timeoutMs } } };
+}
+
 const inOrder = (run: DrillRunRecord) => run.events.toSorted((one, other) => one.monotonicMs - other.monotonicMs);
 
 /**
@@ -151,7 +156,7 @@ test('the diagram’s captions report "nothing is lost" only if the topic’s fi
 });
 
 test('the diagram shows an isolated leader being fenced, and the producer later switching to the new leader', () => {
-  const replay = new ReplayDiagramBuilder(load('minority-partition'));
+  const replay = new ReplayDiagramBuilder(withSessionTimeout(load('minority-partition'), 1000));
   const at = (atMs: number) => replay.at(atMs, topic);
   const targets = (atMs: number) =>
     at(atMs).links.flatMap(({ kind, brokerId }) => (kind === 'produce' ? [brokerId] : []));
@@ -162,13 +167,22 @@ test('the diagram shows an isolated leader being fenced, and the producer later 
 });
 
 test("the diagram shows a crashed controller's broker session timeout only after a new controller is elected", () => {
-  const replay = new ReplayDiagramBuilder(load('controller-crash'));
+  const replay = new ReplayDiagramBuilder(withSessionTimeout(load('controller-crash'), 1000));
   expect(replay.at(1400, topic)).toMatchObject({ controllerId: null, brokers: [{ session: null }, {}, {}] });
   expect(replay.at(1596, topic).brokers).toMatchObject([
     { vote: null, session: { leftMs: 1000 } },
     { vote: 'Voted for broker 3' },
     { vote: 'Elected by 2 and 3', isController: true },
   ]);
+});
+
+test('the session countdown uses the configured timeout, and is hidden if the run does not store the timeout', () => {
+  const session = (run: DrillReplayData) => new ReplayDiagramBuilder(run).at(1596, topic).brokers[0]?.session;
+  const run = load('controller-crash');
+  const overridden = withSessionTimeout(run, 4000);
+  expect(session(overridden)).toEqual({ leftMs: 4000, timeoutMs: 4000 });
+  expect(renderHtmlReport(overridden, { script: '', sha256: '' })).toContain('"broker.session.timeout.ms":4000');
+  expect(session(run)).toBeNull();
 });
 
 test('the HTML report allows only its own script to run, and escapes HTML in the run data', () => {

@@ -1,6 +1,8 @@
 // Timing profiles for brokers. `kafka` keeps Kafka's defaults. `laptop` mainly shortens the timeouts that a user has to
 // wait for, so that a failover takes about one second instead of ten.
 
+import { defaultBrokerTimeoutsMs, type BrokerTimeouts } from '../../core/broker-timeouts.ts';
+
 export type ProfileName = 'laptop' | 'kafka';
 
 const laptop: Readonly<Record<string, string>> = {
@@ -39,6 +41,16 @@ export const brokerConfigProfiles: Readonly<Record<ProfileName, Readonly<Record<
   laptop,
   kafka: {},
 };
+
+/** Returns the timeouts that result from a profile and the user's configs, which take precedence. */
+export function resolveBrokerTimeouts(profile: ProfileName, configs: Readonly<Record<string, string>>): BrokerTimeouts {
+  return Object.fromEntries(
+    Object.entries(defaultBrokerTimeoutsMs).flatMap(([name, defaultMs]) => {
+      const timeoutMs = Number(configs[name] ?? brokerConfigProfiles[profile][name] ?? defaultMs);
+      return Number.isFinite(timeoutMs) ? [[name, timeoutMs]] : [];
+    }),
+  );
+}
 
 export function isProfileName(name: string): name is ProfileName {
   return name === 'laptop' || name === 'kafka';

@@ -17,6 +17,7 @@ import type { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClusterViewBuilder, idleWorkload } from '../view/cluster-view.ts';
 import { PreferredLeaderElection } from './preferred-leaders.ts';
+import { resolveBrokerTimeouts } from './profiles.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
 import { SupervisedBroker, type ForwardedBrokerReport } from './supervised-broker.ts';
 import { buildSecuredListenerView } from './secured-view.ts';
@@ -99,6 +100,7 @@ export class Supervisor implements ClusterControlOperations {
       securedSchemaRegistryUrl: securedSchemaRegistryUrlOf(options.topology),
       dataDir: options.directory.path,
       profile: options.topology.profile,
+      timeoutsMs: resolveBrokerTimeouts(options.topology.profile, options.topology.configs),
       external: null,
       ephemeral: options.ephemeral,
       state: 'starting',

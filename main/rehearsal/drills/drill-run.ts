@@ -343,7 +343,7 @@ export class DrillRun {
       deltas: this.#recording.deltas,
       predictions,
       incident: this.#incident?.report(this.onCall?.view() ?? null) ?? null,
-      profile: world.view().profile,
+      timeoutsMs: world.view().timeoutsMs,
     });
   }
 

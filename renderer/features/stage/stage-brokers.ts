@@ -8,8 +8,6 @@ import { formatList } from '../../text/format.ts';
 import type { ControllerElection, ClusterStateFromEvents } from './journal-facts.ts';
 import { isDown, type DiagramBroker, type ClusterDiagramInput, type DiagramPartition } from './stage-state.ts';
 
-/** The `broker.session.timeout.ms` for each of a local cluster's timing profiles. */
-const sessionTimeoutsMs = { laptop: 1000, kafka: 9000 } as const;
 /**
  * How long the diagram shows the votes of a controller election. The election itself takes only milliseconds, too short
  * to see.
@@ -78,15 +76,15 @@ function estimateSession(
   { cluster, nowMs }: ClusterDiagramInput,
   facts: ClusterStateFromEvents,
 ): DiagramBroker['session'] {
-  const { profile } = cluster.facts;
+  const timeoutMs = cluster.facts.timeoutsMs?.['broker.session.timeout.ms'];
+  if (timeoutMs === undefined) return null;
   const controllerId = activeController(facts);
-  if (profile === null || controllerId === null || controllerId === id || facts.fenced.get(id) === true) return null;
+  if (controllerId === null || controllerId === id || facts.fenced.get(id) === true) return null;
   // A frozen controller cannot expire a session.
   if (facts.processes.get(controllerId) === 'paused') return null;
   const cuts = facts.faults.filter(({ fault }) => fault.kind === 'cut' && affectsLink(fault, id, controllerId));
   const silentMs = Math.min(facts.silentSinceMs.get(id) ?? Infinity, ...cuts.map((cut) => cut.sinceMonotonicMs));
   if (silentMs === Infinity) return null;
-  const timeoutMs = sessionTimeoutsMs[profile];
   return { leftMs: Math.max(0, Math.max(silentMs, facts.controllerSinceMs) + timeoutMs - nowMs), timeoutMs };
 }
 

@@ -25,5 +25,5 @@ export type DrillVerdictInput = {
   readonly deltas: DrillRunRecord['deltas'];
   readonly predictions: readonly (string | null)[];
   readonly incident: IncidentReport | null;
-  readonly profile: ClusterView['profile'];
+  readonly timeoutsMs: ClusterView['timeoutsMs'];
 };

@@ -1,11 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { resolveBrokerTimeouts } from '../../../cluster/supervisor/profiles.ts';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
 import { describeShortenedTimeouts } from '../../timeline/measure-words.ts';
 import { findTimeoutsBelowKafkaDefaults } from './kafka-timeouts.ts';
 import { planDrill } from '../plan-drill.ts';
 
+const laptop = resolveBrokerTimeouts('laptop', {});
+const kafka = resolveBrokerTimeouts('kafka', {});
 const drill = (name: string) =>
   planDrill(readFileSync(fileURLToPath(new URL(`../catalog/${name}.yaml`, import.meta.url)), 'utf8'), name);
 const toEvents = (...entries: JournalEntry[]): JournalEvent[] =>
@@ -25,23 +28,34 @@ const shrunk = (changed: number): JournalEntry => {
 };
 
 test("after a leader is killed, findTimeoutsBelowKafkaDefaults reports only broker.session.timeout.ms as shorter than Kafka's default", () => {
-  const run = { plan: drill('leader-crash'), profile: 'laptop', events: toEvents(fenced, shrunk(2)) } as const;
+  const run = { plan: drill('leader-crash'), timeoutsMs: laptop, events: toEvents(fenced, shrunk(2)) } as const;
   expect(findTimeoutsBelowKafkaDefaults(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
   expect(describeShortenedTimeouts(findTimeoutsBelowKafkaDefaults(run))).toBe(
     'The timeouts of this run are short. With Kafka’s defaults, an unresponsive broker is fenced after 9 s (broker.session.timeout.ms).',
   );
-  expect(findTimeoutsBelowKafkaDefaults({ ...run, profile: 'kafka' })).toEqual([]);
+  expect(findTimeoutsBelowKafkaDefaults({ ...run, timeoutsMs: kafka })).toEqual([]);
   expect(describeShortenedTimeouts([])).toBeNull();
 });
 
+test('reports a broker timeout as short based on its configured value, whatever the profile', () => {
+  const reported = (profile: 'laptop' | 'kafka', sessionTimeoutMs: string) =>
+    findTimeoutsBelowKafkaDefaults({
+      plan: drill('leader-crash'),
+      timeoutsMs: resolveBrokerTimeouts(profile, { 'broker.session.timeout.ms': sessionTimeoutMs }),
+      events: toEvents(fenced),
+    });
+  expect(reported('laptop', '9000')).toEqual([]);
+  expect(reported('kafka', '4000')).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
+});
+
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
-  const slow = { plan: drill('slow-follower'), profile: 'laptop', events: toEvents(shrunk(3)) } as const;
+  const slow = { plan: drill('slow-follower'), timeoutsMs: laptop, events: toEvents(shrunk(3)) } as const;
   expect(findTimeoutsBelowKafkaDefaults(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
   // The `laptop` profile does not affect the session timeout of a classic group, because its members choose their own.
   // The result is therefore the same as with the `kafka` profile.
-  for (const profile of ['laptop', 'kafka'] as const) {
+  for (const timeoutsMs of [laptop, kafka]) {
     const plan = drill('consumer-crash-eager');
-    expect(findTimeoutsBelowKafkaDefaults({ plan, profile, events: [] })).toEqual([
+    expect(findTimeoutsBelowKafkaDefaults({ plan, timeoutsMs, events: [] })).toEqual([
       { setting: 'session.timeout.ms', defaultMs: 45_000 },
     ]);
   }
@@ -53,7 +67,7 @@ test('findTimeoutsBelowKafkaDefaults reports request.timeout.ms only if a broker
     const [paused, resumed] = toEvents({ kind: 'process.paused', ...entry }, { kind: 'process.resumed', ...entry });
     return paused === undefined || resumed === undefined ? [] : [paused, { ...resumed, monotonicMs: ms }];
   };
-  const run = { plan: drill('acks-one-loses'), profile: 'laptop' } as const;
+  const run = { plan: drill('acks-one-loses'), timeoutsMs: laptop } as const;
   expect(findTimeoutsBelowKafkaDefaults({ ...run, events: frozenFor(200) })).toEqual([]);
   expect(findTimeoutsBelowKafkaDefaults({ ...run, events: frozenFor(2000) })).toEqual([
     { setting: 'request.timeout.ms', defaultMs: 30_000 },
