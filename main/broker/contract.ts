@@ -200,7 +200,10 @@ export type ConnectionReport = {
   readonly throttledMs: number;
 };
 
-/** A captured frame, without its length prefix. Record data and the tail of a long frame are omitted. */
+/**
+ * A captured frame, without its length prefix. The records of a large record set and the tail of a long frame are
+ * omitted.
+ */
 export type CapturedBytes = {
   readonly size: number;
   /** The frame in base64, without the byte ranges that are listed in `gaps`. */

@@ -57,8 +57,8 @@ function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: Reconcile
 }
 
 /**
- * Applies `cordoned.log.dirs`, where `*` means all directories. Cordoned directories receive no new logs (KIP-1066).
- * Returns whether the set changed.
+ * Applies `cordoned.log.dirs` (KIP-1066), where `*` means all directories. The broker avoids cordoned directories when
+ * it chooses one for a new log. Returns whether the set changed.
  */
 export function cordonDirectories(logs: LogDirectories, settings: BrokerSettings, image: MetadataImage): boolean {
   const paths = settings.list('cordoned.log.dirs', image);

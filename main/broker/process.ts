@@ -44,7 +44,7 @@ const channel: ControlChannel = {
 // Exit when the supervisor is gone, or this process would keep holding its ports and locks. All acknowledged data is
 // already in the log.
 process.on('disconnect', () => process.exit(0));
-// Ignore SIGINT. Ctrl-C in a terminal reaches the whole process group, and the supervisor handles it.
+// Ignore SIGINT. The supervisor handles Ctrl-C and shuts the brokers down.
 process.on('SIGINT', () => undefined);
 
 function log(text: string): void {

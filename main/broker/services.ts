@@ -314,7 +314,10 @@ export class BrokerServices {
     loader.install({ name: 'replicas', onUpdate: (delta, latest) => this.#onUpdate(delta, latest) });
   }
 
-  /** The last metadata offset that has been applied to all local replicas. */
+  /**
+   * The last metadata offset that has been applied to all local replicas. Before `startPublishing`, this is the
+   * loader's last offset.
+   */
   appliedMetadataOffset(): number {
     if (this.#assignmentQueue.isDone) this.#appliedMetadataOffset = this.#options.loader.lastOffset;
     return this.#appliedMetadataOffset;

@@ -157,7 +157,7 @@ export type ConnectionFix = { readonly where: string; readonly line: string };
 
 export type ConnectionStep = {
   readonly stage: ConnectionStage;
-  /** The address tested, as `host:port`. */
+  /** The tested address: `host:port`, or a URL for the schema registry's steps. */
   readonly target: string;
   readonly outcome: 'ok' | 'failed';
   readonly tookMs: number;

@@ -71,7 +71,7 @@ export type DrillSample = {
   readonly topics?: Readonly<Record<string, TopicSample>>;
   /**
    * The bytes fetched and the bandwidth limit, by broker id, for each broker whose bandwidth to clients is limited.
-   * Absent if no broker is limited.
+   * Absent if no broker is limited or the drill has no groups.
    */
   readonly links?: Readonly<Record<string, BrokerBandwidthSample>>;
 };
@@ -350,8 +350,8 @@ export type DrillVerdict = {
   /** The first 100 lost records. */
   readonly lostRecords: readonly LostRecord[];
   /**
-   * For each producer and read-process-write program, how many records were written once, duplicated or lost. Empty if
-   * the logs could not be read back. Absent in runs saved by earlier Highwater versions.
+   * How many records were written once, duplicated or lost, for each producer and each client that copies one topic to
+   * another. Empty if the logs could not be read back. Absent in runs saved by earlier Highwater versions.
    */
   readonly ledgers?: readonly Ledger[];
   /** Kafka guarantees that were violated during the run. */

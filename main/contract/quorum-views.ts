@@ -29,7 +29,7 @@ export type MetadataLogEntry = {
   readonly offset: number;
   readonly epoch: number;
   readonly timestampMs: number;
-  /** Kafka's record type, such as TopicRecord or PartitionChangeRecord, or LeaderChangeMessage for a control record. */
+  /** Kafka's name for the metadata record or control record, such as TopicRecord or LeaderChangeMessage. */
   readonly type: string;
   readonly fields: Readonly<Record<string, unknown>>;
   /** The name of the topic whose id appears in the record. */

@@ -3,7 +3,7 @@
 
 import type { BinaryFieldView } from './endpoints/segments.ts';
 
-/** One client program: all connections with the same client id, software, address and principal. */
+/** One client program: all connections with the same client id, software, address, principal and listener. */
 export type ClientView = {
   readonly key: string;
   /** Null if the program sends no client id. */

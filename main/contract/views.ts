@@ -238,7 +238,7 @@ export type SecuredListenerView = {
   readonly isBetweenNodes: boolean | null;
   /** True if the plaintext port is closed to clients. */
   readonly isOnlyWay?: boolean;
-  /** The users given on the command line. Empty if the listener does not use SASL. */
+  /** The names of the configured SASL users. Empty if the listener does not use SASL. */
   readonly users: readonly string[];
   /** How clients authenticate. If absent, they use SCRAM as one of `users`. */
   readonly login?: ClientLogin;

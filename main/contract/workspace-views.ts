@@ -31,7 +31,10 @@ export type WorkspaceSettings = LocalWorkspace | ExternalWorkspace;
 export type WorkspaceState = 'stopped' | 'starting' | 'running' | 'stopping' | 'failed';
 
 export type WorkspaceView = {
-  /** The name of the workspace's directory. It also appears in page URLs. */
+  /**
+   * Identifies the workspace in page URLs. It is also the name of the workspace's directory, unless `isAdopted` is
+   * true.
+   */
   readonly id: string;
   readonly name: string;
   readonly settings: WorkspaceSettings;
@@ -52,8 +55,8 @@ export type WorkspaceView = {
   /** True for the workspace that the app was started with. */
   readonly isHome: boolean;
   /**
-   * True if the workspace's directory was given on the command line and is outside the workspace root. The app does not
-   * overwrite or delete such a directory.
+   * True if the workspace's directory was given on the command line and is outside the workspace root. The app can
+   * reset such a workspace, but cannot delete it.
    */
   readonly isAdopted: boolean;
   /** True if the data is deleted when the workspace stops. */

@@ -3,7 +3,7 @@
 
 import type { Fault, HeldMessage, MessageHold } from './faults.ts';
 
-/** A unique event id of the form `source:sequence`, such as `broker-1:42`. */
+/** An event id of the form `source:sequence`, such as `broker-1:42`. A broker reuses its ids after a restart. */
 export type EventId = string;
 
 /** The component that emitted an event. `observer` is the client that polls an external cluster and reports changes. */
@@ -280,7 +280,10 @@ export type JournalKind = JournalEntry['kind'];
 export type JournalEvent = {
   readonly id: EventId;
   readonly source: EventSource;
-  /** Numbers the events of each `source` consecutively. */
+  /**
+   * An increasing event number. A broker starts again at 1 after a restart. The sources `supervisor` and `workload`
+   * share one counter.
+   */
   readonly sequence: number;
   readonly wallMs: number;
   /**

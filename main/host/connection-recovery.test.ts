@@ -99,7 +99,10 @@ async function startTokenEndpoint(outageStatus: () => number | null = () => null
   return { seen, token: { url, scope: '', extensions: {} } };
 }
 
-/** Returns a clock that skips login backoffs, and a function that creates clients with shared credentials. */
+/**
+ * Returns a clock that skips login backoffs, and `clientsOf`, which returns a factory for clients that share one set of
+ * credentials.
+ */
 function createClients() {
   const clock = createAdvanceableClock(1500);
   const runtime = { ...nodeRuntime(), clock };

@@ -208,7 +208,7 @@ export type ProbeOptions = {
   readonly message?: string;
   /**
    * The path of a project file (highwater.yaml) whose topics, schemas and seed records are created before the program
-   * under test starts.
+   * under test starts. The `in` and `out` topics are not seeded.
    */
   readonly file?: string;
   /** A command that runs once before the program starts, for example to clear a database. */

@@ -44,7 +44,7 @@
       router.setQuery({ source: null, file: null, edit: 'yes' });
     });
   });
-  // While a simulated on-call incident is in progress, the On call tab shows its live run instead of the start form.
+  // While a simulated on-call incident is in progress, redirect the On call tab to the incident's live run.
   $effect(() => {
     if (first === 'on-call' && running && feed.run?.onCall) untrack(() => router.replace('drills', ['run']));
   });

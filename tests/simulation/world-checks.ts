@@ -11,8 +11,8 @@ type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' | 'partition.isrExpanded' }>;
 
 /**
- * Do not check ISR expansions that are reported more than this late, for example by a frozen leader. The added
- * replica's log may have changed in the meantime.
+ * ISR expansions are not checked if their report is delayed by more than this, for example because the leader was
+ * frozen. The added replica's log may have changed in the meantime.
  */
 const eventAgeMsMax = 100;
 const compactedTopic = 'table';

@@ -98,8 +98,7 @@ export async function prepareClusters(
 ): Promise<{ workspaces: WorkspaceManager; engine: Engine }> {
   const engine = { ...parseEngineOptions(parsed, resolveDataDir(parsed)), brokerScript };
   for (const { message, severity } of checkBrokerConfigs(parseConfigOptions(parsed))) {
-    // Print only warnings here. An invalid value or a managed setting is reported later, when the cluster
-    // starts.
+    // Print only warnings here. An invalid value or a managed setting is reported when the cluster starts.
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;

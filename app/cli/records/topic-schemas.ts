@@ -41,8 +41,8 @@ type EncodeOptions = {
   /** The Protobuf message type of record values, or null to use the first message type in the schema. */
   readonly message: string | null;
   /**
-   * If true, records from `consume --json` are re-encoded from their `decoded` JSON with the topic's schema. If false,
-   * they keep their original bytes.
+   * If true, a key or value that already has a schema id is re-encoded with the topic's schema, from the `decoded` JSON
+   * that `consume --json` prints. If false, it keeps its original bytes.
    */
   readonly reencodes: boolean;
 };

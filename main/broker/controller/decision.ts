@@ -1,5 +1,5 @@
-// The input and output types of controller decisions. A decision is a pure function from the latest metadata and a
-// request to records and a response. No state changes until the records are replayed.
+// The input and output types of controller decisions. A decision computes records and a response from the latest
+// metadata and a request. The metadata does not change until the records are replayed.
 
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';

@@ -43,8 +43,8 @@ export class InjectedErrorRegistry {
   }
 
   /**
-   * Returns the faults that apply to a request, oldest first. Requests sent by brokers or by Highwater's own clients
-   * are exempt.
+   * Returns the faults that apply to a request, oldest first. Requests from brokers, from Highwater's UI and
+   * supervisor, and from `drillClientId` are exempt.
    */
   matching(apiKey: number, clientId: string | null): BrokerErrorResponseFault[] {
     if (isHighwaterClientId(clientId) || clientId === drillClientId || isBrokerClientId(clientId ?? '')) return [];

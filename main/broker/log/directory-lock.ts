@@ -9,7 +9,7 @@ const holderName = '.highwater-lock';
 
 /**
  * Locks a log directory with a file that identifies this process. Also creates the empty `.lock` file that a Kafka log
- * directory has. Throws LogDirectoryError if the directory is missing, in use or not writable.
+ * directory has. Throws LogDirectoryError if the directory is missing or cannot be locked.
  */
 export function lockDirectory(options: {
   readonly disk: Disk;

@@ -237,7 +237,8 @@ export class LogDirectories {
   }
 
   /**
-   * The first disk error of any online directory, including errors from background flushes, compaction and retention.
+   * The first disk error that any online directory has recorded, such as a failed append, background flush or file
+   * removal.
    */
   get failure(): DiskError | null {
     for (const { failure } of this.#online) if (failure !== null) return failure;

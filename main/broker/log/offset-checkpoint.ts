@@ -73,8 +73,8 @@ export class OffsetCheckpoint<Log extends CheckpointEntryKey> {
   }
 
   /**
-   * Writes the file in the background if it changed. Does nothing while another write is in progress; the next periodic
-   * call catches up.
+   * Writes the file in the background if it changed. Does nothing while another write is in progress; a later call
+   * catches up.
    */
   async write(): Promise<void> {
     if (this.#activeWrite !== null) return;

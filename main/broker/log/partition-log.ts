@@ -155,9 +155,9 @@ export class PartitionLog implements BackgroundErrorListener {
   }
 
   /**
-   * Sets the topic id and rewrites partition.metadata, if a power loss damaged that file and left the log without an
-   * id. Call this before the first flush. Once the log has been flushed, a damaged partition.metadata is an error at
-   * the next start.
+   * If the log has no topic id, for example because a power loss damaged partition.metadata, sets the id and rewrites
+   * that file. Call this before the first flush. Once the log has been flushed, a damaged partition.metadata is an
+   * error at the next start.
    */
   adoptTopicId(topicId: TopicId): void {
     this.#topicId ??= this.#directory.openTopicId(this.name, topicId, true);
@@ -336,7 +336,7 @@ export class PartitionLog implements BackgroundErrorListener {
   truncateTo(offset: number): boolean {
     assert(offset >= 0, `${this.name} cannot be truncated to negative offset ${offset}`);
     if (offset >= this.#logEndOffset) {
-      // Remove any epoch that was assigned but has no records.
+      // Remove any epoch that starts at or after `offset`. Such an epoch has no records.
       if (this.#epochs.truncateFromEnd(offset)) this.#scheduleEpochWrite();
       return false;
     }

@@ -17,8 +17,8 @@ export type SegmentRecoveryOptions = {
   /** True if the machine has not lost power, so only the last write can be incomplete. */
   readonly hasKeptPower: boolean;
   /**
-   * True for the active segment. Recovery then defers rewriting the offset and time index files, and does not finalize
-   * them as it does for a rolled segment.
+   * True for the active segment, if the process died without a power loss. Recovery then defers rewriting the offset
+   * and time index files, and does not seal the segment.
    */
   readonly isActive: boolean;
   /** Called for each valid batch. If it throws RecordsError, the segment is truncated before that batch. */

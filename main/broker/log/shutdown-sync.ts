@@ -21,8 +21,8 @@ const concurrentLogsMax = 256;
 const slowTotalMs = 1000;
 const slowPerLogMs = 2;
 /**
- * On a slow disk, the time allowed for syncing indexes and other rebuildable files after the records are synced. Logs
- * that are not reached in this time are recovered at the next start.
+ * On a slow disk, the time allowed for syncing indexes and other rebuildable files after the records are synced. A log
+ * that is closed with such files unsynced is recovered at the next start.
  */
 const extraSyncsMs = 300;
 

@@ -14,7 +14,7 @@ export const elrFeature = 'eligible.leader.replicas.version';
 export type FeaturesImage = {
   /** Null until the first metadata.version record is replayed. */
   readonly metadataVersion: number | null;
-  /** The finalized level of each feature except metadata.version. Features at level 0 are omitted. */
+  /** The finalized level of each feature except metadata.version and kraft.version. Features at level 0 are omitted. */
   readonly finalized: ReadonlyMap<string, number>;
 };
 
@@ -71,7 +71,10 @@ export function scramCredentialMapKey(mechanism: number, user: string): string {
 
 export const emptyFeaturesImage: FeaturesImage = { metadataVersion: null, finalized: new Map() };
 
-/** The finalized level of a feature, or 0 if it is disabled. */
+/**
+ * The finalized level of a feature, or 0 if it is disabled. Do not use this for kraft.version, which raft tracks
+ * outside the image.
+ */
 export function featureLevel(image: FeaturesImage, name: string): number {
   return name === metadataVersionFeature ? (image.metadataVersion ?? 0) : (image.finalized.get(name) ?? 0);
 }

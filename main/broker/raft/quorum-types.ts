@@ -1,5 +1,5 @@
-// The inputs and effects of `QuorumStateMachine.step`, all plain data. The requests and responses here are the quorum's
-// internal, version-independent form. wire-messages.ts and voter-messages.ts convert them to and from Kafka's messages.
+// The inputs and effects of `QuorumStateMachine.step`. The requests and responses here are the quorum's internal,
+// version-independent form. wire-messages.ts and voter-messages.ts convert them to and from Kafka's messages.
 
 import type { JournalEntry } from '../../core/journal.ts';
 import type { OffsetAndEpoch, Voter } from './contract.ts';

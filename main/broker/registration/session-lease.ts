@@ -11,8 +11,8 @@ export class SessionLease {
   readonly #sessionTimeoutMs: number;
   #endMs: number | null = null;
   /**
-   * `isHeld` is false until this time. It is set one session timeout ahead when an expired lease is renewed, because
-   * leadership may have moved and the broker needs time to learn that from the metadata log.
+   * A lease that is renewed after it expired stays invalid until this time, one session timeout after the renewal.
+   * Leadership may have moved in the meantime, and the broker needs time to learn that from the metadata log.
    */
   #invalidUntilMs = 0;
 

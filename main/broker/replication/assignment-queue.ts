@@ -53,8 +53,8 @@ export class ReplicaAssignmentQueue {
   }
 
   /**
-   * Queues the replica changes of one metadata update. If the queue is empty and there are at most
-   * `replicaChangesPerLoopIteration` changes, applies them synchronously instead.
+   * Queues the replica changes of one metadata update. Urgent changes are applied synchronously instead. So is the
+   * whole update, if the queue is empty and there are at most `replicaChangesPerLoopIteration` changes.
    */
   enqueue(changes: AssignmentChanges): void {
     const { apply, isUrgent } = this.#options;

@@ -136,7 +136,7 @@ export function postponeIsrRejoinUntilFetch(followers: readonly FollowerProgress
     if (state.inSync.includes(follower.brokerId)) postponeIsrExpansionUntilFetch(follower);
 }
 
-/** An ISR change that the controller has not yet accepted. */
+/** A proposed ISR change whose outcome the leader does not know yet. */
 export type IsrProposal = {
   readonly kind: 'expanding' | 'shrinking';
   /** The committed ISR. */

@@ -33,8 +33,8 @@ type FollowedPartition = {
   /** True if the leader's fetch session includes this partition. */
   isInSession: boolean;
   /**
-   * The fetch offset last sent for this partition. `sentEpoch` and `sentRequestNumber` are the leader epoch and
-   * sequence number of the same request.
+   * The fetch offset last sent for this partition. `sentEpoch` is the leader epoch in that request, and
+   * `sentRequestNumber` identifies the request.
    */
   sentOffset: number;
   sentEpoch: number;

@@ -1,4 +1,5 @@
-// Logs each request in the format of Kafka's request logger, when that logger is set to DEBUG or TRACE.
+// Logs the requests of the client listeners in the format of Kafka's request logger, when that logger is set to DEBUG
+// or TRACE.
 
 import type { Logger } from '../../core/loggers.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';

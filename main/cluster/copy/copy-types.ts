@@ -55,7 +55,10 @@ export type CopyOptions = {
   /** The rate limit for reading from the source, in uncompressed bytes. Null means no limit. */
   readonly bytesPerSecond: number | null;
   readonly checkpoint: CheckpointStore;
-  /** Cancels the copy once the current write has finished. The result then has `isComplete: false`. */
+  /**
+   * Cancels the copy before its next request to the source. A chunk that is being written is finished first. The result
+   * then has `isComplete: false`.
+   */
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((progress: CopyProgress) => void) | undefined;
 };

@@ -6,8 +6,8 @@ import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
 /**
- * A topic that drops out of the topic list is requested by name, to find out whether it was deleted or access was
- * revoked. One poll requests at most this many topics, and assumes that the rest were deleted.
+ * The maximum number of topics that one poll requests by name after they drop out of the topic list. The response shows
+ * whether a topic was deleted or access was revoked. Further topics are assumed to be deleted.
  */
 const requestedTopicsMax = 100;
 

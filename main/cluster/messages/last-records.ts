@@ -41,8 +41,8 @@ export async function findRangeOfLastRecords(
       const start = starts.get(partition) ?? logStartOffset;
       if (start <= logStartOffset) return true;
       if (newest.length < count) return false;
-      // Stop searching this partition once its earlier records are too old to be among the topic's newest `count`
-      // matches. A scan range shorter than requested means that the earlier records were already excluded by timestamp.
+      // Stop searching this partition once its earlier records cannot be among the topic's newest `count` matches. If
+      // the scanned range is shorter than requested, the earlier records were already ruled out by their timestamps.
       const own = found.get(partition) ?? [];
       return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
     });

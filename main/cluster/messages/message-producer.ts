@@ -354,7 +354,7 @@ function choosePartition(
   return key === null ? partitionWithoutKey() : partitionOfKey(key, partitions.length);
 }
 
-/** Decodes the Base64 fields of a record received from the UI. */
+/** Decodes the Base64 fields of a record in an API request. */
 export function decodeBase64RecordFields(record: InputOf<'messages.produceMany'>['records'][number]): OutgoingRecord {
   return {
     partition: record.partition,

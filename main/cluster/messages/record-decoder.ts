@@ -209,8 +209,8 @@ export class RecordDecoder {
 }
 
 /**
- * Whether the decoded text is simply the raw bytes shown as text, hex or Base64. A decoder that interprets the bytes
- * also sets `value`, `note` or `guess`.
+ * Whether the decoded text is simply the raw bytes shown as text, hex or Base64. The result is valid only for the
+ * decoders that `isRawContentDecoder` accepts. When they interpret the bytes, they also set `value`, `note` or `guess`.
  */
 function isVerbatim({ value, note, guess }: DecodeResult): boolean {
   return value === undefined && (note ?? null) === null && guess === undefined;

@@ -21,7 +21,7 @@ import { RetriedRequestDetector } from './retry-links.ts';
 
 export type RequestSubscriberFlags = {
   /**
-   * Whether the monitor has subscribers that receive the captured client requests (`clients`) and inter-broker requests
+   * Whether there are subscribers to the captured client requests (`clients`), and to the inter-broker requests
    * (`brokers`).
    */
   readonly clients: boolean;

@@ -27,7 +27,7 @@ export type SecuredAccess = {
 };
 
 const loginModules = 'org.apache.kafka.common.security';
-/** The user that nodes authenticate as when they connect to each other. */
+/** The SASL user that nodes authenticate as when they connect to each other. */
 const nodeUser = 'highwater-node';
 /** The subject of the brokers' certificate. */
 export const brokerCertificateSubject = 'CN=highwater-broker';

@@ -18,8 +18,8 @@ import { MissingClusterDataCollector } from './shape-gaps.ts';
 
 const metadataTimeoutMs = 30_000;
 /**
- * The kinds of data that `refreshClusterSnapshot` reads again. It drops the previous snapshot's read errors (`gaps`)
- * for these kinds, and keeps the others.
+ * `refreshClusterSnapshot` drops the previous snapshot's read errors (`gaps`) for these kinds of data, because it reads
+ * them again. It keeps the errors of all other kinds.
  */
 const sampledParts: ReadonlySet<ClusterDataKind> = new Set([
   'offsets',

@@ -294,8 +294,8 @@ export class ClusterDirectory {
   }
 
   /**
-   * Highwater overwrites `cordoned.log.dirs` on a broker that it is about to remove. This reads the saved previous
-   * values, by broker id.
+   * Reads the original `cordoned.log.dirs` values, by broker id. Highwater saves a broker's value before it cordons
+   * that broker for removal.
    */
   readCordons(): SavedCordonSettings {
     const stored = this.#readJson('cordons.json');

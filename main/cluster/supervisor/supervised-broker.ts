@@ -40,7 +40,7 @@ export type SupervisedBrokerOptions = {
   /** The path of the bundled script that the broker process runs. */
   readonly script: string;
   readonly logFile: string;
-  /** Time allowed for the broker to start serving. */
+  /** The start timeout, used only in an error message. The caller of `waitUntilUnfenced` passes the actual deadline. */
   readonly startTimeoutMs: number;
   readonly supervisor: SupervisorCallbacks;
 };

@@ -1,4 +1,4 @@
-// Creates topics at startup, before the cluster is reported as ready. Existing topics are left unchanged.
+// Creates a cluster's initial topics, and waits until they are available. Existing topics are left unchanged.
 
 import type { Clock, Runtime } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';

@@ -69,7 +69,7 @@ export type MaskPreview = {
   })[];
   /** The number of sampled records that would be skipped. */
   readonly skipped: number;
-  /** The field paths that should be masked in this topic but were not found in any of the previewed records. */
+  /** The field paths that should be masked in this topic but were not found in any of the sampled records. */
   readonly unmatchedPaths: readonly string[];
   /** The unmasked fields that appear to contain personal data. */
   readonly suggestions: readonly SuggestedFieldToMask[];

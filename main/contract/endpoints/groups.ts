@@ -48,7 +48,10 @@ export const groupEndpointInputs = {
   'groups.reset': reset,
   'groups.delete': v.object({ groupId }),
   'groups.deleteOffsets': v.object({ groupId, topic: v.string() }),
-  /** Returns the last offset reset or deletion made through Highwater, even if the group no longer exists. */
+  /**
+   * Returns the group's newest offset reset or deletion that can be undone, even if the group no longer exists. If
+   * there is none, returns a recent one whose undo is blocked, or null.
+   */
   'groups.lastOffsetChange': v.object({ groupId }),
   /**
    * Undoes an offset reset or deletion, restoring the exact offsets from before it. `number` identifies the change, as

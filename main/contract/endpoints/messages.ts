@@ -286,7 +286,7 @@ export type RemovedOffsetRange = {
 
 /** A record's key or value after the engine has decoded it. */
 export type DecodedKeyOrValue = {
-  /** The decoded text, or hex if decoding failed. It is truncated if the bytes exceed the preview size. */
+  /** The decoded text. If decoding failed, it is usually hex. It is truncated if the bytes exceed the preview size. */
   readonly text: string;
   /**
    * A variant of `text` in which each union value is labeled with its type. It is set only for schemas whose union
@@ -422,12 +422,13 @@ export type MessageEndpointOutputs = {
     /** The first error that the filter expression threw. */
     readonly failedReason?: string | undefined;
     /**
-     * The number of records whose key or value could not be decoded, by reason. Filters see such a key or value as hex.
+     * The number of records whose key or value could not be decoded, by reason. Filters usually see such a key or value
+     * as hex.
      */
     readonly undecoded: readonly DecodeFailureCount[];
     /** True if every partition was read to its end. */
     readonly atEnd: boolean;
-    /** Partitions that could not be read now, with Kafka's reason. */
+    /** The partitions that could not be read, each with the reason. */
     readonly problems: readonly { readonly partition: number; readonly message: string }[];
     readonly gaps: readonly RemovedOffsetRange[];
     /** The longest time for which a broker withheld records because of a quota, or 0 if none did. */

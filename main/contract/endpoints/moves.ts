@@ -32,7 +32,7 @@ export const reassignmentEndpointInputs = {
 
 export type ReassignmentEndpointOutputs = {
   'partitions.move': {
-    /** Partitions whose reassignment Kafka rejected. The others are in progress. */
+    /** The partitions whose reassignment Kafka rejected. */
     readonly refused: readonly {
       readonly topic: string;
       readonly partition: number;

@@ -1,5 +1,6 @@
 // Predicts what stops when brokers or racks go down. The Health screen, `highwater check --without` and the previews of
-// local faults all use this calculation, and tests/simulation/outage-prediction.test.ts compares it with real brokers.
+// local faults all use this calculation, and tests/simulation/outage-prediction.test.ts compares it with a simulated
+// cluster.
 
 import { offsetsTopic } from '../../core/internal-topics.ts';
 import { predictGroupOutcome, type StoppedGroup, type TopicOutageOutcome } from './group-outcome.ts';

@@ -118,7 +118,7 @@ export type ProjectFileCluster = v.InferOutput<typeof cluster>;
 export type ProjectFileTopic = v.InferOutput<typeof topic>;
 export type ProjectFileAcl = v.InferOutput<typeof acl>;
 
-/** An invalid project file. Each listed problem has a line number and a description. */
+/** An invalid project file. Each listed problem has a description and, where possible, a line number. */
 export class ProjectFileError extends InvalidFileError {
   readonly code = 'BAD_PROJECT_FILE';
   readonly advice = 'docs/PROJECT-FILE.md describes the format; docs/highwater.schema.json provides editor completion';

@@ -431,7 +431,10 @@ export class RemoteRegistry {
     return found;
   }
 
-  /** Parses a remote schema together with its references. Throws InvalidSchema. */
+  /**
+   * Fetches a remote schema's references and parses the schema. Throws InvalidSchema, or ClusterError if a reference
+   * cannot be fetched.
+   */
   async #parseWithReferences(
     subject: string,
     schema: Pick<RemoteSchema, 'kind' | 'text' | 'references'>,

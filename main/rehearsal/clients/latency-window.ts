@@ -1,4 +1,4 @@
-// Latency percentiles over the last few seconds. Pure and bounded.
+// Computes latency percentiles over the last few seconds, from a bounded number of samples.
 
 const windowMs = 5000;
 const samplesMax = 2000;

@@ -74,7 +74,10 @@ export class PacedProducer {
   #recentLatencies: number[] = [];
   #sampledMs = 0;
   #sampledCount = 0;
-  /** Failed attempts to send a batch, counted by error name. This includes network errors. */
+  /**
+   * Counts, by error name, each time a batch is retried or fails. This includes network errors and batches that expire
+   * before they are sent.
+   */
   readonly sendErrorCounts = new Map<string, number>();
 
   constructor(options: PacedProducerOptions) {

@@ -35,8 +35,8 @@ export type ProducerPreset = {
   readonly name: PresetName;
   readonly title: string;
   /**
-   * Whether acknowledged records survive the loss of a broker, in order and without duplicates, assuming that the
-   * topic's min.insync.replicas is at least 2.
+   * Whether records are delivered in order, without loss, duplicates or failed sends, when a broker dies. Assumes that
+   * the topic's min.insync.replicas is at least 2.
    */
   readonly isSafe: boolean;
   /** A short description for the user. It gives the use case of a safe preset, and the risk of an unsafe one. */

@@ -1,5 +1,5 @@
-// Checks whether the condition of a `wait` step is met, and describes the current state. Pure: the runner passes its
-// observations in.
+// Checks whether the condition of a `wait` step is met, and describes the current state. The module does no I/O: the
+// step runner passes in its observations.
 
 import type { ClusterView, JournalEvent, PartitionView } from '../../contract/views.ts';
 import { formatCount, formatDuration, plural } from '../timeline/format.ts';

@@ -135,8 +135,8 @@ export type IncidentSymptomPlan = {
 export type IncidentPlan = {
   readonly cause: IncidentCauseKind;
   /**
-   * The brokers, topics or clients that the user may name as the location of the fault. Topics and clients are given by
-   * name.
+   * The brokers, topics or clients that count as the correct location of the fault in a diagnosis. Topics and clients
+   * are given by name.
    */
   readonly at: readonly (BrokerRole | string)[];
   readonly why: string;

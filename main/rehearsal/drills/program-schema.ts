@@ -45,7 +45,10 @@ export const programUnderTestSchema = v.strictObject({
   schema: v.optional(text),
   /** The Protobuf message type in `schema`. Defaults to the first one. */
   message: v.optional(text),
-  /** A Highwater project file. Its topics, schemas and seed records are created before the program starts. */
+  /**
+   * A Highwater project file. Its topics, schemas and seed records are created before the program starts. The `from`
+   * and `to` topics are not seeded.
+   */
   file: v.optional(text),
   /** The schema registry's port. Set it if the program has a hard-coded registry address. */
   registryPort: v.optional(portSchema),
@@ -71,8 +74,8 @@ export const disturbStepSchema = v.strictObject({
   /** The maximum number of times that the fault is injected. A race condition may not show on the first attempt. */
   tries: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100)), 1),
   /**
-   * Stops repeating the fault once the named counter is above zero. The counters are for lost records, duplicated
-   * records and stalls, in that order.
+   * Stops repeating the fault once a record is lost (`recordsLost`), a record is duplicated (`recordsTwice`), or the
+   * program stalls (`standstills`).
    */
   until: v.optional(v.picklist(['recordsLost', 'recordsTwice', 'standstills'])),
 });

@@ -30,7 +30,7 @@ export type FaultAttemptContext = Omit<ProgramFailureEvidence, 'lastMs'> & {
 
 const examplesMax = 20;
 const wordsMax = 240;
-/** The maximum number of times that one fault test is repeated, including the first attempt. */
+/** The maximum number of attempts for one fault test. */
 const attemptsMax = 8;
 const raceAttempts = 3;
 /**

@@ -49,7 +49,7 @@ export type InputRecordFeedOptions = {
 export const probeClientId = 'highwater-ui-probe';
 
 const everyMs = 120;
-/** Neither UTF-8 nor JSON, and without the framing of a schema registry. */
+/** A record value that is not valid UTF-8 or JSON, and has no schema registry framing. */
 const malformedValue = Buffer.from([0xff, 0xfe, 0x7b, 0x00, 0x22]);
 /** Compression is off because not every client supports every codec. */
 const producerOverrides = {

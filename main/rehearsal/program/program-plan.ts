@@ -49,6 +49,7 @@ export type ProgramPlan = {
   readonly message: string | null;
   /**
    * The path of a Highwater project file. Its topics, schemas and seed records are created before the program starts.
+   * The input and output topics are not seeded.
    */
   readonly file: string | null;
   /** The first broker's port, or null to use a free port. */

@@ -11,8 +11,8 @@ export type FaultTrialResult = {
   /** The wall-clock time at which the fault began, or null if it could not be injected. */
   readonly struckMs: number | null;
   /**
-   * The later of two wall-clock times: when the fault began and, for a kill or SIGTERM fault, when the program under
-   * test was last killed. Not meaningful (possibly 0) if no fault was injected.
+   * The wall-clock time at which the fault began. For a kill or SIGTERM fault, it is the time of the program's last
+   * kill if that is later. Not meaningful (possibly 0) if no fault was injected.
    */
   readonly lastMs: number;
   /**

@@ -84,8 +84,8 @@ const periods = [
 ] as const;
 
 /**
- * Formats a duration that is a whole number of one unit, such as `30 s`, `15 min` or `7 d`. Other values are formatted
- * by `formatDuration`.
+ * Formats a whole number of days, hours or minutes, such as `7 d` or `15 min`, or of seconds below one minute, such as
+ * `30 s`. Other values are formatted by `formatDuration`.
  */
 export function formatPeriod(ms: number): string {
   const unit = periods.find(([length]) => ms >= length && ms % length === 0 && (length > 1_000 || ms < 60_000));

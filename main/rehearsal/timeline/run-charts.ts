@@ -43,7 +43,7 @@ const headroom = 1.5;
 const steadyQuantile = 0.85;
 /**
  * When a producer drains its backlog, the write rate spikes, and the read rate spikes slightly later. To cover both,
- * this many samples after the drain are ignored when scaling the y axis.
+ * this many samples, starting with the one that shows the drain, are ignored when scaling the y axis.
  */
 const catchUpSamples = 3;
 

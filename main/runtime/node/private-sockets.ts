@@ -21,7 +21,8 @@ export function socketPath(directory: string, port: number): string {
 export function prepareListenerSocketPath(sockets: PrivateSockets | undefined, port: number): string | null {
   if (sockets?.ports.includes(port) !== true) return null;
   const path = socketPath(sockets.directory, port);
-  // Remove a socket left by a killed process. The data directory's lock guarantees that no other process is using it.
+  // Remove a socket left by a killed broker. The directory belongs to one engine and the port to one broker, so no
+  // other process is listening on it.
   rmSync(path, { force: true });
   return path;
 }

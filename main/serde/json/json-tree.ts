@@ -189,7 +189,7 @@ function isList(value: object): value is readonly JsonSerializable[] {
   return Array.isArray(value);
 }
 
-/** Quotes a JSON string. Control characters are escaped with upper-case hex digits, as Java's JSON library does. */
+/** Quotes a JSON string. Control characters are escaped with upper-case hex digits, as in the Java library Jackson. */
 function quoted(text: string): string {
   // Match escaped backslashes too, so that the second backslash is not mistaken for the start of an escape.
   return JSON.stringify(text).replace(

@@ -1,5 +1,5 @@
-// Limits the size of schema and template files, and detects whether a schema is Avro, Protobuf or JSON Schema. The
-// module does no I/O.
+// Defines the size limit for schema and template files, and detects whether a schema is Avro, Protobuf or JSON Schema.
+// The module does no I/O.
 
 import { findJsonValueEnd } from '../json/json-extent.ts';
 import { isArray, isObject, JsonParseError, parseJson, type Json } from '../json/json-tree.ts';

@@ -1,5 +1,5 @@
-// Connection counts and creation rates, in total and per address, shared by all listeners of a node. Modeled on Kafka's
-// ConnectionQuotas.
+// Connection counts and creation rates, in total and per address. A node's client listeners share one instance, and its
+// controller listener has its own. Modeled on Kafka's ConnectionQuotas.
 
 import type { Clock } from '../../runtime/runtime.ts';
 import { QuotaRateMeter } from './quota-rate-meter.ts';

@@ -74,7 +74,7 @@ export type ServerOptions = {
   readonly tls?: ListenerTls | null;
   readonly routes: readonly Route[];
   readonly limits?: Partial<ServerLimits>;
-  /** Connection quotas shared with the node's other listeners. If absent, the server creates its own. */
+  /** Connection quotas to share with other listeners. If absent, the server creates its own. */
   readonly quotas?: ConnectionQuotas;
   /**
    * Limits the memory held by responses that clients have not read yet. Pass one limiter to all listeners that share

@@ -38,10 +38,16 @@ export type ValidatedAppend = {
   readonly firstOffset: number;
   /** The offset of the last record, or −1 when there is nothing to append. */
   readonly lastOffset: number;
-  /** The last offset of the first batch. Unlike `firstOffset`, it is also known for legacy formats. */
+  /**
+   * In a follower append, the last offset of the first batch. Unlike `firstOffset`, it is also known for legacy
+   * formats. In a leader append, it equals `lastOffset`.
+   */
   readonly lastOffsetOfFirstBatch: number;
   readonly maxTimestamp: number;
-  /** The last offset of the batch with the greatest timestamp, as stored in the time index. */
+  /**
+   * The offset that the time index stores for `maxTimestamp`. In a follower append, it is the last offset of the batch
+   * with that timestamp. In a leader append, it is the last offset of the whole append.
+   */
   readonly offsetOfMaxTimestamp: number;
   /**
    * The timestamp that the leader assigned in this append if the topic uses LogAppendTime, and otherwise −1. It is

@@ -36,8 +36,8 @@
 
   const readyWallMs = $derived(model.current.events.find(({ entry }) => entry.kind === 'cluster.ready')?.wallMs ?? 0);
   /**
-   * The keys of the event rows that the user has revealed by expanding a collapsed group. The group that contains the
-   * selected row is expanded as well.
+   * The keys of the rows in the collapsible groups that the user has expanded. The group that contains the selected row
+   * is expanded as well.
    */
   let opened = $state.raw<ReadonlySet<string>>(new Set());
   const rows = $derived(

@@ -29,7 +29,8 @@ function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolea
 
 /**
  * Builds the rows of the event list, collapsing consecutive routine entries into one expandable row. `bursts` are
- * groups of related events, newest first. `opened` holds the keys of the bursts that the user has expanded.
+ * groups of related events, newest first. A collapsed row is expanded if `opened` contains the key of any of its
+ * bursts.
  */
 export function collapseRoutineEvents(
   bursts: readonly EventBurst[],

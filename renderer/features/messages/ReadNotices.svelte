@@ -1,7 +1,8 @@
 <!--
   Shows notices about the message list: offset gaps, quota throttling, filter errors and records that could not be
-  decoded. Also retries a failed schema lookup and reloads the list when the lookup succeeds, except while the list
-  follows the end of the log.
+  decoded.
+
+  Except in a live view, it also retries a failed schema lookup, and reloads the list when the lookup succeeds.
 -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';

@@ -6,7 +6,7 @@ export type LineDiffResult = {
   readonly lines: readonly DiffLine[];
   /**
    * The number of equal lines omitted before the first entry of `lines`. `after` counts those omitted after the last
-   * entry.
+   * entry, and is 0 if the diff was cut off.
    */
   readonly before: number;
   readonly after: number;

@@ -1,5 +1,6 @@
 <!--
-  A cell of the Cluster screen's matrix that shows one KRaft quorum node: its role, epoch, vote and election timeout.
+  A cell of the partition table that shows one KRaft quorum node: its role, its epoch and any countdown to an election.
+  The tooltip adds its vote and log end offset.
 -->
 <script lang="ts">
   import { getPage, getModel } from '../../state/context.ts';

@@ -42,7 +42,7 @@ export type Election = {
   readonly tookMs: number | null;
 };
 
-/** Quorum events that are more than this far apart are shown as separate elections. */
+/** A gap of more than this between consecutive quorum events starts a new election in the list. */
 const quietMs = 3000;
 
 /** Returns the elections in `events`, newest first. */

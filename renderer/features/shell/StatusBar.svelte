@@ -19,7 +19,7 @@
   const up = $derived(brokers.filter(isBrokerUp).length);
   const quorum = $derived(model.current.facts.quorum);
   const allMessages = $derived(sumKnownRates(brokers.map(({ messagesInPerSecond }) => messagesInPerSecond)));
-  /** The cluster's write rate. It excludes internal topics, to match the Topics screen. */
+  /** The cluster's write rate, excluding internal topics. */
   const messages = $derived(
     sumTotalRecordRates(
       model.current.topics

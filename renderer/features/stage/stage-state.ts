@@ -47,8 +47,8 @@ export type ClusterDiagramInput = {
 export type DiagramProducer = {
   readonly name: string;
   /**
-   * Set if this is not one producer but all writes to the topic that cannot be attributed to a known producer. `name`
-   * is then a label such as "Other producers".
+   * True if this entry represents all writes to the topic from unidentified producers. `name` is then a label such as
+   * "Other producers".
    */
   readonly isAggregate?: true;
   /** A short description, such as `acks=all`. */

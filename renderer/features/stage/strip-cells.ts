@@ -25,7 +25,7 @@ export type ReplicaDiagramLayout = {
   readonly committed: ReplicaLogCellRange;
   readonly uncommitted: ReplicaLogCellRange;
   readonly diverged: ReplicaLogCellRange;
-  /** The position of the truncated records in the row of cells that depicts the replica's log. */
+  /** The range of cells that shows the truncated records. */
   readonly truncated: ReplicaLogCellRange;
   /**
    * The cell index at which the high watermark is drawn, or null if the replica's log does not reach the high

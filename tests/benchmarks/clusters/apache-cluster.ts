@@ -119,7 +119,7 @@ function propertiesOf(
     'controller.listener.names': 'CONTROLLER',
     'inter.broker.listener.name': 'PLAINTEXT',
     'log.dirs': join(directory, 'data'),
-    // Use the same settings as Highwater's default cluster.
+    // Use the same replication settings as Highwater's default cluster.
     'default.replication.factor': '3',
     'min.insync.replicas': '2',
     'offsets.topic.replication.factor': '3',

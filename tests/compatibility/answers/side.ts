@@ -26,8 +26,8 @@ export type RequestScenario = {
   /** The cluster setup to run on. Defaults to one node. */
   readonly place?: ClusterSetup;
   /**
-   * The default user for requests sent with `ScenarioClient.ask` or `requestEachVersion`. If unset, they are sent as the super
-   * user.
+   * The default user for requests sent with `ScenarioClient.request` or `requestEachVersion`. If unset, they are sent
+   * as the super user.
    */
   readonly asker?: 'guest';
   run(side: ScenarioClient): Promise<void>;

@@ -74,8 +74,8 @@ export class ClassicMemberAdapter {
       memberEpoch: -1,
       instanceId,
       reported: [],
-      // `isNew` allows `memberFor` to create the member. A dynamic member can always be created. A static member can be
-      // created only if it sent an empty member id.
+      // `isNew` allows `getOrCreateMember` to create the member. A dynamic member can always be created. A static
+      // member can be created only if it sent an empty member id.
       isNew: instanceId === null || isNew,
       isClassic: true,
     };

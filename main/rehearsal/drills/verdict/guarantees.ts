@@ -5,7 +5,10 @@ import { checkHistory } from '../../delivery-checks/check-history.ts';
 import type { HistoryEvent, IsrSnapshot } from '../../delivery-checks/history.ts';
 import type { DrillVerdictInput } from './evidence.ts';
 
-/** Returns one message per violation, starting with the name of the violated rule. */
+/**
+ * Returns one message for each of the first `violationCountMax` violations. Each message starts with the name of the
+ * violated rule.
+ */
 export function findGuaranteeViolations(evidence: DrillVerdictInput): string[] {
   const { clients, logs, prefix, plan } = evidence;
   const skipping = new Set(
