@@ -35,7 +35,7 @@ test('learnOutputCounts reports a mismatch if an input record produces output on
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
-test('learnOutputCounts expects one output per input if a record produced two at first but one when resent', () => {
+test('learnOutputCounts ignores an extra output that does not recur when the record is sent again', () => {
   const learned = learnOutputCounts([
     buildInputRecordWithOutput(1, [...one, ...one], { control: buildInputRecordWithOutput(9, one) }),
   ]);

@@ -49,7 +49,7 @@ test('an input record with no output counts as waiting, not lost, until the prog
   expect(counts).toMatchObject({ lost: [], waiting: 1 });
 });
 
-test('classifyInputRecord requests a resend of an input record with no output before it reports a loss', () => {
+test('an input record with no output is sent again before it is counted as lost', () => {
   expect(classifyInputRecord(buildInputRecordWithOutput(1, []), rules(one)).state).toBe('needs control');
   const control = buildInputRecordWithOutput(9, [], { isFinished: false });
   expect(classifyInputRecord(buildInputRecordWithOutput(1, [], { control }), rules(one)).state).toBe('waiting');
